@@ -129,7 +129,10 @@ public final class GraphScheduler {
 
     private void beginEpoch() {
         recorder.record(new GraphEvent.EpochStarted(Math.max(state.epoch(), epochsSeen) + 1, node, startedMillis));
-        lost.ifPresent(recorder::record);
+        lost.ifPresent(events -> {
+            recorder.record(events);
+            submission.endIfRenumbered(startedMillis);
+        });
         lost = Optional.empty();
         begun = true;
     }

@@ -6,8 +6,10 @@ import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.state.TaskTable;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Decides on what clients send: parts of a graph, its submission, extensions, seal and cancel. Everything is idempotent:
@@ -133,5 +135,25 @@ final class Submission {
             recorder.record(new GraphEvent.GraphCancelled(reason, wallMillis));
             recorder.record(new GraphEvent.GraphCompleted(GraphStatus.State.CANCELLED, reason, wallMillis));
         }
+    }
+
+    /**
+     * The journal has lost its end. Tasks that others return are numbered as these return, and in another order now, perhaps.
+     * What was done meanwhile, by workers, in the checkpoint store and outside, would pass for that of other tasks.
+     */
+    void endIfRenumbered(long wallMillis) {
+        if (IntStream.range(0, state.tasks().count()).anyMatch(this::mayGrow)) {
+            cancel(
+                    "the journal has lost its last events, as in a failover of its database to a standby that was behind,"
+                            + " while tasks were still to return further ones: what these did already could pass for the work of"
+                            + " others. Look at the effects of the graph, and submit it again under another name",
+                    wallMillis);
+        }
+    }
+
+    private boolean mayGrow(int task) {
+        return state.grows(task)
+                && !state.tasks().isRecorded(task)
+                && !state.tasks().has(task, TaskTable.FAILED | TaskTable.BARRED);
     }
 }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
+import io.akkord.api.GraphStatus;
 import io.akkord.api.TaskOptions;
+import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.event.GraphEvent;
 import org.junit.jupiter.api.Test;
 
@@ -51,5 +53,21 @@ class LostEndTest {
         assertThat(bench.extend(1, 1, NONE, NONE)).isEmpty();
         assertThat(bench.dispatched("a")).containsExactly(1);
         assertThat(bench.recorded()).containsExactly(0);
+    }
+
+    /** What others return is numbered in the order in which they return, and effects are known outside by their numbers. */
+    @Test
+    void aGraphEndsIfItsTasksCouldGetTheNumbersOfOthers() {
+        bench.submitGrowing(NONE, NONE);
+        bench.join("a");
+        int kept = bench.journal.size();
+        bench.crash();
+        assertThat(bench.view().isEnded()).as("nothing was lost").isFalse();
+        bench.crash(kept);
+        assertThat(bench.scheduler.status(new GraphId("g"))).satisfies(status -> {
+            assertThat(status.state()).isEqualTo(GraphStatus.State.CANCELLED);
+            assertThat(status.message().orElse("")).contains("submit it again under another name");
+        });
+        assertThat(bench.sent("a", ToWorker.CloseGraph.class)).hasSize(1);
     }
 }

@@ -112,6 +112,32 @@ public final class SchedulerBench {
                 true);
     }
 
+    /** Tasks that return tasks. */
+    public SchedulerBench submitGrowing(int[]... inputs) {
+        GraphSegment plain = segment(0, inputs, new int[0], TaskOptions.DEFAULT);
+        OperationSpec growing =
+                new OperationSpec(OperationSpec.Kind.GROW, "A", "f", "()J", 6, new byte[0], 0, false, new int[0]);
+        return submit(
+                new GraphSegment(
+                        0,
+                        plain.inputOffsets(),
+                        plain.inputs(),
+                        plain.operations(),
+                        0,
+                        List.of(growing),
+                        plain.options(),
+                        0,
+                        plain.optionsTable(),
+                        plain.literalOffsets(),
+                        plain.literals(),
+                        plain.keyedTasks(),
+                        plain.keys(),
+                        plain.outputs(),
+                        plain.outputNames()),
+                GraphOptions.DEFAULT,
+                false);
+    }
+
     /** Tasks whose options are rows of a table. */
     public SchedulerBench submitRows(List<TaskOptions> table, int[] rows, int[]... inputs) {
         return submitRows(table, rows, GraphOptions.DEFAULT, new int[0], inputs);
