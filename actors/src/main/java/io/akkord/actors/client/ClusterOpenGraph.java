@@ -39,7 +39,7 @@ final class ClusterOpenGraph implements OpenGraph {
     private final GatewayClient gateway;
     private final ResultFetcher fetcher;
     private final Submitter submitter;
-    private final Calls calls;
+    private final PendingCalls calls;
     private final GraphId id;
     private final long life;
     private final GraphOptions options;
@@ -55,7 +55,7 @@ final class ClusterOpenGraph implements OpenGraph {
             GatewayClient gateway,
             ResultFetcher fetcher,
             Submitter submitter,
-            Calls calls,
+            PendingCalls calls,
             ValueEncoder encoder,
             GraphId id,
             long life,

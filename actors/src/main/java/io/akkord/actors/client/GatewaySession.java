@@ -58,7 +58,7 @@ public final class GatewaySession implements ClusterSession {
     private final ResultFetcher fetcher;
     private final Submitter submitter;
     private final GraphNames names = new GraphNames();
-    private final Calls calls = new Calls();
+    private final PendingCalls calls = new PendingCalls();
 
     private GatewaySession(ActorSystem<?> system, List<ActorRef<GatewayCommand>> gateways, Handshake handshake) {
         ClassLoader loader = ProgramClasses.ofThisThread();

@@ -4,7 +4,7 @@ import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GatewayCommand;
-import io.akkord.actors.supervisor.Refusals;
+import io.akkord.actors.supervisor.RefusingReplies;
 import io.akkord.core.message.Build;
 
 /** Stands where clients of the first protocol look for the gateway of a later one, and tells them so. */
@@ -26,7 +26,7 @@ public final class Doorman {
     /** False if nobody waits for an answer. */
     private static boolean refuse(GatewayCommand command, ClientReply refusal) {
         if (command instanceof GatewayCommand.ToGraph to) {
-            Refusals.answer(to.graph(), to.command(), refusal);
+            RefusingReplies.answer(to.graph(), to.command(), refusal);
         } else if (command instanceof GatewayCommand.ListAll list) {
             list.replyTo().tell(refusal);
         } else if (command instanceof GatewayCommand.AskToLeave ask) {

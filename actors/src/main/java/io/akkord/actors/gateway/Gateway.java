@@ -12,7 +12,7 @@ import io.akkord.actors.protocol.CatalogueReply;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.DirectoryCommand;
 import io.akkord.actors.protocol.GatewayCommand;
-import io.akkord.actors.supervisor.Refusals;
+import io.akkord.actors.supervisor.RefusingReplies;
 import io.akkord.actors.supervisor.Supervisors;
 import io.akkord.api.GraphId;
 
@@ -57,7 +57,7 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
         try {
             id = new GraphId(to.graph());
         } catch (IllegalArgumentException e) {
-            Refusals.answer(to.graph(), to.command(), new ClientReply.Refused(String.valueOf(e.getMessage())));
+            RefusingReplies.answer(to.graph(), to.command(), new ClientReply.Refused(String.valueOf(e.getMessage())));
             return this;
         }
         supervisors.tell(id.value(), to.command());

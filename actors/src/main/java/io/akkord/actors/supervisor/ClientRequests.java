@@ -128,7 +128,7 @@ final class ClientRequests {
             checkpoints.setAside(id);
             return true;
         } catch (CheckpointException e) {
-            Refusals.answer(id.value(), command, new ClientReply.Refused(String.valueOf(e.getMessage())));
+            RefusingReplies.answer(id.value(), command, new ClientReply.Refused(String.valueOf(e.getMessage())));
             return false;
         }
     }
@@ -138,7 +138,7 @@ final class ClientRequests {
         if (!isOfSubmission(command) || scheduler.isSubmitted() || !space.isAtLeast(SpaceLevel.NO_ADMISSION)) {
             return false;
         }
-        Refusals.answer(id.value(), command, new ClientReply.Refused(space.refusal()));
+        RefusingReplies.answer(id.value(), command, new ClientReply.Refused(space.refusal()));
         return true;
     }
 

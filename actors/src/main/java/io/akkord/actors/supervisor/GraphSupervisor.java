@@ -149,7 +149,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
                 return erasure.take(command) ? end() : Effect().none();
             }
             if (damage.isPresent()) {
-                Refusals.answer(
+                RefusingReplies.answer(
                         id.value(),
                         command,
                         new ClientReply.Damaged(damage.get().toString()));

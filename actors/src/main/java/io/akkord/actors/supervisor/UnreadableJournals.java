@@ -86,7 +86,7 @@ public final class UnreadableJournals {
                 if (command instanceof SupervisorMessage.Expire) {
                     return Behaviors.stopped();
                 }
-                Refusals.answer(graph, command, answer);
+                RefusingReplies.answer(graph, command, answer);
                 return Behaviors.same();
             });
         });

@@ -46,7 +46,7 @@ final class Assignment {
     private final int slots;
     private final Reporting reporting;
     private final WaitingRuns waiting = new WaitingRuns();
-    private final AwakeTime awakeTime = new AwakeTime();
+    private final SpinBudget awakeTime = new SpinBudget();
     /** Looked through again and again by slots that wait: the time must not grow with the most that there ever were. */
     private final Set<BodyRun> runs = new LinkedHashSet<>();
 

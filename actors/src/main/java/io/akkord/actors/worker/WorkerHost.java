@@ -57,7 +57,7 @@ public final class WorkerHost implements AutoCloseable {
     private final ExecutorService reader = Executors.newFixedThreadPool(2, WorkerHost::readerThread);
     private final Map<String, TaskBodies> bodies = new ConcurrentHashMap<>();
     private final Map<String, Long> epochs = new LinkedHashMap<>();
-    private final HostPort port;
+    private final HostEffects port;
     private final WorkerCore core;
     private final SlotSupply supply;
     private final StuckBodies stuck;
@@ -84,7 +84,7 @@ public final class WorkerHost implements AutoCloseable {
                 settings.storage().limits());
         this.transferServer = TransferChannel.serve(settings.transfer(), this::transferable);
         this.transferClient = TransferChannel.client(settings.transfer().handshake());
-        this.port = new HostPort(this);
+        this.port = new HostEffects(this);
         this.core = new WorkerCore(
                 new WorkerSettings(
                         worker.slots(),
@@ -195,7 +195,7 @@ public final class WorkerHost implements AutoCloseable {
         return core;
     }
 
-    HostPort port() {
+    HostEffects port() {
         return port;
     }
 

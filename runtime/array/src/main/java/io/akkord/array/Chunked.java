@@ -183,12 +183,12 @@ public final class Chunked
     /** Shape, type, chunks, bytes and number of tasks. */
     @Override
     public String toString() {
-        return Explanation.line(this);
+        return PlanText.line(this);
     }
 
     /** The plan for people: what is computed together, in how many tasks, in which order. */
     public String explain() {
-        return Explanation.plan(this);
+        return PlanText.plan(this);
     }
 
     /** A drawing of the chunk grid and of the nodes of the expression, as a file's content. */

@@ -57,7 +57,7 @@ final class Drawing {
                 MARGIN,
                 MARGIN - 8,
                 array.dtype() + " " + Shapes.text(array.shape()) + " in " + chunks.count() + " chunks, "
-                        + Explanation.bytes(array.bytes()));
+                        + PlanText.bytes(array.bytes()));
         line(
                 "<rect x=\"%d\" y=\"%d\" width=\"%.1f\" height=\"%.1f\" fill=\"#eaf1fb\" stroke=\"#34568b\"/>%n",
                 MARGIN, MARGIN, w, h);

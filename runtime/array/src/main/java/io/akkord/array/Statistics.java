@@ -4,7 +4,7 @@ import io.akkord.array.expr.Cumulating;
 import io.akkord.array.expr.Expressions;
 import io.akkord.array.expr.Joining;
 import io.akkord.array.expr.Node;
-import io.akkord.array.expr.Ordering;
+import io.akkord.array.expr.OrderStatistics;
 import io.akkord.array.kernel.Reduction;
 import java.util.Arrays;
 
@@ -40,7 +40,7 @@ public sealed interface Statistics extends ArrayOperand permits Chunked {
 
     /** In order along an axis, which becomes one chunk; NaNs last. */
     default Chunked sort(int axis) {
-        return Chunked.of(Ordering.sort(node(), along(axis)));
+        return Chunked.of(OrderStatistics.sort(node(), along(axis)));
     }
 
     /** The k greatest along an axis, the greatest first; the k least, the least first, if k is negative. */
@@ -49,7 +49,7 @@ public sealed interface Statistics extends ArrayOperand permits Chunked {
         if (k == 0 || Math.abs((long) k) > length) {
             throw new IllegalArgumentException("topk of " + k + " along axis " + axis + " of size " + length);
         }
-        return Chunked.of(Ordering.top(node(), Math.abs(k), along(axis), k > 0));
+        return Chunked.of(OrderStatistics.top(node(), Math.abs(k), along(axis), k > 0));
     }
 
     /**
@@ -58,7 +58,7 @@ public sealed interface Statistics extends ArrayOperand permits Chunked {
      */
     default Chunked percentile(double... percents) {
         requirePercents(percents);
-        return Chunked.of(Ordering.percentiles(node(), percents));
+        return Chunked.of(OrderStatistics.percentiles(node(), percents));
     }
 
     /**
@@ -68,7 +68,7 @@ public sealed interface Statistics extends ArrayOperand permits Chunked {
     default Chunked percentileAlong(int axis, double... percents) {
         requirePercents(percents);
         Node doubles = node().dtype() == DType.FLOAT ? Expressions.cast(node(), DType.DOUBLE) : node();
-        return Chunked.of(Ordering.percentiles(doubles, percents, along(axis)));
+        return Chunked.of(OrderStatistics.percentiles(doubles, percents, along(axis)));
     }
 
     private static void requirePercents(double... percents) {
@@ -97,7 +97,7 @@ public sealed interface Statistics extends ArrayOperand permits Chunked {
         if (edges.length < 2) {
             throw new IllegalArgumentException("a histogram needs two edges at least: " + Arrays.toString(edges));
         }
-        return Chunked.of(Ordering.histogram(node(), edges));
+        return Chunked.of(OrderStatistics.histogram(node(), edges));
     }
 
     /** As above, with so many intervals of one width. */
@@ -116,7 +116,7 @@ public sealed interface Statistics extends ArrayOperand permits Chunked {
         if (!node().dtype().isWhole()) {
             throw new IllegalArgumentException("bincount is of whole numbers, not of " + node().dtype());
         }
-        return Chunked.of(Ordering.bins(node(), length));
+        return Chunked.of(OrderStatistics.bins(node(), length));
     }
 
     /** The covariances of the columns of a matrix. */

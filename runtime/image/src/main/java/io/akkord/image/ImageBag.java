@@ -35,15 +35,15 @@ public final class ImageBag {
     private static final int QUALITY = 90;
     private static final Set<String> ENDINGS = Set.of("png", "jpg", "jpeg", "tif", "tiff", "bmp", "webp");
 
-    private final List<Source> sources;
+    private final List<ImageSource> sources;
     private final List<String> leftOut;
     private final Work work;
 
-    ImageBag(List<Source> sources, List<String> leftOut) {
+    ImageBag(List<ImageSource> sources, List<String> leftOut) {
         this(sources, leftOut, new Work(List.of(), MOST_PIXELS, OnDamage.FAIL));
     }
 
-    private ImageBag(List<Source> sources, List<String> leftOut, Work work) {
+    private ImageBag(List<ImageSource> sources, List<String> leftOut, Work work) {
         this.sources = List.copyOf(sources);
         this.leftOut = List.copyOf(leftOut);
         this.work = work;
@@ -60,7 +60,7 @@ public final class ImageBag {
 
     /** The images' files or names, in order. */
     public List<String> names() {
-        return sources.stream().map(Source::name).toList();
+        return sources.stream().map(ImageSource::name).toList();
     }
 
     /** The files beside them that were not taken: their names are not those of images that can be read. HEIC is such a one. */
@@ -117,11 +117,11 @@ public final class ImageBag {
                 targets,
                 sources.stream()
                         .filter(source -> source.raster().isEmpty())
-                        .map(Source::name)
+                        .map(ImageSource::name)
                         .toList());
         List<Task<Processed<Saved>>> tasks = new ArrayList<>();
         for (int i = 0; i < sources.size(); i++) {
-            Source source = sources.get(i);
+            ImageSource source = sources.get(i);
             String target = targets.get(i);
             tasks.add(source.raster()
                     .map(raster -> Task.combine(
@@ -175,7 +175,7 @@ public final class ImageBag {
             Operation4<Work, String, Raster, S, Processed<T>> ofRaster,
             S setting) {
         List<Task<Processed<T>>> tasks = new ArrayList<>();
-        for (Source source : sources) {
+        for (ImageSource source : sources) {
             tasks.add(source.raster()
                     .map(raster -> Task.combine(
                             ofRaster, Task.literal(work), Task.literal(source.name()), raster, Task.literal(setting)))

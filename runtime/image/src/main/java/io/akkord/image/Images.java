@@ -22,12 +22,12 @@ public final class Images {
      * @throws io.akkord.image.raster.ImageException if there is no image
      */
     public static ImageBag files(String... filesFoldersOrGlobs) {
-        List<Source> sources = new ArrayList<>();
+        List<ImageSource> sources = new ArrayList<>();
         List<String> leftOut = new ArrayList<>();
         for (String text : filesFoldersOrGlobs) {
             ImagePaths found = ImagePaths.of(text);
             LeftOut.say(text, found.leftOut());
-            found.images().forEach(path -> sources.add(Source.file(path)));
+            found.images().forEach(path -> sources.add(ImageSource.file(path)));
             leftOut.addAll(found.leftOut());
         }
         return new ImageBag(sources, leftOut);
@@ -35,8 +35,8 @@ public final class Images {
 
     /** The results of tasks, under names that tell them apart, in the order of the map. */
     public static ImageBag of(Map<String, Task<Raster>> rasters) {
-        List<Source> sources = new ArrayList<>();
-        rasters.forEach((name, raster) -> sources.add(new Source(name, Optional.of(raster))));
+        List<ImageSource> sources = new ArrayList<>();
+        rasters.forEach((name, raster) -> sources.add(new ImageSource(name, Optional.of(raster))));
         return new ImageBag(sources, List.of());
     }
 

@@ -8,10 +8,10 @@ import io.akkord.core.supervisor.status.StateInspector;
 import io.akkord.core.worker.CoreInspector;
 import io.akkord.simulation.check.Invariant;
 import io.akkord.simulation.check.Violation;
-import io.akkord.simulation.cluster.Faults;
 import io.akkord.simulation.cluster.FinalChecks;
 import io.akkord.simulation.cluster.SimClient;
 import io.akkord.simulation.cluster.SimCoordinator;
+import io.akkord.simulation.cluster.SimFaults;
 import io.akkord.simulation.cluster.SimSupervisor;
 import io.akkord.simulation.cluster.SimWorker;
 import io.akkord.simulation.cluster.World;
@@ -64,7 +64,7 @@ final class FaultyRun {
             world.addWorker();
         }
         new SimClient(world).start();
-        new Faults(world).start();
+        new SimFaults(world).start();
         runUntilEnd();
         messagesToTheEnd = world.network().carried();
         SimCoordinator last = world.coordinator();

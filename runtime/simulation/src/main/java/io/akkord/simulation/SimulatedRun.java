@@ -17,7 +17,7 @@ import io.akkord.simulation.cluster.SimWorker;
 import io.akkord.simulation.cluster.World;
 import io.akkord.simulation.engine.Dice;
 import io.akkord.simulation.engine.RunReport;
-import io.akkord.simulation.engine.Statistics;
+import io.akkord.simulation.engine.TaskStatistics;
 import io.akkord.simulation.scenario.ClusterSpec;
 import io.akkord.simulation.scenario.Plan;
 import io.akkord.simulation.scenario.Troubles;
@@ -138,7 +138,7 @@ public final class SimulatedRun {
             peak = Math.max(peak, worker.port().results().peak());
             spilled += worker.port().results().spilled();
         }
-        Statistics statistics = world.statistics();
+        TaskStatistics statistics = world.statistics();
         return new RunReport(
                 world.journal().rules().recordedCount(),
                 statistics.lastEnd(),

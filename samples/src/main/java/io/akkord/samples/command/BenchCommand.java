@@ -11,7 +11,7 @@ import io.akkord.samples.bench.MergeCommand;
 import io.akkord.samples.bench.RsdsCommand;
 import io.akkord.samples.bench.SpillCommand;
 import io.akkord.samples.bench.StartupCommand;
-import io.akkord.samples.bench.SubmitCommand;
+import io.akkord.samples.bench.SubmitBenchCommand;
 import io.akkord.samples.bench.TransferCommand;
 import io.akkord.samples.bench.TreeCommand;
 import io.akkord.samples.bench.array.ArrayBenchCommand;
@@ -38,7 +38,7 @@ final class BenchCommand implements Runnable {
                 .add("tree", () -> new TreeCommand(terminal))
                 .add("rsds", () -> new RsdsCommand(terminal))
                 .add("taskbench", () -> new TaskBenchCommand(terminal))
-                .add("submit", () -> new SubmitCommand(terminal))
+                .add("submit", () -> new SubmitBenchCommand(terminal))
                 .add("latency", () -> new LatencyCommand(terminal))
                 .add("graphs", () -> new GraphsCommand(terminal))
                 .add("transfer", () -> new TransferCommand(terminal))

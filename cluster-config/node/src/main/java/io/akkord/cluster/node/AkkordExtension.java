@@ -102,7 +102,8 @@ public final class AkkordExtension implements Extension {
         if (!plan.is(Role.WORKER)) {
             return run(system, plan.settings(), actors, Optional.empty());
         }
-        SpillDirectory spill = SpillDirectory.open(plan.settings().storage().spill());
+        ProcessSpillDirectory spill =
+                ProcessSpillDirectory.open(plan.settings().storage().spill());
         NodeSettings settings = AkkordNode.withSpill(plan.settings(), spill);
         NodeActors.Host host = actors.host(settings, ProgramClasses.ofThisThread());
         system.getWhenTerminated().whenComplete((done, failure) -> {

@@ -22,7 +22,7 @@ import java.util.concurrent.CompletionStage;
 public final class AkkordNode implements AutoCloseable {
 
     private final NodePlan plan;
-    private final Optional<SpillDirectory> spill;
+    private final Optional<ProcessSpillDirectory> spill;
     private final Optional<NodeActors.Host> host;
     private final NodeLife life;
     private boolean closed;
@@ -31,7 +31,8 @@ public final class AkkordNode implements AutoCloseable {
         this.plan = plan;
         boolean worker = plan.is(Role.WORKER);
         this.spill = worker
-                ? Optional.of(SpillDirectory.open(plan.settings().storage().spill()))
+                ? Optional.of(
+                        ProcessSpillDirectory.open(plan.settings().storage().spill()))
                 : Optional.empty();
         NodeSettings settings =
                 spill.map(directory -> withSpill(plan.settings(), directory)).orElse(plan.settings());
@@ -147,10 +148,10 @@ public final class AkkordNode implements AutoCloseable {
         host.ifPresent(NodeActors.Host::announceClose);
         life.end();
         host.ifPresent(NodeActors.Host::close);
-        spill.ifPresent(SpillDirectory::close);
+        spill.ifPresent(ProcessSpillDirectory::close);
     }
 
-    static NodeSettings withSpill(NodeSettings settings, SpillDirectory spill) {
+    static NodeSettings withSpill(NodeSettings settings, ProcessSpillDirectory spill) {
         NodeSettings.Storage all = settings.storage();
         return new NodeSettings(
                 settings.coordinator(),

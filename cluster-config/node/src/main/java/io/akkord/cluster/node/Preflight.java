@@ -1,7 +1,7 @@
 package io.akkord.cluster.node;
 
 import io.akkord.actors.node.NodeSettings.Storage;
-import io.akkord.cluster.settings.FileNames;
+import io.akkord.cluster.settings.FileNameEncoding;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.Role;
 import io.akkord.cluster.settings.SettingsReader;
@@ -38,7 +38,7 @@ final class Preflight {
     static void check(NodePlan plan) {
         Storage storage = plan.settings().storage();
         if (plan.is(Role.COORDINATOR) || plan.is(Role.WORKER)) {
-            FileNames.requireKnown(plan.directory());
+            FileNameEncoding.requireKnown(plan.directory());
         }
         if (!plan.isAlone()) {
             plan.settings().transfer().handshake().prepare();

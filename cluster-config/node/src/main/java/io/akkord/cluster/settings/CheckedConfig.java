@@ -63,7 +63,7 @@ final class CheckedConfig {
         try {
             return Path.of(value).toAbsolutePath().normalize();
         } catch (InvalidPathException e) {
-            throw new SettingsException(refuse(setting).getMessage() + FileNames.advice(value));
+            throw new SettingsException(refuse(setting).getMessage() + FileNameEncoding.advice(value));
         }
     }
 

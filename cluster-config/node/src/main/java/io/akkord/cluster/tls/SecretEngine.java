@@ -1,7 +1,7 @@
 package io.akkord.cluster.tls;
 
 import io.akkord.execution.handshake.ClusterSecret;
-import io.akkord.execution.handshake.Refusals;
+import io.akkord.execution.handshake.RefusalLog;
 import io.akkord.execution.handshake.SecretExchange;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -104,7 +104,7 @@ public final class SecretEngine extends PlainEngine {
 
     private void refused(IOException why) {
         if (!getUseClientMode()) {
-            Refusals.log("a program that connected to the port for control messages", why);
+            RefusalLog.log("a program that connected to the port for control messages", why);
         }
     }
 

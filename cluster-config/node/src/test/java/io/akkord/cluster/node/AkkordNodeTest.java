@@ -165,8 +165,8 @@ class AkkordNodeTest {
         Path dead = Files.createDirectories(directory.resolve(mine.replaceAll("[^-]+$", "earlier")));
         Path elsewhere = Files.createDirectories(directory.resolve("othermachine-1-earlier"));
         Files.writeString(dead.resolve("result"), "left over");
-        try (SpillDirectory one = SpillDirectory.open(directory);
-                SpillDirectory other = SpillDirectory.open(directory)) {
+        try (ProcessSpillDirectory one = ProcessSpillDirectory.open(directory);
+                ProcessSpillDirectory other = ProcessSpillDirectory.open(directory)) {
             assertThat(dead).doesNotExist();
             assertThat(elsewhere).isDirectory();
             assertThat(one.path()).isDirectory().isNotEqualTo(other.path());

@@ -40,13 +40,14 @@ class SurroundingsTest {
 
     @Test
     void aFolderWhoseNameTheLocaleCannotWriteIsRecognised() {
-        assertThat(FileNames.isMisread("/home/M??ller", StandardCharsets.US_ASCII))
+        assertThat(FileNameEncoding.isMisread("/home/M??ller", StandardCharsets.US_ASCII))
                 .isTrue();
-        assertThat(FileNames.isMisread("/home/M\uFFFDller", StandardCharsets.US_ASCII))
+        assertThat(FileNameEncoding.isMisread("/home/M\uFFFDller", StandardCharsets.US_ASCII))
                 .isTrue();
-        assertThat(FileNames.isMisread("/home/Miller", StandardCharsets.US_ASCII))
+        assertThat(FileNameEncoding.isMisread("/home/Miller", StandardCharsets.US_ASCII))
                 .isFalse();
-        assertThat(FileNames.isMisread("/home/why?", StandardCharsets.UTF_8)).isFalse();
+        assertThat(FileNameEncoding.isMisread("/home/why?", StandardCharsets.UTF_8))
+                .isFalse();
     }
 
     @Test

@@ -70,7 +70,7 @@ public final class AllowList {
 
     /** Whether any entry speaks of the class, so that it may be loaded (not initialised) to look at its methods. */
     public boolean mayLoad(String className) {
-        return permitsValue(className) || methodClasses.contains(className) || Arithmetic.hasClass(className);
+        return permitsValue(className) || methodClasses.contains(className) || HarmlessMethods.hasClass(className);
     }
 
     /** Whether objects of the class may be made from bytes, and called if they are operations. */
@@ -99,7 +99,7 @@ public final class AllowList {
         }
         boolean allPublic = Modifier.isPublic(modifiers) && isPublic(owner);
         return (hasPackage(className) && (lambda || allPublic))
-                || (allPublic && Arithmetic.hasMethod(className, method));
+                || (allPublic && HarmlessMethods.hasMethod(className, method));
     }
 
     /** The refusal of a method: what was asked for and which entry would allow it. */

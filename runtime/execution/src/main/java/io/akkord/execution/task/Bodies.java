@@ -93,7 +93,7 @@ final class Bodies {
     }
 
     /** Several steps, each on the result of the one before. */
-    record Fused(Step[] steps, ValueCodec codec) implements TaskBody {
+    record Fused(FusedStep[] steps, ValueCodec codec) implements TaskBody {
 
         @Override
         public @Nullable Object run(byte[] literals, @Nullable Object[] inputs) throws Throwable {

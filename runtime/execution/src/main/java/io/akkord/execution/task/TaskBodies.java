@@ -105,16 +105,16 @@ public final class TaskBodies {
         };
     }
 
-    private Step[] steps(OperationSpec fused) {
-        return Arrays.stream(fused.steps()).mapToObj(this::step).toArray(Step[]::new);
+    private FusedStep[] steps(OperationSpec fused) {
+        return Arrays.stream(fused.steps()).mapToObj(this::step).toArray(FusedStep[]::new);
     }
 
-    private Step step(int row) {
+    private FusedStep step(int row) {
         OperationSpec spec = row(row).spec;
         return switch (spec.kind()) {
-            case CALL -> new Step(spec.kind(), resolver.resolve(spec), codec);
-            case FOLD -> new Step(spec.kind(), requireTwo(resolver.resolve(spec)), codec);
-            default -> new Step(spec.kind(), null, codec);
+            case CALL -> new FusedStep(spec.kind(), resolver.resolve(spec), codec);
+            case FOLD -> new FusedStep(spec.kind(), requireTwo(resolver.resolve(spec)), codec);
+            default -> new FusedStep(spec.kind(), null, codec);
         };
     }
 

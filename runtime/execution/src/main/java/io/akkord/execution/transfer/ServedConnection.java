@@ -3,7 +3,7 @@ package io.akkord.execution.transfer;
 import io.akkord.execution.handshake.Connection;
 import io.akkord.execution.handshake.Handshake;
 import io.akkord.execution.handshake.NotAdmittedException;
-import io.akkord.execution.handshake.Refusals;
+import io.akkord.execution.handshake.RefusalLog;
 import io.akkord.execution.value.EncodedValue;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -46,7 +46,7 @@ final class ServedConnection {
             socket.setSoTimeout(IDLE_MILLIS);
             serve(agreed);
         } catch (NotAdmittedException | SSLException e) {
-            Refusals.log(socket.getRemoteSocketAddress(), e);
+            RefusalLog.log(socket.getRemoteSocketAddress(), e);
         } catch (EOFException | SocketException e) {
             log.debug("transfer connection of {} was ended: {}", socket.getRemoteSocketAddress(), e.toString());
         } catch (IOException e) {

@@ -102,7 +102,7 @@ final class Wire {
         if (length < 0 || length > most) {
             throw new ProtocolException("a response of " + length + " bytes");
         }
-        Body body = new Body(in, (int) length);
+        ResponseBody body = new ResponseBody(in, (int) length);
         if (status != FOUND) {
             String text = new String(checked(body, in, (int) length, Intake::bytes), StandardCharsets.UTF_8);
             return new Answer<>(status, null, text);
@@ -110,7 +110,8 @@ final class Wire {
         return new Answer<>(status, checked(body, in, (int) length, intake), "");
     }
 
-    private static <T> T checked(Body body, DataInputStream in, int length, Intake<T> intake) throws IOException {
+    private static <T> T checked(ResponseBody body, DataInputStream in, int length, Intake<T> intake)
+            throws IOException {
         T taken;
         try {
             taken = intake.take(body, length);
@@ -122,7 +123,7 @@ final class Wire {
         return taken;
     }
 
-    private static void check(Body body, DataInputStream in, int length) throws IOException {
+    private static void check(ResponseBody body, DataInputStream in, int length) throws IOException {
         if (body.checksum() != in.readInt()) {
             throw new ProtocolException("the checksum of " + length + " bytes is not the one announced");
         }

@@ -3,7 +3,7 @@ package io.akkord.execution.value;
 import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
 import io.akkord.execution.value.bean.BeanTypes;
 import io.akkord.execution.value.bean.Cbor;
-import io.akkord.execution.value.bean.Refusals;
+import io.akkord.execution.value.bean.RefusedClasses;
 import io.akkord.execution.value.type.UndecodableException;
 import io.akkord.execution.value.type.Unencodable;
 import java.io.IOException;
@@ -92,7 +92,7 @@ final class BeanForm {
                 && !type.isRecord()
                 && !type.isPrimitive()
                 && !Modifier.isAbstract(type.getModifiers())
-                && Refusals.reason(type).isEmpty();
+                && RefusedClasses.reason(type).isEmpty();
     }
 
     private static String firstLine(Throwable e) {

@@ -2,7 +2,7 @@ package io.akkord.execution.value;
 
 import io.akkord.execution.naming.StableNames;
 import io.akkord.execution.value.bean.BeanTypes;
-import io.akkord.execution.value.bean.Refusals;
+import io.akkord.execution.value.bean.RefusedClasses;
 import io.akkord.execution.value.type.Fitting;
 import io.akkord.execution.value.type.Instances;
 import io.akkord.execution.value.type.UndecodableException;
@@ -63,7 +63,7 @@ final class FieldForm {
                 setters[i] = lookup.unreflectSetter(fields.get(i)).asType(SETTER);
             }
         } catch (IllegalAccessException | InaccessibleObjectException e) {
-            throw new Unencodable(Refusals.closed(type));
+            throw new Unencodable(RefusedClasses.closed(type));
         }
         this.elements = fields.stream().map(BeanTypes::plainElement).toArray(Class<?>[]::new);
         this.instances = Instances.of(type);
@@ -77,7 +77,7 @@ final class FieldForm {
     private static List<Field> fields(Class<?> type) {
         List<Field> all = new ArrayList<>();
         for (Class<?> each = type; each != null && each != Object.class; each = each.getSuperclass()) {
-            if (Refusals.isJdk(each)) {
+            if (RefusedClasses.isJdk(each)) {
                 throw new Unencodable(type.getName() + " cannot be encoded, because it extends " + each.getName()
                         + "; pass a record of the values that the operation needs");
             }

@@ -1,6 +1,6 @@
 package io.akkord.execution.value;
 
-import io.akkord.execution.value.bean.Refusals;
+import io.akkord.execution.value.bean.RefusedClasses;
 import io.akkord.execution.value.type.Unencodable;
 import java.time.ZoneId;
 import java.util.HashMap;
@@ -46,7 +46,7 @@ final class Forms {
         @Nullable
         Form ofKind(Class<?> type) {
             return byKind.keySet().stream()
-                    .filter(kind -> kind.isAssignableFrom(type) && Refusals.isJdk(type))
+                    .filter(kind -> kind.isAssignableFrom(type) && RefusedClasses.isJdk(type))
                     .findFirst()
                     .map(byKind::get)
                     .orElse(null);
@@ -133,7 +133,7 @@ final class Forms {
         if (ofKind != null) {
             return ofKind;
         }
-        return Refusals.reason(type)
+        return RefusedClasses.reason(type)
                 .<Form>map(reason -> (out, value) -> {
                     throw new Unencodable(reason);
                 })

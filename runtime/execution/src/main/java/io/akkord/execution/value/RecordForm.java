@@ -1,7 +1,7 @@
 package io.akkord.execution.value;
 
 import io.akkord.execution.naming.StableNames;
-import io.akkord.execution.value.bean.Refusals;
+import io.akkord.execution.value.bean.RefusedClasses;
 import io.akkord.execution.value.type.Fitting;
 import io.akkord.execution.value.type.UndecodableException;
 import io.akkord.execution.value.type.Unencodable;
@@ -54,7 +54,7 @@ final class RecordForm {
                     .asType(MethodType.genericMethodType(components.length))
                     .asSpreader(Object[].class, components.length);
         } catch (ReflectiveOperationException e) {
-            throw new Unencodable(Refusals.closed(type));
+            throw new Unencodable(RefusedClasses.closed(type));
         }
         this.shape = shape(names, declared);
     }

@@ -111,7 +111,7 @@ public class Seams {
     }
 
     /** A link's end. */
-    public <O, I> LinkEnd<O, I> link(int window, LinkEnd.Transmit<O> transmit) {
-        return new LinkEnd<>(window, transmit);
+    public <O, I> SimLinkEnd<O, I> link(int window, SimLinkEnd.Transmit<O> transmit) {
+        return new SimLinkEnd<>(window, transmit);
     }
 }

@@ -41,7 +41,7 @@ final class SimCode {
     void start(Runnable restartWorkers) {
         if (upgrades) {
             world.time().after(dice.nanos(world.plan().faultsUntil() / 4), () -> {
-                Trace.log(world, () -> "upgrade");
+                SimTrace.log(world, () -> "upgrade");
                 upgraded = true;
                 restartWorkers.run();
                 accept();

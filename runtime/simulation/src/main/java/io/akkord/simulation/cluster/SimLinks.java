@@ -28,10 +28,10 @@ final class SimLinks {
     private static final class Link {
         final int worker;
         final WorkerInfo info;
-        final LinkEnd<ToWorker, ToSupervisor> end;
+        final SimLinkEnd<ToWorker, ToSupervisor> end;
         boolean stirred;
 
-        Link(int worker, WorkerInfo info, LinkEnd<ToWorker, ToSupervisor> end) {
+        Link(int worker, WorkerInfo info, SimLinkEnd<ToWorker, ToSupervisor> end) {
             this.worker = worker;
             this.info = info;
             this.end = end;
@@ -66,7 +66,7 @@ final class SimLinks {
         return links.containsKey(worker);
     }
 
-    private LinkEnd<ToWorker, ToSupervisor> end(WorkerInfo info) {
+    private SimLinkEnd<ToWorker, ToSupervisor> end(WorkerInfo info) {
         SimWorker to = java.util.Objects.requireNonNull(world.worker(info.workerId()));
         long epoch = scheduler.epoch();
         return world.seams().link(WINDOW, (number, content, acknowledged) -> {
@@ -86,7 +86,7 @@ final class SimLinks {
             require(Invariant.NO_ERROR, false, () -> "a message to worker " + worker + " without a link: " + message);
             return;
         }
-        Trace.log(world, () -> "to " + link.info.workerId() + "#" + worker + ": " + Trace.show(message));
+        SimTrace.log(world, () -> "to " + link.info.workerId() + "#" + worker + ": " + SimTrace.show(message));
         link.end.send(message);
         stir(link);
     }

@@ -18,10 +18,10 @@ final class SimPeers {
 
     private static final class Link {
         final long incarnation;
-        final LinkEnd<ToPeer, ToPeer> end;
+        final SimLinkEnd<ToPeer, ToPeer> end;
         boolean stirred;
 
-        Link(long incarnation, LinkEnd<ToPeer, ToPeer> end) {
+        Link(long incarnation, SimLinkEnd<ToPeer, ToPeer> end) {
             this.incarnation = incarnation;
             this.end = end;
         }
@@ -96,7 +96,7 @@ final class SimPeers {
     }
 
     private void received(String from, ToPeer message) {
-        Trace.log(world, () -> worker.id() + " from " + from + ": " + Trace.show(message));
+        SimTrace.log(world, () -> worker.id() + " from " + from + ": " + SimTrace.show(message));
         world.noteMessage(message);
         ToPeer whispered = world.seams().whispered(from, message);
         if (whispered != null) {

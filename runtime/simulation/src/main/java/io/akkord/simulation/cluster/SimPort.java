@@ -28,18 +28,18 @@ public final class SimPort implements WorkerPort {
     private final World world;
     private final SimWorker worker;
     private final SimSlots slots;
-    private final ResultStore results;
+    private final SimResultStore results;
     private final List<OperationSpec> operations = new ArrayList<>();
 
     SimPort(World world, SimWorker worker) {
         this.world = world;
         this.worker = worker;
-        this.results = new ResultStore(
+        this.results = new SimResultStore(
                 world.plan().cluster().memoryBytes(), world.plan().inlineLimit());
         this.slots = new SimSlots(world, worker, this);
     }
 
-    public ResultStore results() {
+    public SimResultStore results() {
         return results;
     }
 

@@ -184,7 +184,7 @@ final class SimSlots {
 
     /** Another process takes its place after a while, under another name. */
     private void kill() {
-        Trace.log(world, () -> worker.id() + " is killed by its task");
+        SimTrace.log(world, () -> worker.id() + " is killed by its task");
         worker.die();
         world.time().after(world.dice().nanos(Dice.SECOND), world::addWorker);
     }

@@ -139,7 +139,7 @@ public final class SimSupervisor {
     }
 
     private void received(int worker, ToSupervisor message) {
-        Trace.log(world, () -> "from #" + worker + ": " + Trace.show(message));
+        SimTrace.log(world, () -> "from #" + worker + ": " + SimTrace.show(message));
         world.noteMessage(message);
         ToSupervisor heard = world.seams().heard(truth, worker, message);
         if (heard != null) {
@@ -160,7 +160,7 @@ public final class SimSupervisor {
             carryOut(decision);
             return;
         }
-        decision.events().forEach(event -> Trace.log(world, () -> "decided " + Trace.show(event)));
+        decision.events().forEach(event -> SimTrace.log(world, () -> "decided " + SimTrace.show(event)));
         committing = true;
         if (!world.seams().waitsForCommit()) {
             instruct(decision);

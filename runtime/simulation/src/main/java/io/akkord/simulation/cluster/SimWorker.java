@@ -21,7 +21,7 @@ public final class SimWorker extends SimProcess {
     /** Completions gather over some flushes. */
     private static final int FLUSHES_WITH_A_SILENT_ONE = 4;
 
-    private record Link(long epoch, long registration, LinkEnd<ToSupervisor, ToWorker> end) {}
+    private record Link(long epoch, long registration, SimLinkEnd<ToSupervisor, ToWorker> end) {}
 
     private final World world;
     private final int number;
@@ -75,7 +75,7 @@ public final class SimWorker extends SimProcess {
     /** The actor system starts anew: links and everything in its mailboxes are gone. */
     void startSystem() {
         incarnation = world.time().now() + 1;
-        Trace.log(world, () -> id + " starts its system");
+        SimTrace.log(world, () -> id + " starts its system");
         lease.forget();
         peers = new SimPeers(world, this, incarnation);
         link = null;
@@ -102,7 +102,7 @@ public final class SimWorker extends SimProcess {
     private void leaveIfItMay() {
         Runnable left = whenLeft;
         if (left != null && link != null && core.mayLeave()) {
-            Trace.log(world, () -> id + " leaves");
+            SimTrace.log(world, () -> id + " leaves");
             if (!CoreInspector.hasGraph(core, World.GRAPH)) {
                 world.journal().rules().leftUnheard(id);
             }
@@ -235,7 +235,7 @@ public final class SimWorker extends SimProcess {
     }
 
     private void received(ToWorker message) {
-        Trace.log(world, () -> id + " takes " + Trace.show(message));
+        SimTrace.log(world, () -> id + " takes " + SimTrace.show(message));
         world.noteMessage(message);
         ToWorker taken = world.seams().taken(id, message);
         if (taken == null) {
@@ -249,7 +249,7 @@ public final class SimWorker extends SimProcess {
         core.received(World.GRAPH, taken);
     }
 
-    private LinkEnd<ToSupervisor, ToWorker> end(long epoch, long ofRegistration) {
+    private SimLinkEnd<ToSupervisor, ToWorker> end(long epoch, long ofRegistration) {
         return world.seams()
                 .link(
                         WINDOW,
@@ -269,7 +269,7 @@ public final class SimWorker extends SimProcess {
     }
 
     void toSupervisor(ToSupervisor message) {
-        Trace.log(world, () -> id + " says " + Trace.show(message));
+        SimTrace.log(world, () -> id + " says " + SimTrace.show(message));
         ToSupervisor said = world.seams().reported(id, message);
         if (link != null && said != null) {
             link.end().send(said);

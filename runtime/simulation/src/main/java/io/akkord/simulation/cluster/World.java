@@ -8,7 +8,7 @@ import io.akkord.simulation.check.Oracle;
 import io.akkord.simulation.check.Tasks;
 import io.akkord.simulation.engine.Dice;
 import io.akkord.simulation.engine.SimProcess;
-import io.akkord.simulation.engine.Statistics;
+import io.akkord.simulation.engine.TaskStatistics;
 import io.akkord.simulation.engine.VirtualTime;
 import io.akkord.simulation.scenario.Plan;
 import io.akkord.simulation.scenario.Trouble;
@@ -36,7 +36,7 @@ public final class World {
     private final Network network;
     private final FairNetwork transfers;
     private final SimJournal journal;
-    private final Statistics statistics;
+    private final TaskStatistics statistics;
     private final Blame blame;
     private final SimCode code;
     private final SimDeaths deaths = new SimDeaths(this);
@@ -62,7 +62,7 @@ public final class World {
         this.listener = options.listener();
         this.code = new SimCode(this);
         this.blame = new Blame(tasks);
-        this.statistics = new Statistics(time, tasks.size(), options.traced());
+        this.statistics = new TaskStatistics(time, tasks.size(), options.traced());
     }
 
     /**
@@ -153,7 +153,7 @@ public final class World {
         return journal;
     }
 
-    public Statistics statistics() {
+    public TaskStatistics statistics() {
         return statistics;
     }
 

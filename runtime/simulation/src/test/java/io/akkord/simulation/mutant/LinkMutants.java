@@ -2,8 +2,8 @@ package io.akkord.simulation.mutant;
 
 import io.akkord.core.link.LinkSender;
 import io.akkord.simulation.Mutant;
-import io.akkord.simulation.cluster.LinkEnd;
 import io.akkord.simulation.cluster.Seams;
+import io.akkord.simulation.cluster.SimLinkEnd;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -24,8 +24,8 @@ final class LinkMutants {
 
     private static final class NeverResent extends Seams {
         @Override
-        public <O, I> LinkEnd<O, I> link(int window, LinkEnd.Transmit<O> transmit) {
-            return new LinkEnd<>(window, transmit) {
+        public <O, I> SimLinkEnd<O, I> link(int window, SimLinkEnd.Transmit<O> transmit) {
+            return new SimLinkEnd<>(window, transmit) {
                 @Override
                 protected List<LinkSender.Numbered<O>> overdue(long now) {
                     return List.of();
@@ -36,8 +36,8 @@ final class LinkMutants {
 
     private static final class Repeated extends Seams {
         @Override
-        public <O, I> LinkEnd<O, I> link(int window, LinkEnd.Transmit<O> transmit) {
-            return new LinkEnd<>(window, transmit) {
+        public <O, I> SimLinkEnd<O, I> link(int window, SimLinkEnd.Transmit<O> transmit) {
+            return new SimLinkEnd<>(window, transmit) {
                 @Override
                 protected List<I> receive(long number, I content, long acknowledged, long now) {
                     List<I> inOrder = super.receive(number, content, acknowledged, now);
@@ -49,8 +49,8 @@ final class LinkMutants {
 
     private static final class Unordered extends Seams {
         @Override
-        public <O, I> LinkEnd<O, I> link(int window, LinkEnd.Transmit<O> transmit) {
-            return new LinkEnd<>(window, transmit) {
+        public <O, I> SimLinkEnd<O, I> link(int window, SimLinkEnd.Transmit<O> transmit) {
+            return new SimLinkEnd<>(window, transmit) {
                 private final Set<Long> seen = new HashSet<>();
 
                 @Override
@@ -64,16 +64,16 @@ final class LinkMutants {
 
     private static final class Early extends Seams {
         @Override
-        public <O, I> LinkEnd<O, I> link(int window, LinkEnd.Transmit<O> transmit) {
-            return new LinkEnd<>(
+        public <O, I> SimLinkEnd<O, I> link(int window, SimLinkEnd.Transmit<O> transmit) {
+            return new SimLinkEnd<>(
                     window, (number, content, acknowledged) -> transmit.frame(number, content, acknowledged + 1));
         }
     }
 
     private static final class Silent extends Seams {
         @Override
-        public <O, I> LinkEnd<O, I> link(int window, LinkEnd.Transmit<O> transmit) {
-            return new LinkEnd<>(window, (number, content, acknowledged) -> {
+        public <O, I> SimLinkEnd<O, I> link(int window, SimLinkEnd.Transmit<O> transmit) {
+            return new SimLinkEnd<>(window, (number, content, acknowledged) -> {
                 if (number > 0) {
                     transmit.frame(number, content, acknowledged);
                 }

@@ -55,7 +55,7 @@ public final class MemoryCommand implements Callable<Integer> {
         try (ProcessCluster cluster = ProcessCluster.start(plan);
                 Session akkord = cluster.connect()) {
             akkord.submit(
-                            Columns.graph(Columns.WIDTH),
+                            TaskColumns.graph(TaskColumns.WIDTH),
                             GraphOptions.DEFAULT
                                     .withId(directory.name() + "-small")
                                     .withoutFusion())
@@ -64,12 +64,12 @@ public final class MemoryCommand implements Callable<Integer> {
                     .get();
             before = LiveBytes.of(cluster.coordinator().pid());
             akkord.submit(
-                    Columns.graph(tasks),
+                    TaskColumns.graph(tasks),
                     GraphOptions.DEFAULT.withId(directory.name()).withoutFusion());
             after = LiveBytes.of(cluster.coordinator().pid());
         }
         double perTask = (after - before) / (double) tasks;
-        double withoutEdges = perTask - BYTES_AN_EDGE * Columns.edges(tasks) / (double) tasks;
+        double withoutEdges = perTask - BYTES_AN_EDGE * TaskColumns.edges(tasks) / (double) tasks;
         terminal.say(String.format(
                 Locale.ROOT,
                 "%.1f bytes a task, %.1f without %d bytes an edge; in all %,d bytes before, %,d after",
@@ -83,7 +83,7 @@ public final class MemoryCommand implements Callable<Integer> {
                 Json.object()
                         .put("benchmark", "memory")
                         .put("tasks", tasks)
-                        .put("edges", Columns.edges(tasks))
+                        .put("edges", TaskColumns.edges(tasks))
                         .put("bytesBefore", before)
                         .put("bytesAfter", after)
                         .put("bytesPerTask", perTask)

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
             "Seconds run from submit, with compilation, to the result at the client: the first merge in fresh processes"
                     + " (cold), and the median of the runs after the warm-up."
         })
-public final class MergeCommand extends GraphCommand {
+public final class MergeCommand extends GraphBenchCommand {
 
     @Option(names = "--tasks", description = "Tiny tasks of a graph. Default: ${DEFAULT-VALUE}.")
     private int tasks = 100_000;

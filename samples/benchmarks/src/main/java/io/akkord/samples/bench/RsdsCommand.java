@@ -18,7 +18,7 @@ import picocli.CommandLine.Option;
             "By default tasks take no time and give 8 bytes, so that what is measured is the runtime; --times 1 --sizes 1"
                     + " for the run times and sizes of the suite."
         })
-public final class RsdsCommand extends GraphCommand {
+public final class RsdsCommand extends GraphBenchCommand {
 
     @Option(
             names = "--graph",

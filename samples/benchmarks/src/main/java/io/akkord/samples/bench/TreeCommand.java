@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
             "Measure binary trees of sums: 2^depth numbers, added in pairs again and again.",
             "Seconds run from submit, with compilation, to the result at the client."
         })
-public final class TreeCommand extends GraphCommand {
+public final class TreeCommand extends GraphBenchCommand {
 
     private static final int DEEPEST = 24;
 

@@ -46,7 +46,12 @@ class CommandsTest {
     @Test
     void aLargeGraphIsTimedFromItsTasksToItsEnd() {
         int code = terminal.run(
-                SubmitCommand::new, "--tasks=3000", "--workers=0", "--warm-seconds=0", "--json", "--runs-in=" + folder);
+                SubmitBenchCommand::new,
+                "--tasks=3000",
+                "--workers=0",
+                "--warm-seconds=0",
+                "--json",
+                "--runs-in=" + folder);
 
         assertThat(code).isEqualTo(ExitCode.OK);
         assertThat(terminal.data())

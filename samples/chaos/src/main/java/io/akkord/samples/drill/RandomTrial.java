@@ -3,8 +3,8 @@ package io.akkord.samples.drill;
 import io.akkord.Akkord;
 import io.akkord.api.Graph;
 import io.akkord.api.Session;
+import io.akkord.samples.search.Evaluation;
 import io.akkord.samples.search.Halving;
-import io.akkord.samples.search.Trial;
 import java.util.Map;
 import java.util.SplittableRandom;
 
@@ -13,7 +13,7 @@ import java.util.SplittableRandom;
  *
  * @param trace what a try leaves
  */
-public record RandomTrial(int candidates, Trace trace) implements Trial, DrillWork {
+public record RandomTrial(int candidates, Trace trace) implements Evaluation, DrillWork {
 
     /** Tells a candidate's tries from each other. */
     private static final int ROUND = 1_000_000;

@@ -14,17 +14,17 @@ public final class Halving {
     private Halving() {}
 
     /** The best of the candidates from 0 up. */
-    public static Task<Integer> best(Trial trial, int candidates) {
+    public static Task<Integer> best(Evaluation trial, int candidates) {
         return among(trial, IntStream.range(0, candidates).boxed().toList(), 1);
     }
 
     /** The best of some, tried with this effort first. */
-    public static Task<Integer> among(Trial trial, List<Integer> candidates, int effort) {
+    public static Task<Integer> among(Evaluation trial, List<Integer> candidates, int effort) {
         if (candidates.size() == 1) {
             return Task.literal(candidates.get(0));
         }
         List<Task<Double>> scores = candidates.stream()
-                .map(candidate -> Task.call(Trial::score, trial, candidate, effort)
+                .map(candidate -> Task.call(Evaluation::score, trial, candidate, effort)
                         .withKey("effort-" + effort + "-candidate-" + candidate))
                 .toList();
         Task<List<Integer>> better = Task.combine(Halving::better, Task.literal(candidates), Task.gather(scores));

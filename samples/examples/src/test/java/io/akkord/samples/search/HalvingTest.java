@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class HalvingTest {
 
     /** Near 70 is good; with little effort that is only seen roughly. */
-    record Hill() implements Trial {
+    record Hill() implements Evaluation {
 
         @Override
         public double score(int candidate, int effort) {

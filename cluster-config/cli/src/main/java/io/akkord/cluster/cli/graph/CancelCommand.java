@@ -35,7 +35,7 @@ public final class CancelCommand implements Callable<Integer> {
         try (ClusterAccess access = cluster.connect(context)) {
             Answers.status(access, graph.id());
             GraphStatus status = Answers.of(access.session().attach(graph.id()).cancel(reason));
-            GraphView.print(status, cluster.json(), context.terminal());
+            StatusView.print(status, cluster.json(), context.terminal());
             return ExitCode.OK;
         }
     }

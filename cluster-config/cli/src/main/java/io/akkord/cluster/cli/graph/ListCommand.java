@@ -32,11 +32,11 @@ public final class ListCommand implements Callable<Integer> {
                     .toList();
             Terminal terminal = context.terminal();
             if (cluster.json()) {
-                all.forEach(status -> terminal.data(GraphView.json(status)));
+                all.forEach(status -> terminal.data(StatusView.json(status)));
             } else if (all.isEmpty()) {
                 terminal.say("The cluster knows no graphs. Next: akkord submit JAR --main CLASS");
             } else {
-                terminal.data(GraphView.table(all));
+                terminal.data(StatusView.table(all));
             }
             return ExitCode.OK;
         }

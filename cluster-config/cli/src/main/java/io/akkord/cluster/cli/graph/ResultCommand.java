@@ -8,7 +8,7 @@ import io.akkord.cluster.cli.command.GraphArgument;
 import io.akkord.cluster.cli.command.UserClasses;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
-import io.akkord.cluster.cli.output.Values;
+import io.akkord.cluster.cli.output.ValueView;
 import io.akkord.cluster.node.ClusterAccess;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -84,9 +84,9 @@ public final class ResultCommand implements Callable<Integer> {
                     .data(Json.object()
                             .put("graph", graph.id().value())
                             .put("key", name)
-                            .putRaw("value", Values.json(value)));
+                            .putRaw("value", ValueView.json(value)));
         } else {
-            context.terminal().data(key.isEmpty() ? name + ": " + Values.text(value) : Values.text(value));
+            context.terminal().data(key.isEmpty() ? name + ": " + ValueView.text(value) : ValueView.text(value));
         }
     }
 }

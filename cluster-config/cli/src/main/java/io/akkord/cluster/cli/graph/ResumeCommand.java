@@ -48,8 +48,8 @@ public final class ResumeCommand implements Callable<Integer> {
             if (acceptChanged && !status.state().isFinal()) {
                 status = Answers.of(access.session().attach(graph.id()).acceptChanged(user()));
             }
-            GraphView.print(status, cluster.json(), context.terminal());
-            return GraphView.exitCode(status);
+            StatusView.print(status, cluster.json(), context.terminal());
+            return StatusView.exitCode(status);
         }
     }
 

@@ -29,7 +29,7 @@ public final class StatusCommand implements Callable<Integer> {
     public Integer call() {
         try (ClusterAccess access = cluster.connect(context)) {
             GraphStatus status = Answers.status(access, graph.id());
-            GraphView.print(status, cluster.json(), context.terminal());
+            StatusView.print(status, cluster.json(), context.terminal());
             return ExitCode.OK;
         }
     }

@@ -157,11 +157,11 @@ public final class SubmitCommand implements Callable<Integer> {
             for (GraphId graph : graphs) {
                 GraphStatus status = GraphWait.forEnd(access, graph, FOREVER, context.terminal());
                 if (cluster.json()) {
-                    context.terminal().data(GraphView.json(status));
+                    context.terminal().data(StatusView.json(status));
                 } else {
-                    context.terminal().say(GraphView.text(status));
+                    context.terminal().say(StatusView.text(status));
                 }
-                code = Math.max(code, GraphView.exitCode(status));
+                code = Math.max(code, StatusView.exitCode(status));
             }
         }
         return code;

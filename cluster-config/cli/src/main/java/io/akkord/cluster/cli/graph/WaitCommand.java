@@ -40,8 +40,8 @@ public final class WaitCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         try (ClusterAccess access = cluster.connect(context)) {
             GraphStatus status = GraphWait.forEnd(access, graph.id(), timeout, context.terminal());
-            GraphView.print(status, cluster.json(), context.terminal());
-            return GraphView.exitCode(status);
+            StatusView.print(status, cluster.json(), context.terminal());
+            return StatusView.exitCode(status);
         }
     }
 }

@@ -2,7 +2,7 @@ package io.akkord.cluster.cli.journal;
 
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.JournalOptions;
-import io.akkord.cluster.cli.graph.GraphView;
+import io.akkord.cluster.cli.graph.StatusView;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.Terminal;
@@ -56,7 +56,7 @@ final class JournalListCommand implements Callable<Integer> {
     }
 
     private static Json json(GraphPast past) {
-        return GraphView.counts(past.status())
+        return StatusView.counts(past.status())
                 .put("events", past.events())
                 .put("message", past.status().message());
     }

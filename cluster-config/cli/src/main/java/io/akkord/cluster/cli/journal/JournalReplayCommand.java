@@ -6,7 +6,7 @@ import io.akkord.api.GraphStatus;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.JournalOptions;
 import io.akkord.cluster.cli.command.StoredGraphArgument;
-import io.akkord.cluster.cli.graph.GraphView;
+import io.akkord.cluster.cli.graph.StatusView;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -117,7 +117,7 @@ final class JournalReplayCommand implements Callable<Integer> {
         long end = last(events);
         long millis = end == 0 ? 0 : events.get(events.size() - 1).wallMillis();
         if (options.json()) {
-            terminal.data(GraphView.counts(status)
+            terminal.data(StatusView.counts(status)
                     .put("at", end)
                     .put("storedMillis", millis)
                     .put("message", status.message())
@@ -128,7 +128,7 @@ final class JournalReplayCommand implements Callable<Integer> {
                                     .map(ReplayProof.Outcome::snapshotAt)
                                     .toList()));
         } else {
-            terminal.data(GraphView.text(status));
+            terminal.data(StatusView.text(status));
             terminal.data("after event    " + end + (end == 0 ? "" : ", stored " + Instant.ofEpochMilli(millis)));
             terminal.data("replay         " + (equal ? "equal" : "DIFFERENT")
                     + " from the beginning and from snapshots at "

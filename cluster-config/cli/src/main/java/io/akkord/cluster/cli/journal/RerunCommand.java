@@ -8,7 +8,7 @@ import io.akkord.cluster.cli.command.StoredGraphArgument;
 import io.akkord.cluster.cli.command.UserClasses;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
-import io.akkord.cluster.cli.output.Values;
+import io.akkord.cluster.cli.output.ValueView;
 import io.akkord.cluster.rerun.TaskRerun;
 import io.akkord.persistence.checkpoint.CheckpointStore;
 import io.akkord.persistence.replay.RunRecord;
@@ -104,7 +104,7 @@ public final class RerunCommand implements Callable<Integer> {
                             "the result differs from the recorded one: the operation is not pure, or its code has changed");
         }
         if (!options.json()) {
-            context.terminal().data(outcome.value() == null ? "null" : Values.text(outcome.value()));
+            context.terminal().data(outcome.value() == null ? "null" : ValueView.text(outcome.value()));
         }
         print(verdict, Json.object().put("digest", String.format("%08x", outcome.digest())), start);
         return outcome.isAsRecorded() ? ExitCode.OK : ExitCode.FAILED;

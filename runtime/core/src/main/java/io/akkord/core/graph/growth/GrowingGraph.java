@@ -38,7 +38,7 @@ public final class GrowingGraph {
     private final CompiledGraph graph;
     private final TableRows rows = new TableRows();
     private final BitSet growers = new BitSet();
-    /** What stands for the results of growing tasks, as {@link Source}s. */
+    /** What stands for the results of growing tasks, as {@link ValueSource}s. */
     private final Map<Integer, Long> standIns = new HashMap<>();
 
     private final Map<Integer, LateTask> late = new HashMap<>();
@@ -133,7 +133,7 @@ public final class GrowingGraph {
         SegmentDraft draft = new SegmentDraft(graph, rows);
         take(growth, numbers, draft);
         standIns.put(task, numbers.task(growth.outputs()[0]));
-        settle(Source.growthOf(task), draft);
+        settle(ValueSource.growthOf(task), draft);
         return draft.toNext();
     }
 
@@ -179,7 +179,7 @@ public final class GrowingGraph {
         int id = placed.size();
         for (long input : task.inputs) {
             long missed = follow(input);
-            if (!Source.isKnown(missed)) {
+            if (!ValueSource.isKnown(missed)) {
                 task.missing++;
                 waiting.computeIfAbsent(missed, any -> new IntList(2)).add(id);
             }
@@ -195,11 +195,11 @@ public final class GrowingGraph {
         if (task.name != null) {
             lateNames.add(task.name);
         }
-        return Source.late(id);
+        return ValueSource.late(id);
     }
 
     private static void hold(long source, SegmentDraft draft) {
-        if (Source.isKnown(source)) {
+        if (ValueSource.isKnown(source)) {
             draft.held().add((int) source);
         }
     }
@@ -227,7 +227,7 @@ public final class GrowingGraph {
                 continue;
             }
             long now = follow(source);
-            if (!Source.isKnown(now)) {
+            if (!ValueSource.isKnown(now)) {
                 waiting.merge(now, waiters, GrowingGraph::joined);
                 continue;
             }
@@ -242,7 +242,7 @@ public final class GrowingGraph {
                     }
                     placed.set(id, place(task, draft));
                     Arrays.stream(task.inputs).forEach(input -> draft.letGo().add((int) follow(input)));
-                    changed.add(Source.late(id));
+                    changed.add(ValueSource.late(id));
                 }
             }
         }
@@ -262,11 +262,11 @@ public final class GrowingGraph {
     private long follow(long from) {
         long at = from;
         while (true) {
-            if (Source.isKnown(at)) {
+            if (ValueSource.isKnown(at)) {
                 if (!growers.get((int) at)) {
                     return at;
                 }
-                at = Source.growthOf((int) at);
+                at = ValueSource.growthOf((int) at);
             }
             Long next = next(at);
             if (next == null) {
@@ -277,8 +277,8 @@ public final class GrowingGraph {
     }
 
     private @Nullable Long next(long missing) {
-        int number = Source.number(missing);
-        if (!Source.isLate(missing)) {
+        int number = ValueSource.number(missing);
+        if (!ValueSource.isLate(missing)) {
             return standIns.get(number);
         }
         int task = placed.get(number);
@@ -290,7 +290,7 @@ public final class GrowingGraph {
         return late.values().stream()
                 .flatMapToLong(task -> Arrays.stream(task.inputs))
                 .map(this::follow)
-                .filter(Source::isKnown)
+                .filter(ValueSource::isKnown)
                 .mapToInt(task -> (int) task)
                 .toArray();
     }
@@ -328,14 +328,16 @@ public final class GrowingGraph {
     private long lateNamed(String name) {
         return late.entrySet().stream()
                 .filter(entry -> name.equals(entry.getValue().name))
-                .mapToLong(entry -> Source.late(entry.getKey()))
+                .mapToLong(entry -> ValueSource.late(entry.getKey()))
                 .findFirst()
                 .orElseThrow();
     }
 
     private NamedTask found(long source, IntPredicate fails) {
         long value = follow(source);
-        return Source.isKnown(value) ? new NamedTask.Known((int) value) : new NamedTask.Late(firstFailed(value, fails));
+        return ValueSource.isKnown(value)
+                ? new NamedTask.Known((int) value)
+                : new NamedTask.Late(firstFailed(value, fails));
     }
 
     /** Looks through what is missing for a growing task that failed. */
@@ -344,11 +346,11 @@ public final class GrowingGraph {
         Set<Long> seen = new HashSet<>();
         while (!open.isEmpty()) {
             long source = follow(open.remove());
-            if (Source.isKnown(source) || !seen.add(source)) {
+            if (ValueSource.isKnown(source) || !seen.add(source)) {
                 continue;
             }
-            int number = Source.number(source);
-            if (!Source.isLate(source)) {
+            int number = ValueSource.number(source);
+            if (!ValueSource.isLate(source)) {
                 if (fails.test(number)) {
                     return OptionalInt.of(number);
                 }

@@ -70,7 +70,7 @@ public final class BeanTypes {
                 || type.getName().startsWith("java.time.")) {
             return Optional.empty();
         }
-        return Refusals.reason(type);
+        return RefusedClasses.reason(type);
     }
 
     /** Whether a field belongs to what an object is: not if it is transient, or Jackson is told to ignore it. */

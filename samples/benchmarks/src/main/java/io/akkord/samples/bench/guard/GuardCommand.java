@@ -65,11 +65,11 @@ public final class GuardCommand implements Callable<Integer> {
         Options.requireAtLeast("--warm-seconds", warmSeconds, 0);
         RunDirectory directory = run.directory("guard");
         terminal.say("guard  " + rounds + " rounds in this JVM   files: " + directory.path());
-        List<Verdict> verdicts = verdicts(measure(directory));
+        List<GuardVerdict> verdicts = verdicts(measure(directory));
         verdicts.forEach(this::tell);
         List<String> slower = verdicts.stream()
                 .filter(verdict -> verdict.isBelow(allow))
-                .map(Verdict::name)
+                .map(GuardVerdict::name)
                 .toList();
         if (slower.isEmpty()) {
             return ExitCode.OK;
@@ -107,11 +107,11 @@ public final class GuardCommand implements Callable<Integer> {
         return ratios;
     }
 
-    private static List<Verdict> verdicts(Map<String, List<Double>> ratios) {
+    private static List<GuardVerdict> verdicts(Map<String, List<Double>> ratios) {
         Properties recorded = recorded();
-        List<Verdict> verdicts = new ArrayList<>();
+        List<GuardVerdict> verdicts = new ArrayList<>();
         ratios.forEach((name, all) -> verdicts.add(
-                new Verdict(name, all, Double.parseDouble(Objects.requireNonNull(recorded.getProperty(name))))));
+                new GuardVerdict(name, all, Double.parseDouble(Objects.requireNonNull(recorded.getProperty(name))))));
         return verdicts;
     }
 
@@ -125,7 +125,7 @@ public final class GuardCommand implements Callable<Integer> {
         }
     }
 
-    private void tell(Verdict verdict) {
+    private void tell(GuardVerdict verdict) {
         terminal.say(String.format(
                 Locale.ROOT,
                 "%-16s %.2g of the calibration's rate, %.0f %% of the recorded %.2g (rounds from %.2g to %.2g)",

@@ -95,7 +95,7 @@ final class EfficiencySweep {
     }
 
     private Point point(long iterations, double seconds, double rate) {
-        double flops = tasks * new Kernel(Kernel.Kind.COMPUTE_BOUND, iterations, 0, 0, 1).flops();
+        double flops = tasks * new TaskKernel(TaskKernel.Kind.COMPUTE_BOUND, iterations, 0, 0, 1).flops();
         return new Point(iterations, seconds, seconds * cores / tasks * MICROS_A_SECOND, flops / seconds / rate, rate);
     }
 

@@ -15,7 +15,7 @@ public final class EmptyPoints {
     /** A stencil; its value is the number of its columns. */
     public static Task<Integer> stencil(int columns, int steps) {
         TaskBench graph = TaskBench.of(TaskBenchPattern.STENCIL_1D, columns, steps);
-        Kernel nothing = new Kernel(Kernel.Kind.EMPTY, 0, 0, 0, 1);
+        TaskKernel nothing = new TaskKernel(TaskKernel.Kind.EMPTY, 0, 0, 0, 1);
         return PointGraph.of(List.of(graph), nothing, SMALLEST_OUTPUT).counted();
     }
 }

@@ -44,13 +44,13 @@ final class PeakRate implements AutoCloseable {
         long started = System.nanoTime();
         List<Future<?>> running = new ArrayList<>();
         for (int i = 0; i < threads; i++) {
-            running.add(pool.submit(() -> sink = Kernel.compute(ITERATIONS)));
+            running.add(pool.submit(() -> sink = TaskKernel.compute(ITERATIONS)));
         }
         for (Future<?> each : running) {
             each.get();
         }
         double seconds = (System.nanoTime() - started) / NANOS_A_SECOND;
-        Kernel measured = new Kernel(Kernel.Kind.COMPUTE_BOUND, ITERATIONS, 0, 0, 1);
+        TaskKernel measured = new TaskKernel(TaskKernel.Kind.COMPUTE_BOUND, ITERATIONS, 0, 0, 1);
         return threads * measured.flops() / seconds;
     }
 

@@ -15,7 +15,8 @@ import java.util.List;
  * @param kernel what is computed
  * @param outputBytes length of the output, at least 16
  */
-public record Point(TaskBench graph, Kernel kernel, int outputBytes) implements Operation2<List<byte[]>, Long, byte[]> {
+public record Point(TaskBench graph, TaskKernel kernel, int outputBytes)
+        implements Operation2<List<byte[]>, Long, byte[]> {
 
     private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final int PAIR = 16;

@@ -18,7 +18,7 @@ public final class PointGraph {
         this.ends = ends;
     }
 
-    static PointGraph of(List<TaskBench> graphs, Kernel kernel, int outputBytes) {
+    static PointGraph of(List<TaskBench> graphs, TaskKernel kernel, int outputBytes) {
         List<Task<byte[]>> ends = new ArrayList<>();
         int points = 0;
         for (TaskBench graph : graphs) {

@@ -63,7 +63,7 @@ public final class TaskBenchCommand implements Callable<Integer> {
     private int outputBytes = 16;
 
     @Option(names = "--kernel", description = "empty, compute_bound, memory_bound or load_imbalance.")
-    private Kernel.Kind kernel = Kernel.Kind.COMPUTE_BOUND;
+    private TaskKernel.Kind kernel = TaskKernel.Kind.COMPUTE_BOUND;
 
     @Option(names = "--iterations", description = "Length of the kernel. Default: ${DEFAULT-VALUE}.")
     private long iterations = 64;
@@ -114,7 +114,7 @@ public final class TaskBenchCommand implements Callable<Integer> {
         Options.requireAtLeast("--output-bytes", outputBytes, 16);
         Options.requireAtLeast("--iterations", iterations, 0);
         Options.requireAtLeast("--scratch-bytes", scratchBytes, 2 * SAMPLES);
-        if (metg && kernel != Kernel.Kind.COMPUTE_BOUND) {
+        if (metg && kernel != TaskKernel.Kind.COMPUTE_BOUND) {
             throw new SettingsException("--metg measures by floating-point operations; give --kernel compute_bound");
         }
         if (imbalance < 0 || imbalance > 2) {
@@ -139,8 +139,8 @@ public final class TaskBenchCommand implements Callable<Integer> {
         return metg ? Math.min(longest, METG_WARM) : iterations;
     }
 
-    private Kernel kernel(long length) {
-        return new Kernel(kernel, length, imbalance, scratchBytes, SAMPLES);
+    private TaskKernel kernel(long length) {
+        return new TaskKernel(kernel, length, imbalance, scratchBytes, SAMPLES);
     }
 
     private Json measure(TaskBenchRuns bench) throws Exception {

@@ -49,7 +49,7 @@ final class TaskBenchRuns {
     }
 
     /** Runs once and checks the outcome; seconds. */
-    double run(Kernel kernel) throws Exception {
+    double run(TaskKernel kernel) throws Exception {
         PointGraph points = PointGraph.of(graphs, kernel, outputBytes);
         GraphOptions named = options.withId(name + "-" + ++runs);
         long started = System.nanoTime();
@@ -64,7 +64,7 @@ final class TaskBenchRuns {
     }
 
     /** Runs without measuring, until so many seconds have passed. */
-    void warm(Kernel kernel, int seconds) throws Exception {
+    void warm(TaskKernel kernel, int seconds) throws Exception {
         long started = System.nanoTime();
         do {
             run(kernel);

@@ -32,7 +32,7 @@ class GuardTest {
 
     @Test
     void theMedianOfTheRoundsIsComparedWithWhatWasRecorded() {
-        Verdict half = new Verdict("merge", List.of(9.0, 1.0, 2.0), 4);
+        GuardVerdict half = new GuardVerdict("merge", List.of(9.0, 1.0, 2.0), 4);
         assertThat(half.share()).isEqualTo(0.5);
         assertThat(half.isBelow(0.5)).isFalse();
         assertThat(half.isBelow(0.51)).isTrue();

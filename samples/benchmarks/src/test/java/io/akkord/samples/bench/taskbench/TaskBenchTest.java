@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class TaskBenchTest {
 
-    private static final Kernel EMPTY = new Kernel(Kernel.Kind.EMPTY, 0, 0, 1024, 16);
+    private static final TaskKernel EMPTY = new TaskKernel(TaskKernel.Kind.EMPTY, 0, 0, 1024, 16);
 
     @ParameterizedTest
     @EnumSource(TaskBenchPattern.class)
@@ -26,9 +26,9 @@ class TaskBenchTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Kernel.Kind.class)
-    void everyKernelRuns(Kernel.Kind kind) {
-        Kernel kernel = new Kernel(kind, 10, 1, 4096, 16);
+    @EnumSource(TaskKernel.Kind.class)
+    void everyKernelRuns(TaskKernel.Kind kind) {
+        TaskKernel kernel = new TaskKernel(kind, 10, 1, 4096, 16);
         PointGraph points = PointGraph.of(List.of(TaskBench.of(TaskBenchPattern.FFT, 8, 10)), kernel, 16);
         try (Session akkord = Akkord.inline()) {
             assertThat(akkord.compute(points.counted())).isEqualTo(8);

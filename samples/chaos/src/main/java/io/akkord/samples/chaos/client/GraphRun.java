@@ -40,7 +40,7 @@ public final class GraphRun implements Runnable {
 
     private final Session session;
     private final RandomGraph drawn;
-    private final Growth growth;
+    private final PiecewiseSubmission growth;
     private final Acknowledged acknowledged = new Acknowledged();
     private final long started = System.nanoTime();
     private volatile Stage stage = Stage.SUBMITTING;
@@ -52,7 +52,7 @@ public final class GraphRun implements Runnable {
     public GraphRun(Session session, RandomGraph drawn) {
         this.session = session;
         this.drawn = drawn;
-        this.growth = new Growth(session, drawn);
+        this.growth = new PiecewiseSubmission(session, drawn);
     }
 
     @Override

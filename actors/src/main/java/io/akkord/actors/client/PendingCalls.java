@@ -1,0 +1,75 @@
+package io.akkord.actors.client;
+
+import io.akkord.api.AkkordException;
+import io.akkord.api.GraphHandle;
+import io.akkord.api.Results;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+
+/**
+ * What callers of a session wait for, or take for done, and what an orderly end of the session owes them: the graphs of
+ * calls end with their callers, as nobody else can ask for their results; what was submitted to open graphs arrives. Safe
+ * for use by several threads.
+ */
+final class PendingCalls {
+
+    /** For the journal to hold it. */
+    private static final int END_SECONDS = 2;
+
+    private static final String CLOSED = "the session of its caller was closed";
+
+    private final Set<GraphHandle<?>> waiting = ConcurrentHashMap.newKeySet();
+    private final Map<Long, CompletableFuture<?>> sending = new ConcurrentHashMap<>();
+    private final AtomicLong sent = new AtomicLong();
+    private volatile boolean ended;
+
+    /**
+     * Waits for the result of a graph.
+     *
+     * @param accepted completes when its supervisor has it
+     */
+    <T> T result(GraphHandle<T> graph, CompletionStage<?> accepted) {
+        waiting.add(graph);
+        if (ended) {
+            graph.cancel(CLOSED);
+        }
+        try {
+            Results.await(accepted);
+            return Results.await(graph.result());
+        } catch (AkkordException e) {
+            if (Thread.currentThread().isInterrupted()) {
+                graph.cancel("its caller was interrupted");
+            }
+            throw e;
+        } finally {
+            waiting.remove(graph);
+        }
+    }
+
+    /** Something is on its way, and its sender goes on. */
+    void sending(CompletionStage<?> accepted) {
+        long number = sent.incrementAndGet();
+        sending.put(number, accepted.toCompletableFuture());
+        accepted.whenComplete((done, error) -> sending.remove(number));
+    }
+
+    /** Cancels what is waited for, and waits for what is on its way; completes when that is recorded, or after a while. */
+    CompletionStage<Void> end() {
+        if (ended) {
+            return CompletableFuture.completedFuture(null);
+        }
+        ended = true;
+        Stream<CompletableFuture<?>> cancelled =
+                waiting.stream().map(graph -> graph.cancel(CLOSED).toCompletableFuture());
+        return CompletableFuture.allOf(
+                        Stream.concat(cancelled, sending.values().stream()).toArray(CompletableFuture[]::new))
+                .completeOnTimeout(null, END_SECONDS, TimeUnit.SECONDS)
+                .exceptionally(gone -> null);
+    }
+}

@@ -1,0 +1,287 @@
+package io.akkord.actors.worker;
+
+import akka.actor.typed.ActorRef;
+import io.akkord.actors.membership.AwakeClock;
+import io.akkord.actors.protocol.WorkerCommand;
+import io.akkord.api.GraphId;
+import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.message.ToPeer;
+import io.akkord.core.message.ToSupervisor;
+import io.akkord.core.message.WorkerAddress;
+import io.akkord.core.space.SpaceLevel;
+import io.akkord.core.worker.state.RunningBody;
+import io.akkord.core.worker.state.TaskRow;
+import io.akkord.core.worker.state.WorkerPort;
+import io.akkord.execution.allow.NotAllowedException;
+import io.akkord.execution.result.Kept;
+import io.akkord.execution.result.ResultStore;
+import io.akkord.execution.transfer.Intake;
+import io.akkord.execution.transfer.TransferClient;
+import io.akkord.execution.transfer.TransferException;
+import io.akkord.execution.value.type.UndecodableException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** The dataflow's effects: messages through the attached actor, everything else through the host. */
+final class HostEffects implements WorkerPort {
+
+    /** So long nothing is fetched again from a worker that could not be reached. */
+    private static final long AVOIDED_NANOS = 30_000_000_000L;
+
+    private final WorkerHost host;
+    /** Workers from which a fetch has failed, as they could not be reached, with the time. */
+    private final Map<String, Long> notReached = new ConcurrentHashMap<>();
+
+    private volatile @Nullable WorkerShell shell;
+
+    HostEffects(WorkerHost host) {
+        this.host = host;
+    }
+
+    void attach(WorkerShell attached, ActorRef<WorkerCommand> self) {
+        shell = attached;
+    }
+
+    private WorkerShell shell() {
+        return Objects.requireNonNull(shell, "no worker actor is attached");
+    }
+
+    /** Sends what is due; from any thread. */
+    void send(Due due) {
+        WorkerShell attached = shell;
+        if (attached != null && due != Due.NOTHING) {
+            attached.send(due == Due.REPORT);
+        }
+    }
+
+    /** Takes what other nodes have sent; for slots that wait awake. */
+    void poll() {
+        WorkerShell attached = shell;
+        if (attached != null) {
+            attached.poll();
+        }
+    }
+
+    /** The slot sleeps, or has a task that takes longer than a moment. */
+    void stopPolling() {
+        WorkerShell attached = shell;
+        if (attached != null) {
+            attached.stopPolling();
+        }
+    }
+
+    /** Ends the worker's actor, whose node starts anew. */
+    void broken(Throwable why) {
+        WorkerShell attached = shell;
+        if (attached != null) {
+            attached.self().tell(new WorkerMessage.Broken(why));
+        }
+    }
+
+    @Override
+    public void toSupervisor(String graph, ToSupervisor message) {
+        shell().links().toSupervisor(graph, message);
+    }
+
+    @Override
+    public boolean hasRoomToSupervisor(String graph) {
+        return shell().links().hasRoomToSupervisor(graph);
+    }
+
+    @Override
+    public long nanos() {
+        return System.nanoTime();
+    }
+
+    @Override
+    public boolean isPaused() {
+        return host.results().isFull() || host.space().isAtLeast(SpaceLevel.NO_DISPATCH);
+    }
+
+    @Override
+    public boolean isCounted(String graph) {
+        return host.leases().isCertain(graph);
+    }
+
+    @Override
+    public void toPeer(String workerId, ToPeer message) {
+        shell().links().toPeer(workerId, message);
+    }
+
+    @Override
+    public Set<String> unreachable() {
+        long now = AwakeClock.nanoTime();
+        notReached.values().removeIf(at -> now - at > AVOIDED_NANOS);
+        Set<String> all = new HashSet<>(notReached.keySet());
+        all.addAll(shell().links().unanswered());
+        return all;
+    }
+
+    @Override
+    public void knowPeers(List<WorkerAddress> peers) {
+        shell().links().knowPeers(peers);
+    }
+
+    @Override
+    public long[] defineOperations(String graph, int first, List<OperationSpec> operations) {
+        return host.openBodies(graph).define(first, operations);
+    }
+
+    /** Has a task actor carry a run that a slot has; from any thread. */
+    void carry(BodyRun run) {
+        shell().carry(run);
+    }
+
+    @Override
+    public List<RunningBody> running(long leastMicros) {
+        List<RunningBody> running = new ArrayList<>();
+        long now = System.nanoTime();
+        for (BodyRun run : host.supply().assignment().runs()) {
+            long micros = (now - run.beganNanos()) / 1000;
+            if (!run.isReported() && run.endNanos() == 0 && micros >= leastMicros) {
+                running.add(new RunningBody(run.row(), micros));
+            }
+        }
+        return running;
+    }
+
+    @Override
+    public void stop(TaskRow row) {
+        for (BodyRun run : host.supply().assignment().runs()) {
+            if (run.row() == row) {
+                shell().stop(run, row);
+            }
+        }
+    }
+
+    @Override
+    public void retryLater(TaskRow row, long millis) {
+        shell().retryLater(row, millis);
+    }
+
+    @Override
+    public void fetch(String graph, int task, String workerId) {
+        ActorRef<WorkerCommand> self = shell().self();
+        WorkerAddress from = shell().links().peer(workerId);
+        if (from == null) {
+            self.tell(new WorkerMessage.InputUnavailable(graph, task, "worker " + workerId + " is not known"));
+            return;
+        }
+        answer(self, graph, task, () -> fetched(from, graph, task)
+                .whenComplete((fetched, error) -> note(workerId, error)));
+    }
+
+    private void note(String workerId, @Nullable Throwable error) {
+        if (error == null) {
+            notReached.remove(workerId);
+        } else if (cause(error) instanceof TransferException failure
+                && failure.reason() == TransferException.Reason.UNREACHABLE) {
+            notReached.put(workerId, AwakeClock.nanoTime());
+        }
+    }
+
+    /** What cannot be decoded here is kept as it came: the task that needs it fails with the reason. */
+    private CompletionStage<WorkerMessage> fetched(WorkerAddress from, String graph, int task) {
+        TransferClient client = host.transferClient();
+        return client.fetch(from.transferHost(), from.transferPort(), graph, task, Intake.value(host.codec()))
+                .thenApply(fetched -> keep(graph, task, fetched))
+                .exceptionallyCompose(error -> isUndecodable(error)
+                        ? client.fetch(from.transferHost(), from.transferPort(), graph, task)
+                                .thenApply(bytes -> keep(graph, task, bytes))
+                        : CompletableFuture.failedFuture(error));
+    }
+
+    private static boolean isUndecodable(Throwable error) {
+        return cause(error) instanceof UndecodableException || cause(error) instanceof NotAllowedException;
+    }
+
+    private static @Nullable Throwable cause(Throwable error) {
+        return error instanceof CompletionException ? error.getCause() : error;
+    }
+
+    private WorkerMessage keep(String graph, int task, Intake.Taken fetched) {
+        host.results().put(graph, task, Kept.shared(fetched.value()), fetched.size());
+        return new WorkerMessage.InputArrived(graph, task, fetched.size());
+    }
+
+    /** Whatever goes wrong, the dataflow gets its answer. */
+    private static void answer(
+            ActorRef<WorkerCommand> self, String graph, int task, Supplier<CompletionStage<WorkerMessage>> getting) {
+        CompletionStage<WorkerMessage> arrived;
+        try {
+            arrived = getting.get();
+        } catch (RuntimeException e) {
+            arrived = CompletableFuture.failedFuture(e);
+        }
+        arrived.exceptionally(error -> new WorkerMessage.InputUnavailable(graph, task, String.valueOf(error)))
+                .thenAccept(self::tell);
+    }
+
+    private WorkerMessage keep(String graph, int task, byte[] bytes) {
+        host.results().putEncoded(graph, task, bytes);
+        return new WorkerMessage.InputArrived(graph, task, bytes.length);
+    }
+
+    @Override
+    public void readCheckpoint(String graph, int task) {
+        ActorRef<WorkerCommand> self = shell().self();
+        answer(self, graph, task, () -> CompletableFuture.supplyAsync(() -> stored(graph, task), host.reader()));
+    }
+
+    private WorkerMessage stored(String graph, int task) {
+        return host.checkpoints()
+                .read(new GraphId(graph), task)
+                .map(bytes -> keep(graph, task, bytes))
+                .orElseGet(() -> new WorkerMessage.InputUnavailable(graph, task, "the checkpoint is damaged"));
+    }
+
+    @Override
+    public void store(String graph, int task, byte[] value) {
+        host.results().putEncoded(graph, task, value);
+    }
+
+    /** Larger ones were put there by their slots, as that may take a disk. */
+    @Override
+    public void keep(String graph, int task, @Nullable Object result, long size) {
+        if (size < ResultStore.SMALL_BYTES) {
+            host.results().putSmall(graph, task, (Kept) Objects.requireNonNull(result), size);
+        }
+    }
+
+    @Override
+    public byte @Nullable [] smallResult(String graph, int task) {
+        return host.results()
+                .bytesUpTo(graph, task, host.settings().worker().inlineLimit())
+                .orElse(null);
+    }
+
+    @Override
+    public void release(String graph, int[] tasks) {
+        if (host.bodies(graph).isPresent()) {
+            host.results().release(graph, tasks);
+        } else {
+            // A body that ended late has opened the graph again.
+            host.results().closeGraph(graph);
+        }
+    }
+
+    @Override
+    public void dropGraph(String graph) {
+        host.dropGraph(graph);
+    }
+
+    @Override
+    public void closeGraph(String graph) {
+        host.forgetGraph(graph);
+    }
+}

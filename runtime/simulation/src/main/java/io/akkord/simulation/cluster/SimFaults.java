@@ -1,0 +1,168 @@
+package io.akkord.simulation.cluster;
+
+import io.akkord.simulation.engine.Dice;
+import io.akkord.simulation.scenario.Trouble;
+import io.akkord.simulation.scenario.Troubles;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Lets things go wrong, until they do no more. */
+public final class SimFaults {
+
+    private final World world;
+    private final Dice dice;
+    private final Troubles troubles;
+
+    public SimFaults(World world) {
+        this.world = world;
+        this.dice = world.dice().split();
+        this.troubles = world.plan().troubles();
+    }
+
+    public void start() {
+        again(Trouble.WORKER_CRASH, () -> anyWorker(this::crash));
+        again(Trouble.FREEZE, () -> anyWorker(this::freeze));
+        again(Trouble.CUT_OFF, () -> anyWorker(this::cutOff));
+        again(Trouble.SYSTEM_RESTART, () -> anyWorker(this::restartSystem));
+        again(Trouble.SUPERVISOR_CRASH, this::crashSupervisor);
+        again(Trouble.COORDINATOR_CRASH, this::crashCoordinator);
+        again(Trouble.EVERYTHING_CRASH, this::crashEverything);
+        again(Trouble.LEAVE, this::leave);
+        again(Trouble.RESULT_LOSS, () -> anyWorker(this::loseResult));
+        again(Trouble.CHECKPOINT_DAMAGE, () -> world.checkpoints().damageOne(dice));
+        again(Trouble.STANDSTILL, this::freezeCoordinator);
+        again(Trouble.PARTING, this::part);
+        world.code().start(this::restartSome);
+        world.time().after(world.plan().faultsUntil(), world::calmDown);
+    }
+
+    private void again(Trouble kind, Runnable fault) {
+        if (troubles.has(kind)) {
+            world.time().after(dice.nanos(troubles.mean(kind)), () -> {
+                if (!world.isCalm()) {
+                    SimTrace.log(world, () -> "fault");
+                    fault.run();
+                    again(kind, fault);
+                }
+            });
+        }
+    }
+
+    private void anyWorker(Consumer<SimWorker> fault) {
+        List<SimWorker> live = world.liveWorkers();
+        if (!live.isEmpty()) {
+            fault.accept(dice.oneOf(live));
+        }
+    }
+
+    private long pause() {
+        return dice.nanos(dice.oneOf(50 * Dice.MILLI, 2 * Dice.SECOND, 6 * Dice.SECOND));
+    }
+
+    /** Another process takes its place after a while, under another name. */
+    private void crash(SimWorker worker) {
+        SimTrace.log(world, () -> worker.id() + " dies");
+        worker.die();
+        world.time().after(pause(), world::addWorker);
+    }
+
+    /** All of them, or all but one, which stays with what it has. */
+    private void restartSome() {
+        world.liveWorkers().stream().skip(world.plan().seed() % 2).forEach(this::crash);
+    }
+
+    /** One at a time, and only if another one stays. Another process takes its place after a while. */
+    private void leave() {
+        List<SimWorker> live = world.liveWorkers();
+        boolean others = live.stream().filter(SimWorker::isLinked).count() > 1;
+        if (others && live.stream().noneMatch(SimWorker::isLeaving)) {
+            SimWorker worker = dice.oneOf(live);
+            SimTrace.log(world, () -> worker.id() + " is told to leave");
+            worker.leave(() -> world.time().after(pause(), world::addWorker));
+        }
+    }
+
+    private void freeze(SimWorker worker) {
+        SimTrace.log(world, () -> worker.id() + " freezes");
+        worker.freeze();
+        world.time().after(pause(), () -> {
+            SimTrace.log(world, () -> worker.id() + " thaws");
+            worker.thaw();
+        });
+    }
+
+    private void freezeCoordinator() {
+        SimCoordinator coordinator = world.coordinator();
+        if (coordinator != null && !coordinator.isFrozen()) {
+            SimTrace.log(world, () -> "the coordinator stands still");
+            coordinator.freeze();
+            world.time().after(dice.nanos(dice.oneOf(Dice.SECOND, 20 * Dice.SECOND)), () -> {
+                SimTrace.log(world, () -> "the coordinator goes on");
+                coordinator.thaw();
+            });
+        }
+    }
+
+    private void cutOff(SimWorker worker) {
+        worker.lease().cutOff(true);
+        world.time().after(pause(), () -> worker.lease().cutOff(false));
+    }
+
+    /** Some never see each other again. */
+    private void part() {
+        List<SimWorker> live = world.liveWorkers();
+        if (live.size() > 1) {
+            SimWorker one = dice.oneOf(live);
+            SimWorker other =
+                    dice.oneOf(live.stream().filter(each -> each != one).toList());
+            SimTrace.log(world, () -> one.id() + " and " + other.id() + " lose each other");
+            world.partings().part(one, other);
+            if (dice.chance(0.7)) {
+                world.time().after(dice.nanos(dice.oneOf(2, 20) * Dice.SECOND), () -> world.partings()
+                        .join(one, other));
+            }
+        }
+    }
+
+    private void restartSystem(SimWorker worker) {
+        if (!worker.isFrozen()) {
+            worker.startSystem();
+        }
+    }
+
+    private void crashSupervisor() {
+        SimCoordinator coordinator = world.coordinator();
+        if (coordinator != null) {
+            coordinator.killSupervisor();
+        }
+    }
+
+    private void crashCoordinator() {
+        SimCoordinator coordinator = world.coordinator();
+        if (coordinator != null) {
+            coordinator.die();
+            world.coordinator(null);
+            world.time().after(pause(), () -> {
+                SimCoordinator next = new SimCoordinator(world);
+                world.coordinator(next);
+                next.start();
+            });
+        }
+    }
+
+    private void crashEverything() {
+        if (world.coordinator() != null) {
+            world.liveWorkers().forEach(this::crash);
+            crashCoordinator();
+        }
+    }
+
+    private void loseResult(SimWorker worker) {
+        int[] held = worker.port().results().tasks();
+        if (held.length > 0) {
+            int lost = held[dice.between(0, held.length - 1)];
+            SimTrace.log(world, () -> worker.id() + " loses the result of " + lost);
+            worker.port().results().remove(lost);
+        }
+    }
+}
