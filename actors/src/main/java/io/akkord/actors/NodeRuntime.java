@@ -119,7 +119,8 @@ public final class NodeRuntime implements AutoCloseable {
         before.ifPresent(earlier -> earlier.session.moveTo(system, gateway));
         this.session = before.map(earlier -> earlier.session)
                 .orElseGet(() -> GatewaySession.inside(
-                        system, gateway, settings.transfer().handshake()));
+                        system, gateway, settings.transfer().handshake(), () -> host.filter(WorkerHost::runsThisThread)
+                                .isPresent()));
     }
 
     /** Where coordinators write on this machine. */

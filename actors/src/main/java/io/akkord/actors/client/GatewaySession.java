@@ -14,9 +14,11 @@ import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphOptions;
+import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.OpenGraph;
 import io.akkord.api.Results;
+import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.core.explain.Explanation;
 import io.akkord.core.graph.GraphSegment;
@@ -36,6 +38,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** A session through the gateways of a cluster; the same from inside and from outside. */
@@ -57,10 +60,15 @@ public final class GatewaySession implements ClusterSession {
     private final ValueEncoder encoder;
     private final ResultFetcher fetcher;
     private final Submitter submitter;
+    private final BooleanSupplier isInTask;
     private final GraphNames names = new GraphNames();
     private final PendingCalls calls = new PendingCalls();
 
-    private GatewaySession(ActorSystem<?> system, List<ActorRef<GatewayCommand>> gateways, Handshake handshake) {
+    private GatewaySession(
+            ActorSystem<?> system,
+            List<ActorRef<GatewayCommand>> gateways,
+            Handshake handshake,
+            BooleanSupplier isInTask) {
         ClassLoader loader = ProgramClasses.ofThisThread();
         ValueCodec codec = new ValueCodec(AllowList.everything(), loader);
         this.gateway = new GatewayClient(system, gateways, PATIENCE);
@@ -68,11 +76,17 @@ public final class GatewaySession implements ClusterSession {
         this.encoder = new OperationEncoder(codec);
         this.fetcher = new ResultFetcher(gateway, transfer, codec, loader);
         this.submitter = new Submitter(gateway);
+        this.isInTask = isInTask;
     }
 
-    /** A session through the gateway of this node, until it is closed: it can outlive the actor system. */
-    public static GatewaySession inside(ActorSystem<?> system, ActorRef<GatewayCommand> gateway, Handshake handshake) {
-        return new GatewaySession(system, List.of(gateway), handshake);
+    /**
+     * A session through the gateway of this node, until it is closed: it can outlive the actor system.
+     *
+     * @param isInTask whether the thread that asks runs a task of this node
+     */
+    public static GatewaySession inside(
+            ActorSystem<?> system, ActorRef<GatewayCommand> gateway, Handshake handshake, BooleanSupplier isInTask) {
+        return new GatewaySession(system, List.of(gateway), handshake, isInTask);
     }
 
     /**
@@ -85,7 +99,7 @@ public final class GatewaySession implements ClusterSession {
         List<ActorRef<GatewayCommand>> gateways = new ArrayList<>();
         paths.forEach(path -> gateways.add(resolver.resolveActorRef(path)));
         Lines.get(system).listen(handshake);
-        GatewaySession session = new GatewaySession(system, gateways, handshake);
+        GatewaySession session = new GatewaySession(system, gateways, handshake, () -> false);
         session.gateway.endWithSystem();
         return session;
     }
@@ -95,8 +109,20 @@ public final class GatewaySession implements ClusterSession {
         gateway.moveTo(system, List.of(other));
     }
 
+    /** A task of this node would keep the slot that a graph of its own may need: it gets one only for what its graph refuses. */
     @Override
     public <T> T compute(Task<T> task) {
+        if (!isInTask.getAsBoolean()) {
+            return computeAsGraph(task);
+        }
+        try {
+            return Session.current().compute(task);
+        } catch (GraphRejectedException unfit) {
+            return computeAsGraph(task);
+        }
+    }
+
+    private <T> T computeAsGraph(Task<T> task) {
         Submitted<T> submitted = startOne(task, GraphOptions.DEFAULT);
         for (int losses = 0; losses < MOST_LOSSES; losses++) {
             try {

@@ -83,6 +83,7 @@ public record NodeSettings(
      * @param leaveTimeout how long a worker that is told to end waits for its tasks, and for others to take its results
      * @param interruptGrace how long an interrupted body may take to come back before its slot is replaced
      * @param stuckLimit at so many bodies that do not come back the worker leaves
+     * @param waitingLimit so many bodies keep a thread while they wait for other tasks
      * @param inlineLimit results up to this many bytes travel in messages and the journal
      * @param unrecordedLimit completions that may wait for the journal before nothing new is started
      * @param unrecordedBytes as above, in bytes of inline results
@@ -100,6 +101,7 @@ public record NodeSettings(
             Duration leaveTimeout,
             Duration interruptGrace,
             int stuckLimit,
+            int waitingLimit,
             int inlineLimit,
             int unrecordedLimit,
             long unrecordedBytes,

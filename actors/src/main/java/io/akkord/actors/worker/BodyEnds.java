@@ -1,11 +1,14 @@
 package io.akkord.actors.worker;
 
+import io.akkord.actors.membership.AwakeClock;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.message.Failure;
 import io.akkord.core.worker.WorkerCore;
 import io.akkord.core.worker.slots.Bundle;
+import io.akkord.core.worker.state.BodyWait;
 import io.akkord.core.worker.state.Outcome;
 import io.akkord.execution.allow.NotAllowedException;
+import io.akkord.execution.call.SuspendedException;
 import io.akkord.execution.operation.OperationMissingException;
 import io.akkord.execution.task.Failures;
 import java.time.Duration;
@@ -47,15 +50,35 @@ final class BodyEnds {
     private void failed(BodyRun run, @Nullable Throwable error) {
         if (error instanceof InputGoneException gone) {
             core.inputGone(run.row(), gone.task());
+        } else if (error instanceof SuspendedException suspended) {
+            waits(run, suspended.after(run.row().ranNanos() + run.endNanos() - run.beganNanos()));
         } else if (run.isPastDeadline()) {
-            TimeoutException late = new TimeoutException(deadline(run) + " passed and the task was interrupted");
-            late.setStackTrace(new StackTraceElement[0]);
-            core.failed(run.row(), Failures.of(late), true);
+            late(run);
         } else {
             Throwable thrown = error == null ? new IllegalStateException("the run has no outcome") : error;
             boolean retriable = !(thrown instanceof NotAllowedException || thrown instanceof OperationMissingException);
             core.failed(run.row(), Failures.of(thrown), retriable);
         }
+    }
+
+    /** A body that runs for a moment between its waits may pass its deadline without a timer's seeing it. */
+    private void waits(BodyRun run, BodyWait wait) {
+        if (run.row()
+                .options()
+                .deadline()
+                .filter(deadline -> AwakeClock.isOver(deadline, run.beganAwakeNanos()))
+                .isPresent()) {
+            wait.body.abandon();
+            late(run);
+        } else {
+            core.waits(run.row(), wait);
+        }
+    }
+
+    private void late(BodyRun run) {
+        TimeoutException late = new TimeoutException(deadline(run) + " passed and the task was interrupted");
+        late.setStackTrace(new StackTraceElement[0]);
+        core.failed(run.row(), Failures.of(late), true);
     }
 
     /** The worker is to leave, and all that runs here are bodies that have called for the end of the process. */

@@ -1,12 +1,13 @@
 package io.akkord.actors.worker;
 
 import io.akkord.actors.membership.AwakeClock;
-import io.akkord.api.EffectToken;
+import io.akkord.api.CurrentSession;
 import io.akkord.api.GraphId;
 import io.akkord.core.message.Completions;
 import io.akkord.core.worker.slots.Bundle;
 import io.akkord.core.worker.state.Outcome;
 import io.akkord.core.worker.state.TaskRow;
+import io.akkord.execution.call.SuspendedException;
 import io.akkord.execution.executing.ExecutingFile;
 import io.akkord.execution.result.Kept;
 import io.akkord.execution.result.ResultStore;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tasks that one slot runs one after the other, carried by one task actor: each is taken when the one before has succeeded. Of
  * each it takes the inputs from the result store, calls the user's function, encodes the result as far as it must travel, stores
- * it durably if it must be, and puts it into the result store. A run ends with the first task that does not succeed. It outlives
+ * it durably if it must be, and puts it into the result store. A run ends with the first task that does not succeed, or waits. It outlives
  * the task actor that started it, if the actor system starts anew meanwhile.
  */
 public final class BodyRun extends TaskRun {
@@ -29,6 +30,7 @@ public final class BodyRun extends TaskRun {
     private static final byte[] NOT_INLINE = {};
 
     private final WorkerHost host;
+    private final SlotCalls calls;
     private final Turn turn = new Turn();
     private @Nullable BodyRun alsoAsks;
     private Bundle.@Nullable Share share;
@@ -51,6 +53,7 @@ public final class BodyRun extends TaskRun {
 
     BodyRun(WorkerHost host) {
         this.host = host;
+        this.calls = new SlotCalls(host, this);
     }
 
     /** The present task, or the last one; there has been one since a task actor carries the run. */
@@ -63,7 +66,7 @@ public final class BodyRun extends TaskRun {
         return beganNanos;
     }
 
-    /** The same by the {@link AwakeClock}. */
+    /** The same by the {@link AwakeClock}, and earlier by what its body ran before it waited. */
     long beganAwakeNanos() {
         return beganAwakeNanos;
     }
@@ -81,6 +84,13 @@ public final class BodyRun extends TaskRun {
 
     @Override
     protected @Nullable Object run() throws Throwable {
+        try (CurrentSession bound = CurrentSession.bind(calls::session)) {
+            runTasks();
+        }
+        return null;
+    }
+
+    private void runTasks() throws Throwable {
         long wallOffset = startMicros() - startNanos() / 1000;
         ExecutingFile.Row noted = host.executing().row();
         executing = noted;
@@ -91,8 +101,8 @@ public final class BodyRun extends TaskRun {
             Encoded result = compute(present, noted);
             long ended = System.nanoTime();
             Outcome outcome = new Outcome(
-                    wallOffset + began / 1000,
-                    micros(ended - began),
+                    wallOffset + (began - present.ranNanos()) / 1000,
+                    micros(ended - began + present.ranNanos()),
                     micros(began - present.readyNanos()),
                     result.size(),
                     result.digest(),
@@ -101,15 +111,33 @@ public final class BodyRun extends TaskRun {
             untold = outcome;
             next = host.supply().follow(this, ended);
         }
-        return null;
     }
 
-    private Encoded compute(TaskRow task, ExecutingFile.Row executing) throws Throwable {
-        executing.enter(task.graphId(), task.task(), task.attempt());
+    /** The present body waits, and keeps this thread: the run ends with that. False if the slot can have no other thread. */
+    boolean leaveSlot(SuspendedException wait) {
+        if (!keepThread()) {
+            return false;
+        }
+        executing = null;
+        host.executing().giveBack();
+        end(null, wait);
+        return true;
+    }
+
+    @Override
+    protected @Nullable Thread bodyThread() {
+        Thread resumed = calls.resumed();
+        return resumed == null ? super.bodyThread() : resumed;
+    }
+
+    private Encoded compute(TaskRow task, ExecutingFile.Row noted) throws Throwable {
+        noted.enter(task.graphId(), task.task(), task.attempt());
         try {
             return compute(task);
         } finally {
-            executing.leave();
+            if (executing != null) {
+                noted.leave();
+            }
         }
     }
 
@@ -118,12 +146,7 @@ public final class BodyRun extends TaskRun {
         TaskBody body = host.bodies(graph)
                 .orElseThrow(() -> new CancellationException("the graph has ended"))
                 .body(task.operation());
-        int[] tasks = task.inputs();
-        @Nullable Object[] inputs = new Object[tasks.length];
-        for (int i = 0; i < tasks.length; i++) {
-            inputs[i] = input(graph, tasks[i], body.sharesInputs());
-        }
-        Object value = task.options().effect() ? runEffect(task, body, inputs) : body.run(task.literals(), inputs);
+        Object value = calls.run(task, body);
         tidy();
         Encoded result = encode(task, value, body);
         settle();
@@ -136,7 +159,18 @@ public final class BodyRun extends TaskRun {
         return result;
     }
 
-    private @Nullable Object input(String graph, int task, boolean shares) throws InputGoneException {
+    @Nullable
+    Object[] inputs(TaskRow task, TaskBody body) throws InputGoneException {
+        int[] tasks = task.inputs();
+        @Nullable Object[] inputs = new Object[tasks.length];
+        for (int i = 0; i < tasks.length; i++) {
+            inputs[i] = input(task.graphId(), tasks[i], body.sharesInputs());
+        }
+        return inputs;
+    }
+
+    @Nullable
+    Object input(String graph, int task, boolean shares) throws InputGoneException {
         Object bundled = share == null ? Bundle.ABSENT : share.input(task);
         return bundled instanceof Kept kept
                 ? kept.read(host.codec(), shares)
@@ -162,12 +196,6 @@ public final class BodyRun extends TaskRun {
             untold = outcome;
         }
         return false;
-    }
-
-    private static @Nullable Object runEffect(TaskRow task, TaskBody body, @Nullable Object[] inputs) throws Throwable {
-        try (EffectToken.Binding bound = task.effectToken().bind()) {
-            return body.run(task.literals(), inputs);
-        }
     }
 
     private Encoded encode(TaskRow task, @Nullable Object value, TaskBody body) throws Exception {
@@ -290,7 +318,7 @@ public final class BodyRun extends TaskRun {
     /** Another task is the present one; under the lock. */
     synchronized void goOnWith(TaskRow next, long nowNanos) {
         beganNanos = nowNanos;
-        beganAwakeNanos = AwakeClock.at(nowNanos);
+        beganAwakeNanos = AwakeClock.at(nowNanos) - next.ranNanos();
         row = next;
         reported = false;
         settled = false;

@@ -12,6 +12,7 @@ import io.akkord.core.liveness.WorkerDeath;
 import io.akkord.core.worker.WorkerCore;
 import io.akkord.core.worker.slots.WorkerSettings;
 import io.akkord.execution.allow.AllowList;
+import io.akkord.execution.call.ParkedBodies;
 import io.akkord.execution.executing.ExecutingFile;
 import io.akkord.execution.executing.ExecutingFiles;
 import io.akkord.execution.operation.OperationResolver;
@@ -47,6 +48,7 @@ public final class WorkerHost implements AutoCloseable {
     private final ValueCodec codec;
     private final OperationResolver resolver;
     private final SlotExecutor slots;
+    private final ParkedBodies parked;
     private final ResultStore results;
     private final CheckpointStore checkpoints;
     private final SpaceGauge space;
@@ -76,6 +78,7 @@ public final class WorkerHost implements AutoCloseable {
         this.foundDead = new ExecutingFiles(settings.storage().executing()).all();
         this.executing = ExecutingFile.open(settings.storage().executing(), workerId, worker.slots());
         this.slots = new SlotExecutor(worker.slots(), userClasses);
+        this.parked = new ParkedBodies(worker.waitingLimit());
         this.results =
                 new ResultStore(codec, worker.memoryLimit(), settings.storage().spill());
         this.checkpoints = new CheckpointStore(settings.storage().checkpoints());
@@ -158,6 +161,15 @@ public final class WorkerHost implements AutoCloseable {
 
     SlotExecutor slots() {
         return slots;
+    }
+
+    ParkedBodies parked() {
+        return parked;
+    }
+
+    /** Whether this thread runs a task of this worker. */
+    public boolean runsThisThread() {
+        return slots.ownsThisThread();
     }
 
     TransferClient transferClient() {
@@ -262,6 +274,7 @@ public final class WorkerHost implements AutoCloseable {
         closed = true;
         executing.close();
         slots.close();
+        parked.close();
         transferServer.close();
         transferClient.close();
         reader.shutdownNow();

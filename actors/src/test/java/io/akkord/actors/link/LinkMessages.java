@@ -4,6 +4,8 @@ import io.akkord.api.Ordering;
 import io.akkord.api.RetryPolicy;
 import io.akkord.api.TaskOptions;
 import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.growth.CallId;
+import io.akkord.core.message.CallFailure;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.Failure;
 import io.akkord.core.message.ToPeer;
@@ -12,6 +14,7 @@ import io.akkord.core.message.ToWorker;
 import io.akkord.core.message.WorkerAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /** One sample of every message that travels on a link. */
 public final class LinkMessages {
@@ -74,7 +77,9 @@ public final class LinkMessages {
                 new ToWorker.MayLeave(),
                 new ToWorker.RemainingWork(1L << 40),
                 new ToWorker.Recorded(ints(1, 2, 3)),
-                new ToWorker.CloseGraph());
+                new ToWorker.CloseGraph(),
+                ToWorker.Answer.of(new CallId(7, Long.MIN_VALUE, -3, 2), CallFailure.refusal("taken")),
+                new ToWorker.Answer(new CallId(7, 1, 2, 0), 9, ToWorker.FROM_CHECKPOINT, Optional.empty()));
     }
 
     public static List<ToSupervisor> toSupervisor() {
@@ -102,7 +107,8 @@ public final class LinkMessages {
                 new ToSupervisor.WantFromJournal(ints(6, 5)),
                 new ToSupervisor.OperationsChanged(2, 5, ints(2, 4), longs(Long.MIN_VALUE, 77)),
                 new ToSupervisor.Refused(ints(0, 8), ints(3, 1)),
-                new ToSupervisor.Unreachable(List.of("w-1", "w-2")));
+                new ToSupervisor.Unreachable(List.of("w-1", "w-2")),
+                new ToSupervisor.Called(new CallId(7, Long.MIN_VALUE, -3, 2), 3, new byte[] {4, 0, -1}));
     }
 
     public static List<ToPeer> toPeer() {

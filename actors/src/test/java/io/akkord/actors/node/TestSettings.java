@@ -95,6 +95,7 @@ public final class TestSettings {
                         Duration.ofSeconds(20),
                         Duration.ofMillis(500),
                         100,
+                        256,
                         1024,
                         65_536,
                         64L << 20,

@@ -92,6 +92,8 @@ public final class GraphAudit {
             growth.append(parts.join(0, submitted.parts()));
         } else if (event instanceof GraphExtended extended) {
             growth.append(parts.join(extended.sequence(), extended.parts()));
+        } else if (event instanceof GraphEvent.TasksCalled called) {
+            graph.append(growth.called(called.call(), called.tasks()).segment());
         } else if (event instanceof TasksDispatched dispatched) {
             tasks.dispatched(dispatched);
         } else if (event instanceof TasksCompleted completed) {
@@ -109,7 +111,7 @@ public final class GraphAudit {
     private void end(GraphStatus.State state) {
         outcome = state;
         if (state == GraphStatus.State.COMPLETED) {
-            tasks.requireAllRecorded();
+            tasks.requireAllRecorded(growth.calls());
         }
     }
 

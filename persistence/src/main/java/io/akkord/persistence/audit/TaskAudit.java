@@ -1,6 +1,7 @@
 package io.akkord.persistence.audit;
 
 import io.akkord.core.graph.CompiledGraph;
+import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.message.Completions;
 import io.akkord.core.supervisor.event.GraphEvent.ResultsRecomputed;
 import io.akkord.core.supervisor.event.GraphEvent.TaskFailed;
@@ -12,6 +13,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** What holds for the tasks of a graph: dispatched, then recorded, once. */
 final class TaskAudit {
@@ -110,9 +113,16 @@ final class TaskAudit {
         failed.set(task);
     }
 
-    void requireAllRecorded() {
+    /** A body may have got over the failure of its call, so that tasks of that need not be recorded. */
+    void requireAllRecorded(CallTable calls) {
+        Set<Integer> failedCalls = failed.stream()
+                .map(calls::of)
+                .filter(call -> call != CallTable.NONE)
+                .boxed()
+                .collect(Collectors.toSet());
         findings.require(
-                recorded.cardinality() == graph.taskCount(),
+                IntStream.range(0, graph.taskCount())
+                        .allMatch(task -> recorded.get(task) || failedCalls.contains(calls.of(task))),
                 AuditRule.COMPLETE_AT_THE_END,
                 () -> recorded.cardinality() + " of " + graph.taskCount() + " tasks are recorded");
     }

@@ -2,6 +2,7 @@ package io.akkord.persistence.replay;
 
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.graph.growth.GrowingGraph;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.ToWorker;
@@ -62,6 +63,9 @@ public final class RunRecord {
             append();
         } else if (event instanceof GraphEvent.GraphExtended) {
             append();
+        } else if (event instanceof GraphEvent.TasksCalled called) {
+            graph.append(growth.called(called.call(), called.tasks()).segment());
+            grow();
         } else if (event instanceof GraphEvent.WorkerSeen seen) {
             workers.put(seen.worker(), seen.workerId());
         } else if (event instanceof GraphEvent.TasksCompleted completed) {
@@ -102,16 +106,17 @@ public final class RunRecord {
 
     private void grow() {
         int before = states.length;
-        if (before == graph.taskCount()) {
+        if (before >= graph.taskCount()) {
             return;
         }
-        states = Arrays.copyOf(states, graph.taskCount());
-        places = Arrays.copyOf(places, graph.taskCount());
+        int room = Math.max(graph.taskCount(), before + before / 2);
+        states = Arrays.copyOf(states, room);
+        places = Arrays.copyOf(places, room);
         Arrays.fill(states, before, states.length, TaskState.OPEN);
         Arrays.fill(places, before, places.length, Place.NOWHERE);
-        digests = Arrays.copyOf(digests, graph.taskCount());
-        runMicros = Arrays.copyOf(runMicros, graph.taskCount());
-        ranOn = Arrays.copyOf(ranOn, graph.taskCount());
+        digests = Arrays.copyOf(digests, room);
+        runMicros = Arrays.copyOf(runMicros, room);
+        ranOn = Arrays.copyOf(ranOn, room);
         Arrays.fill(ranOn, before, ranOn.length, -1);
     }
 
@@ -143,6 +148,10 @@ public final class RunRecord {
 
     public CompiledGraph graph() {
         return graph;
+    }
+
+    public CallTable calls() {
+        return growth.calls();
     }
 
     public TaskState state(int task) {

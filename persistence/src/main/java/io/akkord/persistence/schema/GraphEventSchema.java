@@ -22,6 +22,7 @@ public final class GraphEventSchema {
         GraphFactsV3.addTo(table);
         GraphFactsV4.addTo(table);
         CodeFactsV1.addTo(table);
+        CallFactsV1.addTo(table);
         LossFactsV1.addTo(table);
         RestatementsV1.addTo(table);
         TaskFactsV1.addTo(table);

@@ -5,6 +5,7 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Ordering;
 import io.akkord.api.ShardingStrategy;
+import io.akkord.core.graph.growth.CallId;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.Failure;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -51,6 +52,7 @@ public final class SampleEvents {
                 new GraphEvent.ResultsAdopted(2, new int[] {5}, new long[] {1L << 40}),
                 new GraphEvent.CodeAccepted(
                         new int[] {0, 7}, new long[] {Long.MIN_VALUE, 1}, "ada@büro", 1_767_225_600_999L),
+                new GraphEvent.TasksCalled(new CallId(7, Long.MIN_VALUE, -3, 2), new byte[] {4, 0, -1}),
                 new GraphEvent.EventsLost(8, 1_000_000_000_010L, 1_767_225_600_998L),
                 new GraphEvent.GraphCancelled("the client's lease ran out", 1_767_225_601_000L),
                 new GraphEvent.GraphCompleted(GraphStatus.State.COMPLETED, "", 1_767_225_602_000L),

@@ -39,8 +39,9 @@ public record EffectToken(String graph, int task) {
 
     /** For runtimes: binds the token to this thread until the binding is closed. */
     public Binding bind() {
+        EffectToken before = CURRENT.get();
         CURRENT.set(this);
-        return CURRENT::remove;
+        return () -> CURRENT.set(before);
     }
 
     /** The token as one word of letters, digits, {@code . _ - ~}: fit for a file's name or an idempotency key. */

@@ -16,6 +16,17 @@ import java.util.Map;
  */
 public interface Session extends AutoCloseable {
 
+    /**
+     * The session of the task that this thread runs. What it {@linkplain #compute(Task) computes} becomes part of that task's graph,
+     * and the task lends its slot while it waits. A try that asks for what an earlier one asked for gets the same value or failure,
+     * and nothing runs twice. It is for this thread, and begins no other graph.
+     *
+     * @throws IllegalStateException if this thread runs no task
+     */
+    static Session current() {
+        return CurrentSession.get();
+    }
+
     /** Runs the task with all it depends on and waits for its value. */
     <T> T compute(Task<T> task);
 

@@ -67,7 +67,8 @@ public final class Exhaustive {
         return List.of(
                 new Exhaustive("calm", scenario(1, Troubles.NONE, 8)),
                 new Exhaustive("stragglers", stragglers()),
-                new Exhaustive("growing", growing(scenario(7, Troubles.NONE, 8))),
+                new Exhaustive("growing", growing(scenario(7, Troubles.NONE, 8), Scenario.RETURNED)),
+                new Exhaustive("calling", growing(scenario(7, Troubles.NONE, 8), Scenario.CALLED)),
                 new Exhaustive("failures", scenario(5, Troubles.NONE, 8, 0.1)),
                 new Exhaustive("supervisor-crash", scenario(2, supervisorsCrash, 8)),
                 new Exhaustive("worker-crash", scenario(3, workersCrash(often), 8)),
@@ -87,8 +88,8 @@ public final class Exhaustive {
         return scenario(seed, troubles, inlineLimit, 0);
     }
 
-    private static Scenario growing(Scenario drawn) {
-        return new Scenario(drawn.plan(), drawn.shape(), drawn.tasks(), Scenario.RETURNED, drawn.traits());
+    private static Scenario growing(Scenario drawn, int how) {
+        return new Scenario(drawn.plan(), drawn.shape(), drawn.tasks(), how, drawn.traits());
     }
 
     /** Long tasks, and some that are copied. */

@@ -16,6 +16,7 @@ import io.akkord.simulation.cluster.SimSupervisor;
 import io.akkord.simulation.cluster.SimWorker;
 import io.akkord.simulation.cluster.World;
 import io.akkord.simulation.engine.Dice;
+import io.akkord.simulation.scenario.CallingTasks;
 import io.akkord.simulation.scenario.GrowingTasks;
 import io.akkord.simulation.scenario.Scenario;
 import io.akkord.simulation.scenario.SimGraph;
@@ -35,9 +36,14 @@ final class FaultyRun {
     FaultyRun(Scenario scenario, World.Options options) {
         Dice dice = new Dice(scenario.plan().seed());
         SimGraph drawn = SimGraph.of(scenario, dice.split());
-        SimGraph graph = scenario.segments() == Scenario.RETURNED
-                ? GrowingTasks.of(drawn, scenario.plan().seed())
-                : drawn;
+        SimGraph graph =
+                switch (scenario.segments()) {
+                    case Scenario.RETURNED -> GrowingTasks.of(
+                            drawn, scenario.plan().seed());
+                    case Scenario.CALLED -> CallingTasks.of(
+                            drawn, scenario.plan().seed());
+                    default -> drawn;
+                };
         this.world = new World(scenario.plan(), graph, dice, options);
     }
 

@@ -5,7 +5,10 @@ import io.akkord.api.GraphId;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.GraphLife;
 import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.growth.CallId;
+import io.akkord.core.graph.growth.CallTable;
 import io.akkord.execution.allow.AllowList;
+import io.akkord.execution.call.BodySession;
 import io.akkord.execution.operation.OperationResolver;
 import io.akkord.execution.result.Kept;
 import io.akkord.execution.task.TaskBodies;
@@ -150,6 +153,21 @@ public final class TaskRerun {
                     ? Objects.requireNonNull(values.get(input)).read(codec, false)
                     : codec.decode(bytesOf(input));
         }
+        return new BodySession(task, codec, (call, tasks) -> answer(call)).run(() -> call(task, inputs));
+    }
+
+    /** What the body was answered when it ran; nothing is computed for it. */
+    private @Nullable Object answer(CallId called) {
+        int call = run.calls().find(called);
+        int answer = call == CallTable.NONE ? CallTable.NONE : run.calls().answer(call);
+        if (answer == CallTable.NONE || !isStored(answer)) {
+            throw new InputsGoneException("task " + graph.key(called.task()) + " computes tasks for which graph " + id
+                    + " has no result: they failed, or were not asked for then; run the one again that failed");
+        }
+        return codec.decode(bytesOf(answer));
+    }
+
+    private @Nullable Object call(int task, @Nullable Object[] inputs) throws Throwable {
         if (!graph.options(task).effect()) {
             return bodies.body(graph.operationRow(task)).run(graph.literalBlock(task), inputs);
         }

@@ -63,6 +63,7 @@ public final class SettingTable {
     static final Time LEAVE_TIMEOUT = time("worker.leave-timeout", Duration.ZERO, Duration.ofDays(1));
     static final Time INTERRUPT_GRACE = time("worker.interrupt-grace", Duration.ofMillis(100), Duration.ofMinutes(10));
     static final Count STUCK_LIMIT = count("worker.stuck-limit", 1, 1_000);
+    static final Count WAITING_LIMIT = count("worker.waiting-limit", 1, 10_000);
     static final Size INLINE_LIMIT = size("worker.inline-limit", 0, 32 * KIB);
     static final Count UNRECORDED_LIMIT = count("worker.unrecorded-limit", 64, 10_000_000);
     static final Size UNRECORDED_BYTES = size("worker.unrecorded-bytes", MIB, 4 * GIB);
@@ -140,6 +141,7 @@ public final class SettingTable {
             LEAVE_TIMEOUT,
             INTERRUPT_GRACE,
             STUCK_LIMIT,
+            WAITING_LIMIT,
             INLINE_LIMIT,
             UNRECORDED_LIMIT,
             UNRECORDED_BYTES,

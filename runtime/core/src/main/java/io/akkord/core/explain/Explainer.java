@@ -53,14 +53,10 @@ public final class Explainer {
         past.apply(event, task, dispatched -> attempts.begin(dispatched, number, wallMillis));
         if (event instanceof GraphEvent.GraphSubmitted submitted) {
             submittedMillis = submitted.wallMillis();
-            grow();
-        } else if (event instanceof GraphEvent.GraphExtended) {
-            grow();
         } else if (event instanceof GraphEvent.GraphRestated restated
                 && restated.last()
                 && past.graph().taskCount() > 0) {
             begin = begin == 0 && timeline.isEmpty() ? number : begin;
-            grow();
         } else if (event instanceof GraphEvent.TasksDispatched dispatched) {
             timeline.dispatched(dispatched, wallMillis);
         } else if (event instanceof GraphEvent.TasksCompleted completed) {
@@ -70,6 +66,7 @@ public final class Explainer {
         } else if (event instanceof GraphEvent.TaskFailed failed && failure.isEmpty()) {
             failure = "task " + past.graph().key(failed.task()) + " failed: " + failed.failure();
         }
+        grow();
         if (task >= 0) {
             attempts.accept(task, event, number, wallMillis);
         }

@@ -21,11 +21,12 @@ final class Timeline {
     private long[] dispatchedMillis = {};
     private final Map<Integer, int[]> byEnd = new HashMap<>();
 
-    void grow(int tasks) {
+    void grow(int needed) {
         int from = starts.length;
-        if (tasks <= from) {
+        if (needed <= from) {
             return;
         }
+        int tasks = Math.max(needed, from + from / 2);
         starts = Arrays.copyOf(starts, tasks);
         runs = Arrays.copyOf(runs, tasks);
         waits = Arrays.copyOf(waits, tasks);

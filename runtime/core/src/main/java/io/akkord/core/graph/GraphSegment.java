@@ -45,4 +45,24 @@ public record GraphSegment(
     public int taskCount() {
         return operations.length;
     }
+
+    /** The same with other rows of operations. */
+    public GraphSegment withOperationTable(List<OperationSpec> table) {
+        return new GraphSegment(
+                firstTask,
+                inputOffsets,
+                inputs,
+                operations,
+                firstOperation,
+                table,
+                options,
+                firstOptions,
+                optionsTable,
+                literalOffsets,
+                literals,
+                keyedTasks,
+                keys,
+                outputs,
+                outputNames);
+    }
 }

@@ -1,5 +1,6 @@
 package io.akkord.core.message;
 
+import io.akkord.core.graph.growth.CallId;
 import java.util.List;
 
 /**
@@ -18,7 +19,8 @@ public sealed interface ToSupervisor
                 ToSupervisor.WantFromJournal,
                 ToSupervisor.OperationsChanged,
                 ToSupervisor.Refused,
-                ToSupervisor.Unreachable {
+                ToSupervisor.Unreachable,
+                ToSupervisor.Called {
 
     /**
      * What a worker has of the graph, in answer to {@link ToWorker.OpenGraph}; completions that were not recorded go
@@ -92,4 +94,12 @@ public sealed interface ToSupervisor
      * @param workerIds in ascending order; some may have nothing to do with the graph
      */
     record Unreachable(List<String> workerIds) implements ToSupervisor {}
+
+    /**
+     * A body waits for tasks to be computed, and has no slot meanwhile. It may be said any number of times; the answer is {@link
+     * ToWorker.Answer}.
+     *
+     * @param tasks an encoded segment that stands by itself, with one output
+     */
+    record Called(CallId call, int attempt, byte[] tasks) implements ToSupervisor {}
 }

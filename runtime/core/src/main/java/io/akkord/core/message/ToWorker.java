@@ -3,7 +3,10 @@ package io.akkord.core.message;
 import io.akkord.api.Ordering;
 import io.akkord.api.TaskOptions;
 import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.growth.CallId;
+import io.akkord.core.graph.growth.CallTable;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What the supervisor of a graph tells a worker, in order and exactly once within one (epoch, registration). Sources of
@@ -27,7 +30,8 @@ public sealed interface ToWorker
                 ToWorker.MayLeave,
                 ToWorker.RemainingWork,
                 ToWorker.Recorded,
-                ToWorker.CloseGraph {
+                ToWorker.CloseGraph,
+                ToWorker.Answer {
 
     /** The input's value is in the journal: ask the supervisor for it. */
     int FROM_JOURNAL = -1;
@@ -128,4 +132,17 @@ public sealed interface ToWorker
 
     /** The graph has ended: everything of it can be forgotten. */
     record CloseGraph() implements ToWorker {}
+
+    /**
+     * What a body has called for has ended.
+     *
+     * @param result the task that has the value, unless there is a failure
+     * @param source where the value is durable
+     */
+    record Answer(CallId call, int result, int source, Optional<CallFailure> failure) implements ToWorker {
+
+        public static Answer of(CallId call, CallFailure failure) {
+            return new Answer(call, CallTable.NONE, FROM_JOURNAL, Optional.of(failure));
+        }
+    }
 }

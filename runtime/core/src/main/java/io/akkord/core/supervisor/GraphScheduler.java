@@ -65,6 +65,7 @@ public final class GraphScheduler {
     private final ResultQueries results;
     private final MissingWorkers missing;
     private final GraphCompletion ending;
+    private final BodyCalls calls;
     private final Inbox inbox;
     private final List<WorkerDeath> deaths = new ArrayList<>();
     private List<WorkerInfo> present = List.of();
@@ -91,7 +92,9 @@ public final class GraphScheduler {
         this.changedCode = new ChangedCode(state, sessions, recorder);
         this.dispatcher = new Dispatcher(state, sessions, recorder, reports, stealing, changedCode, links, settings);
         this.speculation = new Speculation(state, sessions, dispatcher);
-        this.inbox = new Inbox(sessions, recorder, reports, adoption, arrivals, stealing, changedCode, leaving, links);
+        this.calls = new BodyCalls(state, sessions, recorder, dispatcher);
+        this.inbox = new Inbox(
+                sessions, recorder, reports, adoption, arrivals, stealing, changedCode, leaving, links, calls);
         this.submission = new Submission(state, recorder);
         this.missing = new MissingWorkers(state, arrivals, settings);
         this.ending = new GraphCompletion(state, truth.pending(), recorder);
@@ -265,6 +268,10 @@ public final class GraphScheduler {
     /** What is to stop or to go is told before anything is dispatched: the same task may go to the same worker again. */
     private void run(long nowNanos, long wallMillis) {
         inbox.take(nowNanos);
+        if (calls.wouldRenumber()) {
+            submission.endAsRenumbered(wallMillis);
+            return;
+        }
         deaths.forEach(quarantine::died);
         if (presentChanged) {
             presentChanged = false;
@@ -275,6 +282,9 @@ public final class GraphScheduler {
             reports.irreplaceable(task);
         }
         dispatcher.failUnsatisfiable(nowNanos);
+        for (int call : truth.pending().drainAdvanced()) {
+            calls.answer(call);
+        }
         leaving.advance(nowNanos);
         ending.end(wallMillis);
         ending.settle();

@@ -30,6 +30,7 @@ final class Inbox {
     private final ChangedCode changedCode;
     private final WorkerDrain leaving;
     private final BrokenLinks links;
+    private final BodyCalls calls;
     private final List<Report> waiting = new ArrayList<>();
 
     Inbox(
@@ -41,7 +42,8 @@ final class Inbox {
             Stealing stealing,
             ChangedCode changedCode,
             WorkerDrain leaving,
-            BrokenLinks links) {
+            BrokenLinks links,
+            BodyCalls calls) {
         this.links = links;
         this.sessions = sessions;
         this.recorder = recorder;
@@ -51,6 +53,7 @@ final class Inbox {
         this.stealing = stealing;
         this.changedCode = changedCode;
         this.leaving = leaving;
+        this.calls = calls;
     }
 
     void add(int worker, ToSupervisor message) {
@@ -101,6 +104,8 @@ final class Inbox {
             }
         } else if (message instanceof ToSupervisor.InputsUnavailable unavailable) {
             adoption.unavailable(session.worker, unavailable);
+        } else if (message instanceof ToSupervisor.Called called) {
+            calls.called(session, called);
         } else if (message instanceof ToSupervisor.Kept kept) {
             leaving.kept(session, kept);
         } else if (message instanceof ToSupervisor.Retracted retracted) {

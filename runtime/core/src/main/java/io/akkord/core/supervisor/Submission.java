@@ -142,13 +142,18 @@ final class Submission {
      * What was done meanwhile, by workers, in the checkpoint store and outside, would pass for that of other tasks.
      */
     void endIfRenumbered(long wallMillis) {
-        if (IntStream.range(0, state.tasks().count()).anyMatch(this::mayGrow)) {
-            cancel(
-                    "the journal has lost its last events, as in a failover of its database to a standby that was behind,"
-                            + " while tasks were still to return further ones: what these did already could pass for the work of"
-                            + " others. Look at the effects of the graph, and submit it again under another name",
-                    wallMillis);
+        boolean extendsBesideCalls = !state.isSealed() && !state.calls().isEmpty();
+        if (extendsBesideCalls || IntStream.range(0, state.tasks().count()).anyMatch(this::mayGrow)) {
+            endAsRenumbered(wallMillis);
         }
+    }
+
+    void endAsRenumbered(long wallMillis) {
+        cancel(
+                "the journal has lost its last events, as in a failover of its database to a standby that was behind,"
+                        + " while tasks were still to add further ones: what these did already could pass for the work of"
+                        + " others. Look at the effects of the graph, and submit it again under another name",
+                wallMillis);
     }
 
     private boolean mayGrow(int task) {

@@ -59,6 +59,8 @@ final class BodyCompletion {
     void failed(TaskRow row, Failure failure, boolean retriable) {
         WorkerGraph graph = row.graph;
         row.tries++;
+        row.abandonBody();
+        row.waited = null;
         RetryPolicy policy = row.options().retry();
         if (retriable && row.tries < policy.maxTries()) {
             row.state = TaskRow.State.BACKING_OFF;

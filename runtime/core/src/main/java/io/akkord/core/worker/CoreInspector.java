@@ -108,6 +108,7 @@ public final class CoreInspector {
                     .filter(input -> input.isAwaitedBy(row))
                     .count();
             missing += local.stopping != null && local.stopping != row ? 1 : 0;
+            missing += row.waited != null && row.waited.answer == null ? 1 : 0;
             if (missing != row.missing && row.state == TaskRow.State.WAITING) {
                 errors.add("row " + row.task + " misses " + row.missing + " instead of " + missing);
             }

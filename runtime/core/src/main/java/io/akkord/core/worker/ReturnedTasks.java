@@ -77,7 +77,10 @@ final class ReturnedTasks {
     }
 
     private static boolean hasBegun(TaskRow row) {
-        return row.state == TaskRow.State.STARTED || row.state == TaskRow.State.BACKING_OFF || row.tries > 0;
+        return row.state == TaskRow.State.STARTED
+                || row.state == TaskRow.State.BACKING_OFF
+                || row.tries > 0
+                || row.waited != null;
     }
 
     private void takeOut(WorkerGraph graph, Predicate<TaskRow> which, IntList tasks, IntList attempts) {

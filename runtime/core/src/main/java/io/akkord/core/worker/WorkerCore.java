@@ -9,10 +9,12 @@ import io.akkord.core.worker.dataflow.InputSources;
 import io.akkord.core.worker.dataflow.KeptReplicas;
 import io.akkord.core.worker.dataflow.Subscriptions;
 import io.akkord.core.worker.dataflow.UnreachableWorkers;
+import io.akkord.core.worker.dataflow.WaitingBodies;
 import io.akkord.core.worker.slots.Bundle;
 import io.akkord.core.worker.slots.Slots;
 import io.akkord.core.worker.slots.UnrecordedCompletions;
 import io.akkord.core.worker.slots.WorkerSettings;
+import io.akkord.core.worker.state.BodyWait;
 import io.akkord.core.worker.state.ExecutionReports;
 import io.akkord.core.worker.state.LocalTask;
 import io.akkord.core.worker.state.Outcome;
@@ -39,6 +41,7 @@ public final class WorkerCore {
     private final Slots slots;
     private final InputSources sources;
     private final InputFlow inputs;
+    private final WaitingBodies waiting;
     private final KeptReplicas keeping;
     private final AttemptIntake attempts;
     private final BodyCompletion bodyEnds;
@@ -56,6 +59,7 @@ public final class WorkerCore {
         this.slots = new Slots(settings, port, unrecorded);
         this.sources = new InputSources(port);
         this.inputs = new InputFlow(port, sources, slots::becomeReady);
+        this.waiting = new WaitingBodies(port, inputs);
         this.keeping = new KeptReplicas(port, sources);
         this.attempts = new AttemptIntake(port, inputs, slots, unrecorded);
         this.subscriptions = new Subscriptions(port);
@@ -89,6 +93,8 @@ public final class WorkerCore {
             sources.move(graph, moves.inputs(), moves.sources());
         } else if (message instanceof ToWorker.SupplyInputs supply) {
             inputs.supply(graph, supply.tasks(), supply.lengths(), supply.values());
+        } else if (message instanceof ToWorker.Answer answer) {
+            waiting.answered(graph, answer);
         } else if (message instanceof ToWorker.Cancel cancel) {
             attempts.cancelled(graph, cancel.tasks());
         } else if (message instanceof ToWorker.Retract retract) {
@@ -134,6 +140,7 @@ public final class WorkerCore {
         if (!open.anew()) {
             unrecorded.sayAgain(graph);
             port.toSupervisor(graph.id, InventoryReport.of(graph));
+            waiting.callAgain(graph, true);
         }
         graph.toldExecuting = ExecutionReports.NOTHING;
         graph.toldUnreachable = Set.of();
@@ -203,6 +210,16 @@ public final class WorkerCore {
         settle();
         if (bodyEnds.ended(row, graphs.get(row.graph.id))) {
             bodyEnds.failed(row, failure, retriable);
+        }
+    }
+
+    /** The body of a started task waits for other tasks: its slot is free, and it is taken again when they have ended. */
+    public void waits(TaskRow row, BodyWait wait) {
+        settle();
+        if (bodyEnds.ended(row, graphs.get(row.graph.id))) {
+            waiting.begin(row, wait);
+        } else {
+            wait.body.abandon();
         }
     }
 
@@ -323,11 +340,12 @@ public final class WorkerCore {
         return subscriptions.takeNews();
     }
 
-    /** Tells supervisors which bodies run and which workers are out of reach, if they do not know; to be called about once a second. */
+    /** Tells supervisors which bodies run, who is out of reach and which answers have not come; to be called about once a second. */
     public void reportExecuting() {
         settle();
         executionReports.tell(graphs.values());
         reachReports.tell(graphs.values());
+        graphs.values().forEach(graph -> waiting.callAgain(graph, false));
     }
 
     /** Tasks that have not ended, of all graphs; they may wait for results of other workers. Linear in the graphs. */

@@ -8,8 +8,10 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +42,7 @@ public final class ExecutingFile implements AutoCloseable {
     private final @Nullable FileChannel channel;
     private final ByteBuffer memory;
     private final List<Row> rows = new ArrayList<>();
+    private final Deque<Row> unused = new ArrayDeque<>();
     private final ThreadLocal<Row> ofThread = ThreadLocal.withInitial(this::newRow);
     private final Map<String, Integer> graphs = new HashMap<>();
     private final String[] places = new String[ExecutingLayout.GRAPHS];
@@ -107,7 +110,7 @@ public final class ExecutingFile implements AutoCloseable {
     public final class Row {
 
         private final int at;
-        private final Thread owner = Thread.currentThread();
+        private volatile Thread owner = Thread.currentThread();
         private String graph = "";
         private int place = -1;
 
@@ -134,6 +137,11 @@ public final class ExecutingFile implements AutoCloseable {
             }
         }
 
+        /** The body runs in that thread, for which this one waits; or in this one again. */
+        public void runsIn(Thread thread) {
+            owner = thread;
+        }
+
         private boolean isBusy() {
             return at >= 0 && (long) LONGS.getAcquire(memory, at) != 0;
         }
@@ -151,7 +159,19 @@ public final class ExecutingFile implements AutoCloseable {
         return ofThread.get();
     }
 
+    /** This thread notes nothing any more: another one may have its row. */
+    public synchronized void giveBack() {
+        row().leave();
+        unused.add(row());
+        ofThread.remove();
+    }
+
     private synchronized Row newRow() {
+        Row used = unused.poll();
+        if (used != null) {
+            used.runsIn(Thread.currentThread());
+            return used;
+        }
         Row row = new Row(rows.size() < capacity ? ExecutingLayout.rowAt(rows.size()) : -1);
         rows.add(row);
         return row;

@@ -9,16 +9,23 @@ import io.akkord.api.TaskFailedException;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentComparison;
+import io.akkord.core.graph.growth.CallId;
+import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.graph.growth.GrowingGraph;
 import io.akkord.core.graph.growth.NamedTask;
 import io.akkord.core.graph.growth.NextSegment;
+import io.akkord.execution.call.BodySession;
 import io.akkord.execution.result.Kept;
 import io.akkord.execution.task.TaskBodies;
 import io.akkord.execution.task.TaskBody;
 import io.akkord.execution.value.ValueCodec;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -32,6 +39,9 @@ final class InlineGraph {
 
     private static final int SHOWN_INPUTS = 20;
 
+    /** Calls within calls share one stack. */
+    private static final int DEEPEST_CALL = 200;
+
     private final GraphId id;
     private final ValueCodec codec;
     private final TaskBodies bodies;
@@ -42,7 +52,12 @@ final class InlineGraph {
     private @Nullable Kept[] values = new Kept[0];
     private @Nullable TaskFailedException[] failures = new TaskFailedException[0];
     private int[] usesLeft = new int[0];
-    private int next;
+    /** The first of each call that has one. */
+    private final Map<Integer, TaskFailedException> failedCalls = new HashMap<>();
+
+    private final BitSet begun = new BitSet();
+    private final BitSet answers = new BitSet();
+    private int depth;
     private boolean stopped;
     private int succeeded;
     private int failed;
@@ -81,12 +96,44 @@ final class InlineGraph {
 
     /** Adds the segment and runs its tasks. */
     void run(GraphSegment segment, boolean failFast) {
+        int first = graph.taskCount();
         add(growth.sent(segment));
         segments.add(segment);
-        for (; next < graph.taskCount() && !stopped; next++) {
-            runTask(next);
+        for (int task = first; task < graph.taskCount() && !stopped; task = begun.nextClearBit(task)) {
+            runTask(task);
             stopped = failFast && firstFailure != null;
         }
+    }
+
+    /** Runs what a body calls for before anything else, unless an earlier try has called for it. */
+    private @Nullable Object answer(CallId id, byte[] tasks) {
+        if (growth.calls().find(id) == CallTable.NONE) {
+            runCall(id, tasks);
+        }
+        int call = growth.calls().find(id);
+        TaskFailedException failure = failedCalls.get(call);
+        if (failure != null) {
+            throw failure;
+        }
+        return Objects.requireNonNull(values[growth.calls().answer(call)]).read(codec, false);
+    }
+
+    private void runCall(CallId id, byte[] tasks) {
+        if (depth == DEEPEST_CALL) {
+            throw new GraphRejectedException("an inline session has one stack, for calls that are " + DEEPEST_CALL
+                    + " deep at most; return the tasks by flatMap instead of waiting for them, or use Akkord.local()");
+        }
+        int first = graph.taskCount();
+        try {
+            add(growth.called(id, tasks));
+        } catch (IllegalArgumentException unfit) {
+            throw new GraphRejectedException(String.valueOf(unfit.getMessage()));
+        }
+        depth++;
+        for (int task = first; task < graph.taskCount(); task = begun.nextClearBit(task)) {
+            runTask(task);
+        }
+        depth--;
     }
 
     private void add(NextSegment added) {
@@ -102,6 +149,7 @@ final class InlineGraph {
         for (int[] read : new int[][] {segment.inputs(), added.held()}) {
             Arrays.stream(read).forEach(input -> usesLeft[input]++);
         }
+        Arrays.stream(added.answers()).forEach(answers::set);
         Arrays.stream(added.letGo()).forEach(this::close);
     }
 
@@ -113,6 +161,7 @@ final class InlineGraph {
     }
 
     private void runTask(int task) {
+        begun.set(task);
         TaskFailedException inherited = failureOfInput(task);
         if (inherited == null) {
             attempt(task);
@@ -160,9 +209,10 @@ final class InlineGraph {
         for (int i = 0; i < inputs.length; i++) {
             inputs[i] = read(graph.inputAt(task, i), body.sharesInputs());
         }
-        Object result = graph.options(task).effect()
-                ? runEffect(task, body, inputs)
-                : body.run(graph.literalBlock(task), inputs);
+        Object result = new BodySession(task, codec, this::answer)
+                .run(() -> graph.options(task).effect()
+                        ? runEffect(task, body, inputs)
+                        : body.run(graph.literalBlock(task), inputs));
         if (body.grows()) {
             growth.refusal(task, codec.encode(result)).ifPresent(refusal -> {
                 throw new GraphRejectedException("the tasks that were returned are refused: " + refusal);
@@ -182,7 +232,10 @@ final class InlineGraph {
     private void fail(int task, TaskFailedException failure) {
         failures[task] = failure;
         failed++;
-        if (firstFailure == null) {
+        int call = growth.calls().of(task);
+        if (call != CallTable.NONE) {
+            failedCalls.putIfAbsent(call, failure);
+        } else if (firstFailure == null) {
             firstFailure = failure;
         }
     }
@@ -196,7 +249,7 @@ final class InlineGraph {
     }
 
     private boolean isKept(int task) {
-        return keepsAll || graph.isOutput(task) || graph.hasKey(task);
+        return keepsAll || graph.isOutput(task) || graph.hasKey(task) || answers.get(task);
     }
 
     /** What became of the task of an output's name, a key or a client's number. */
@@ -230,7 +283,7 @@ final class InlineGraph {
         if (failures[task] != null) {
             return CompletableFuture.failedStage(failures[task]);
         }
-        if (task >= next) {
+        if (!begun.get(task)) {
             return CompletableFuture.failedStage(
                     new GraphNotFoundException("the graph ended before " + graph.key(task) + " was computed"));
         }

@@ -9,6 +9,7 @@ final class Slot extends Thread {
     private final int number;
     private @Nullable TaskRun current;
     private boolean retired;
+    private boolean lent;
 
     Slot(SlotExecutor executor, int number) {
         super("akkord-slot-" + number);
@@ -41,7 +42,9 @@ final class Slot extends Thread {
         begin(run);
         runBehindBoundary(run);
         if (end()) {
-            executor.cameBack();
+            if (!lent) {
+                executor.cameBack();
+            }
             return false;
         }
         return true;
@@ -72,6 +75,26 @@ final class Slot extends Thread {
         }
         retired = true;
         return true;
+    }
+
+    /** In this thread: it stays with the body of the run, and a new one is the slot; false if it was given up, or there is none. */
+    synchronized boolean lend() {
+        if (retired) {
+            return false;
+        }
+        try {
+            new Slot(executor, number).start();
+        } catch (OutOfMemoryError noThread) {
+            return false;
+        }
+        retired = true;
+        lent = true;
+        setName("akkord-waiting-" + number);
+        return true;
+    }
+
+    boolean isOf(SlotExecutor slots) {
+        return executor == slots;
     }
 
     void tidy() {

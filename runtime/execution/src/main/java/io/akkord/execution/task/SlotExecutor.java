@@ -42,6 +42,11 @@ public final class SlotExecutor implements AutoCloseable {
         return slots;
     }
 
+    /** Whether this thread runs bodies for these slots. */
+    public boolean ownsThisThread() {
+        return Thread.currentThread() instanceof Slot slot && slot.isOf(this);
+    }
+
     /** Queues a run, which must not have been submitted before. After {@link #close} it is cancelled at once. */
     public void submit(TaskRun run) {
         run.queued();

@@ -56,6 +56,16 @@ public abstract class TaskRun {
         }
     }
 
+    /** In the slot's thread: it stays with the body, and the slot gets another; false if that cannot be. {@link #end} is to follow. */
+    protected final boolean keepThread() {
+        return Thread.currentThread() instanceof Slot slot && slot.lend();
+    }
+
+    /** The thread of the user's code; null if none runs it. */
+    protected @Nullable Thread bodyThread() {
+        return thread();
+    }
+
     /** The body; runs in the slot's thread. */
     protected abstract @Nullable Object run() throws Throwable;
 
@@ -159,8 +169,16 @@ public abstract class TaskRun {
         } catch (Throwable e) {
             thrown = e;
         }
+        end(result, thrown);
+    }
+
+    /** In the thread of the body: the run is done, unless it was so before. */
+    protected final void end(@Nullable Object result, @Nullable Throwable thrown) {
         Runnable due;
         synchronized (lock) {
+            if (state == State.DONE) {
+                return;
+            }
             due = finish(result, thrown);
             thread = null;
             // Interrupts come under the lock and only while the state is running: none can come after this one is
@@ -208,7 +226,7 @@ public abstract class TaskRun {
 
     /** Where the user's code is now, the innermost frame first; empty if no thread runs the body. */
     public StackTraceElement[] stack() {
-        Thread present = thread();
+        Thread present = bodyThread();
         StackTraceElement[] frames = present == null ? new StackTraceElement[0] : present.getStackTrace();
         return Arrays.copyOf(frames, RuntimeFrames.userEnd(frames));
     }

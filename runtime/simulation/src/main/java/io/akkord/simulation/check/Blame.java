@@ -57,13 +57,15 @@ public final class Blame {
         }
     }
 
-    /** One that is tried several times may go back between two tries. */
+    /** One that is tried several times may go back between two tries, and one that waits while it does. */
     private void checkNotBegun(int worker, int task) {
         int attempt = attempts.getOrDefault(new Dispatch(worker, task), 0);
         String id = workers.getOrDefault(worker, "");
         require(
                 Invariant.STARTED_STAYS,
-                tasks.kind(task) == Kind.FLAKY || !begun.contains(new Attempt(id, task, attempt)),
+                tasks.kind(task) == Kind.FLAKY
+                        || !tasks.calls(task).isEmpty()
+                        || !begun.contains(new Attempt(id, task, attempt)),
                 () -> "attempt " + attempt + " of task " + task + " is taken back from " + id + ", where it has begun");
     }
 

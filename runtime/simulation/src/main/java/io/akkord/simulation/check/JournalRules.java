@@ -3,6 +3,7 @@ package io.akkord.simulation.check;
 import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.api.GraphStatus;
+import io.akkord.core.graph.growth.CallId;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -29,6 +30,7 @@ public final class JournalRules {
 
     private final Map<Integer, String> workerIds = new HashMap<>();
 
+    private final Set<CallId> calls = new HashSet<>();
     private final BitSet recorded = new BitSet();
     private final BitSet failed = new BitSet();
     /** Recorded tasks whose results the journal or the checkpoint store has. */
@@ -85,6 +87,8 @@ public final class JournalRules {
             recompute(again);
         } else if (event instanceof GraphEvent.ResultsMissing missing && missing.worker() == ToWorker.FROM_CHECKPOINT) {
             Arrays.stream(missing.results()).forEach(durable::clear);
+        } else if (event instanceof GraphEvent.TasksCalled called) {
+            require(Invariant.RECORDED_ONCE, calls.add(called.call()), () -> called.call() + " is recorded twice");
         } else if (event instanceof GraphEvent.TaskFailed failure) {
             fail(failure);
         } else if (event instanceof GraphEvent.WorkerSeen seen) {
@@ -185,6 +189,7 @@ public final class JournalRules {
                 kind == Kind.FAILING
                         || kind == Kind.BRITTLE
                         || kind == Kind.DEADLY
+                        || (!tasks.calls(failure.task()).isEmpty() && failed.nextSetBit(failure.task()) >= 0)
                         || (kind.isImpure() && failure.worker() < 0),
                 () -> "task " + failure.task() + " of kind " + kind + " is recorded as failed");
         impureResultLost |= kind.isImpure();
@@ -213,8 +218,9 @@ public final class JournalRules {
         return epoch;
     }
 
+    /** Whether a task of the client's has failed: other failures are for their callers to judge. */
     public boolean hasFailures() {
-        return !failed.isEmpty();
+        return !failed.stream().allMatch(tasks::isCalled);
     }
 
     int failedCount() {

@@ -60,6 +60,9 @@ public final class Oracle {
         for (int i = 0; i < tasks.inputCount(task); i++) {
             number = Value.mix(number, expected(tasks.input(task, i)));
         }
+        for (Tasks.Call call : tasks.calls(task)) {
+            number = Value.mix(number, expected(call.answer()));
+        }
         return number;
     }
 }

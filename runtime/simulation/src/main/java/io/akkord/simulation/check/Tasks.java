@@ -9,6 +9,14 @@ import java.util.List;
 /** What the simulation knows of a graph's tasks, apart from the production core. */
 public interface Tasks {
 
+    /**
+     * What a body calls for.
+     *
+     * @param answer number of the task whose result it gets
+     * @param tasks as it sends them
+     */
+    record Call(int answer, byte[] tasks) {}
+
     int size();
 
     /** As they are submitted, the first one first. */
@@ -41,6 +49,16 @@ public interface Tasks {
     /** The encoded tasks that a task returns; empty if it returns a value. */
     default byte[] growth(int task) {
         return new byte[0];
+    }
+
+    /** What the body of a task calls for, one after the other; its result depends on the answers as on inputs. */
+    default List<Call> calls(int task) {
+        return List.of();
+    }
+
+    /** Whether the task comes by a call. */
+    default boolean isCalled(int task) {
+        return false;
     }
 
     /** The number in the graph of a task that its client has given this one. */

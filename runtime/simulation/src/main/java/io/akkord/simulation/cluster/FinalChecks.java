@@ -97,6 +97,7 @@ public final class FinalChecks {
         boolean[] barred = closureOf(world.tasks(), Kind.FAILING);
         boolean others = rules.isImpureResultLost()
                 || world.tasks().segments().size() > 1
+                || world.tasks().isCalled(world.tasks().size() - 1)
                 || hasAny(world.tasks(), Kind.BRITTLE)
                 || hasAny(world.tasks(), Kind.DEADLY);
         StateInspector inspector = new StateInspector(state);

@@ -3,7 +3,9 @@ package io.akkord.simulation.cluster;
 import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.core.message.Completions;
+import io.akkord.core.message.ToWorker;
 import io.akkord.core.worker.slots.Bundle;
+import io.akkord.core.worker.state.BodyWait;
 import io.akkord.core.worker.state.Outcome;
 import io.akkord.core.worker.state.RunningBody;
 import io.akkord.core.worker.state.TaskRow;
@@ -13,6 +15,7 @@ import io.akkord.simulation.check.Value;
 import io.akkord.simulation.engine.Dice;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -130,7 +133,18 @@ final class SimSlots {
         int task = row.task();
         boolean impure = world.tasks().kind(task).isImpure();
         long number = Value.begin(world.tasks(), task, impure ? world.dice().bits() | 1 : 0);
-        for (int input : row.inputs()) {
+        int[] read = row.inputs();
+        BodyWait waited = row.waited;
+        if (waited != null) {
+            ToWorker.Answer answer = Objects.requireNonNull(waited.answer);
+            if (answer.failure().isPresent()) {
+                finish(() -> worker.core().failed(row, port.failure(row, "its call failed"), false));
+                return;
+            }
+            number = ((SimWait) waited.body).number();
+            read = new int[] {answer.result()};
+        }
+        for (int input : read) {
             Object bundled = share == null ? Bundle.ABSENT : share.input(input);
             Value found = bundled == Bundle.ABSENT ? port.results().get(input) : (Value) bundled;
             if (found == null) {
@@ -197,8 +211,11 @@ final class SimSlots {
         bodies.remove(body);
         TaskRow row = body.row;
         Kind kind = world.tasks().kind(row.task());
+        BodyWait wait = SimWait.next(world.tasks(), row, body.number);
         if (body.stopped && world.dice().chance(0.5)) {
             finish(() -> worker.core().failed(row, port.failure(row, "interrupted"), true));
+        } else if (wait != null) {
+            finish(() -> worker.core().waits(row, wait));
         } else if (mustFail(row, kind)) {
             finish(() -> worker.core().failed(row, port.failure(row, "failed"), kind == Kind.FLAKY));
         } else {

@@ -49,6 +49,10 @@ public final class RunRecorder {
             append(0);
         } else if (event instanceof GraphEvent.GraphExtended extended) {
             append(extended.sequence());
+        } else if (event instanceof GraphEvent.TasksCalled) {
+            throw new WorkloadException(
+                    "tasks of the graph wait for others by Session.current(), and the journal does not say how"
+                            + " long they ran between their waits: it cannot be simulated; choose another");
         } else if (event instanceof GraphEvent.TasksDispatched dispatched) {
             columns.dispatched(dispatched.tasks(), wallMillis * MICROS_A_MILLI);
         } else if (event instanceof GraphEvent.TasksCompleted completed) {

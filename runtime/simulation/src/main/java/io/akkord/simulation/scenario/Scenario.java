@@ -13,12 +13,15 @@ import java.util.Arrays;
  * A graph and what happens to it, some deadly tasks included; all of it follows from the seed. Each seed draws which faults there are and how often,
  * so that each kind gets its share (swarm testing: Groce and others, ISSTA 2012).
  *
- * @param segments in how many parts the graph is sent, or {@link #RETURNED}
+ * @param segments in how many parts the graph is sent, {@link #RETURNED} or {@link #CALLED}
  */
 public record Scenario(Plan plan, GraphShape shape, int tasks, int segments, Traits traits, boolean deadly) {
 
     /** Only the first tasks are sent, and return the others. */
     public static final int RETURNED = 0;
+
+    /** Only the first tasks are sent, and their bodies call for the others. */
+    public static final int CALLED = -1;
 
     /** So many deaths happen to no task that does not cause them. */
     private static final int NEVER = 1_000_000;
@@ -75,7 +78,8 @@ public record Scenario(Plan plan, GraphShape shape, int tasks, int segments, Tra
                 Plan.Scrutiny.ALL);
         GraphShape shape = dice.oneOf(GraphShape.values());
         int segments = growing ? dice.between(2, 6) : growsByItself(seed, tasks, traits, deadly) ? RETURNED : 1;
-        return new Scenario(plan, shape, tasks, segments, traits, deadly);
+        boolean calls = segments == 1 && tasks > 2 && diceOf(seed, 0xCA115L).chance(0.15);
+        return new Scenario(plan, shape, tasks, calls ? CALLED : segments, traits, deadly);
     }
 
     /** Whether most of the tasks are returned by others. */

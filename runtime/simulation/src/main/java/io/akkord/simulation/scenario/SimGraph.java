@@ -13,6 +13,7 @@ import io.akkord.simulation.check.Tasks;
 import io.akkord.simulation.engine.Dice;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
@@ -35,8 +36,9 @@ public final class SimGraph implements Tasks {
     private final List<GraphSegment> segments = new ArrayList<>();
     private final Map<Integer, byte[]> growths;
     private final IntUnaryOperator numbers;
+    private final Map<Integer, List<Call>> calls = new HashMap<>();
 
-    private SimGraph() {
+    SimGraph() {
         this(Map.of(), IntUnaryOperator.identity());
     }
 
@@ -53,6 +55,10 @@ public final class SimGraph implements Tasks {
 
     List<SimTask> tasks() {
         return tasks;
+    }
+
+    void addCall(int task, Call call) {
+        calls.computeIfAbsent(task, any -> new ArrayList<>()).add(call);
     }
 
     public static SimGraph of(Scenario scenario, Dice dice) {
@@ -257,6 +263,16 @@ public final class SimGraph implements Tasks {
     @Override
     public byte[] growth(int task) {
         return growths.getOrDefault(task, NO_TASKS);
+    }
+
+    @Override
+    public List<Call> calls(int task) {
+        return calls.getOrDefault(task, List.of());
+    }
+
+    @Override
+    public boolean isCalled(int task) {
+        return !calls.isEmpty() && task >= segments.get(0).taskCount();
     }
 
     @Override

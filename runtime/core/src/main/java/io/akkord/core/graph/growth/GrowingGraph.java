@@ -1,25 +1,14 @@
 package io.akkord.core.graph.growth;
 
-import io.akkord.core.collection.IntColumn;
-import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.SegmentCheck;
 import io.akkord.core.graph.TaskNames;
 import io.akkord.core.message.Completions;
-import java.util.ArrayDeque;
 import java.util.Arrays;
-import java.util.BitSet;
-import java.util.Deque;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.Set;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * smaller numbers than what reads them, no edge ever changes, and nobody beside this class knows of the difference.
  *
  * <p>What is sent and what has grown, in the order in which it is told here, decides about all numbers: whoever reads a journal
- * comes to the same ones. Nothing is recorded but what the tasks returned. A graph without growing tasks passes as it is.
+ * comes to the same ones. Nothing is recorded but what tasks returned, and what their bodies called for.
+ * A graph without growing tasks passes as it is.
  *
  * <p>Not safe for use by several threads.
  */
@@ -37,32 +27,28 @@ public final class GrowingGraph {
 
     private final CompiledGraph graph;
     private final TableRows rows = new TableRows();
-    private final BitSet growers = new BitSet();
-    /** What stands for the results of growing tasks, as {@link ValueSource}s. */
-    private final Map<Integer, Long> standIns = new HashMap<>();
-
-    private final Map<Integer, LateTask> late = new HashMap<>();
-    /** Numbers of those that were late, by the ids that they had; -1 for those that still are. */
-    private final IntColumn placed = new IntColumn();
-    /** Late tasks by what they miss; one that misses it twice is there twice. */
-    private final Map<Long, IntList> waiting = new HashMap<>();
-
-    private final Set<String> lateNames = new HashSet<>();
+    private final CallTable calls = new CallTable();
+    private final Numbering numbering;
     private @Nullable SenderNumbers client;
 
     /** @param graph that the segments are appended to, right after they were given */
     public GrowingGraph(CompiledGraph graph) {
         this.graph = graph;
+        this.numbering = new Numbering(graph, calls);
     }
 
-    /** Whether there is, or was, a task that grows. */
+    /** Whether there is, or was, a task that grows, or a call. */
     public boolean isGrowing() {
         return client != null;
     }
 
+    public CallTable calls() {
+        return calls;
+    }
+
     /** Whether what this task returns are tasks. */
     public boolean grows(int task) {
-        return growers.get(task);
+        return numbering.grows(task);
     }
 
     /**
@@ -75,26 +61,23 @@ public final class GrowingGraph {
             return NextSegment.of(segment);
         }
         SegmentCheck.checkAlone(segment);
-        SenderNumbers numbers = client == null
-                ? new SenderNumbers(graph.taskCount(), graph.operationCount(), graph.optionsCount())
-                : client;
+        SenderNumbers numbers = clientNumbers();
         numbers.requireNext(segment);
         requireNewKeys(segment.keys());
         client = numbers;
         SegmentDraft draft = new SegmentDraft(graph, rows);
-        take(segment, numbers, draft);
+        take(segment, numbers, CallTable.NONE, draft);
         for (int i = 0; i < segment.outputs().length; i++) {
-            long[] source = {numbers.task(segment.outputs()[i])};
-            add(
-                    new LateTask(
-                            LateTask.OUTPUT,
-                            0,
-                            source,
-                            new byte[0],
-                            segment.outputNames().get(i)),
-                    draft);
+            long source = numbers.task(segment.outputs()[i]);
+            numbering.add(LateTask.output(source, segment.outputNames().get(i), CallTable.NONE), draft);
         }
         return draft.toNext();
+    }
+
+    private SenderNumbers clientNumbers() {
+        return client == null
+                ? new SenderNumbers(graph.taskCount(), graph.operationCount(), graph.optionsCount())
+                : client;
     }
 
     private static boolean isGrowing(OperationSpec spec) {
@@ -103,7 +86,7 @@ public final class GrowingGraph {
 
     private void requireNewKeys(List<String> keys) {
         for (String key : keys) {
-            if (graph.isKey(key) || lateNames.contains(key)) {
+            if (graph.isKey(key) || numbering.isLate(key)) {
                 throw new IllegalArgumentException("the graph has a task with the key \"" + key + "\" already");
             }
         }
@@ -131,9 +114,25 @@ public final class GrowingGraph {
             numbers.addTask(graph.inputAt(task, i));
         }
         SegmentDraft draft = new SegmentDraft(graph, rows);
-        take(growth, numbers, draft);
-        standIns.put(task, numbers.task(growth.outputs()[0]));
-        settle(ValueSource.growthOf(task), draft);
+        take(growth, numbers, calls.of(task), draft);
+        numbering.standIn(task, numbers.task(growth.outputs()[0]), draft);
+        return draft.toNext();
+    }
+
+    /**
+     * What a body has called for, as the next segment of the graph.
+     *
+     * @throws IllegalArgumentException if it does not fit; nothing has changed then
+     */
+    public NextSegment called(CallId id, byte[] tasks) {
+        GraphSegment segment = Growth.ofCall(tasks);
+        requireNewKeys(segment.keys());
+        client = clientNumbers();
+        int call = calls.add(id);
+        SenderNumbers numbers = new SenderNumbers(0, 0, 0);
+        SegmentDraft draft = new SegmentDraft(graph, rows);
+        take(segment, numbers, call, draft);
+        numbering.add(LateTask.output(numbers.task(segment.outputs()[0]), null, call), draft);
         return draft.toNext();
     }
 
@@ -152,7 +151,7 @@ public final class GrowingGraph {
         }
     }
 
-    private void take(GraphSegment segment, SenderNumbers numbers, SegmentDraft draft) {
+    private void take(GraphSegment segment, SenderNumbers numbers, int call, SegmentDraft draft) {
         segment.operationTable().forEach(spec -> numbers.addOperation(draft.operation(spec, numbers)));
         segment.optionsTable().forEach(value -> numbers.addOptions(draft.options(value)));
         int keyed = 0;
@@ -168,131 +167,16 @@ public final class GrowingGraph {
                     inputs,
                     Arrays.copyOfRange(
                             segment.literals(), segment.literalOffsets()[i], segment.literalOffsets()[i + 1]),
-                    hasKey ? segment.keys().get(keyed) : null);
+                    hasKey ? segment.keys().get(keyed) : null,
+                    call);
             keyed += hasKey ? 1 : 0;
-            numbers.addTask(add(task, draft));
+            numbers.addTask(numbering.add(task, draft));
         }
-    }
-
-    /** Gives a task its number, or has it wait; where its result comes from. */
-    private long add(LateTask task, SegmentDraft draft) {
-        int id = placed.size();
-        for (long input : task.inputs) {
-            long missed = follow(input);
-            if (!ValueSource.isKnown(missed)) {
-                task.missing++;
-                waiting.computeIfAbsent(missed, any -> new IntList(2)).add(id);
-            }
-        }
-        if (task.missing == 0) {
-            return place(task, draft);
-        }
-        placed.add(-1);
-        late.put(id, task);
-        for (long input : task.inputs) {
-            hold(follow(input), draft);
-        }
-        if (task.name != null) {
-            lateNames.add(task.name);
-        }
-        return ValueSource.late(id);
-    }
-
-    private static void hold(long source, SegmentDraft draft) {
-        if (ValueSource.isKnown(source)) {
-            draft.held().add((int) source);
-        }
-    }
-
-    private int place(LateTask task, SegmentDraft draft) {
-        int[] inputs = Arrays.stream(task.inputs)
-                .mapToInt(input -> (int) follow(input))
-                .toArray();
-        if (task.isOutput()) {
-            draft.output(Objects.requireNonNull(task.name), inputs[0]);
-            return inputs[0];
-        }
-        int number = draft.task(task.operation, task.options, inputs, task.literals, task.name);
-        growers.set(number, draft.grows(task.operation, graph));
-        return number;
-    }
-
-    /** Something is known that was not: what waited for nothing else gets its number, and so on. */
-    private void settle(long first, SegmentDraft draft) {
-        Deque<Long> changed = new ArrayDeque<>(List.of(first));
-        while (!changed.isEmpty()) {
-            long source = changed.remove();
-            IntList waiters = waiting.remove(source);
-            if (waiters == null) {
-                continue;
-            }
-            long now = follow(source);
-            if (!ValueSource.isKnown(now)) {
-                waiting.merge(now, waiters, GrowingGraph::joined);
-                continue;
-            }
-            for (int i = 0; i < waiters.size(); i++) {
-                int id = waiters.get(i);
-                LateTask task = Objects.requireNonNull(late.get(id));
-                hold(now, draft);
-                if (--task.missing == 0) {
-                    late.remove(id);
-                    if (task.name != null) {
-                        lateNames.remove(task.name);
-                    }
-                    placed.set(id, place(task, draft));
-                    Arrays.stream(task.inputs).forEach(input -> draft.letGo().add((int) follow(input)));
-                    changed.add(ValueSource.late(id));
-                }
-            }
-        }
-    }
-
-    /** The shorter one goes behind the longer one: a chain of any length costs no more than what waits for its end. */
-    private static IntList joined(IntList one, IntList other) {
-        IntList longer = one.size() < other.size() ? other : one;
-        IntList shorter = longer == one ? other : one;
-        for (int i = 0; i < shorter.size(); i++) {
-            longer.add(shorter.get(i));
-        }
-        return longer;
-    }
-
-    /** The task that has the value, or what is missing until there is one. */
-    private long follow(long from) {
-        long at = from;
-        while (true) {
-            if (ValueSource.isKnown(at)) {
-                if (!growers.get((int) at)) {
-                    return at;
-                }
-                at = ValueSource.growthOf((int) at);
-            }
-            Long next = next(at);
-            if (next == null) {
-                return at;
-            }
-            at = next;
-        }
-    }
-
-    private @Nullable Long next(long missing) {
-        int number = ValueSource.number(missing);
-        if (!ValueSource.isLate(missing)) {
-            return standIns.get(number);
-        }
-        int task = placed.get(number);
-        return task < 0 ? null : Long.valueOf(task);
     }
 
     /** Tasks that late ones read, once for each time. */
     public int[] lateReads() {
-        return late.values().stream()
-                .flatMapToLong(task -> Arrays.stream(task.inputs))
-                .map(this::follow)
-                .filter(ValueSource::isKnown)
-                .mapToInt(task -> (int) task)
-                .toArray();
+        return numbering.lateReads();
     }
 
     /** The graph by its client's numbers: where tasks returned others it has numbers of its own. */
@@ -316,48 +200,12 @@ public final class GrowingGraph {
             int number = TaskNames.number(name);
             return number < 0 || number >= numbers.taskCount()
                     ? new NamedTask.Unknown()
-                    : found(numbers.task(number), fails);
+                    : numbering.found(numbers.task(number), fails);
         }
         int task = graph.findNamed(name);
         if (task >= 0) {
-            return found(task, fails);
+            return numbering.found(task, fails);
         }
-        return lateNames.contains(name) ? found(lateNamed(name), fails) : new NamedTask.Unknown();
-    }
-
-    private long lateNamed(String name) {
-        return late.entrySet().stream()
-                .filter(entry -> name.equals(entry.getValue().name))
-                .mapToLong(entry -> ValueSource.late(entry.getKey()))
-                .findFirst()
-                .orElseThrow();
-    }
-
-    private NamedTask found(long source, IntPredicate fails) {
-        long value = follow(source);
-        return ValueSource.isKnown(value)
-                ? new NamedTask.Known((int) value)
-                : new NamedTask.Late(firstFailed(value, fails));
-    }
-
-    /** Looks through what is missing for a growing task that failed. */
-    private OptionalInt firstFailed(long missing, IntPredicate fails) {
-        Deque<Long> open = new ArrayDeque<>(List.of(missing));
-        Set<Long> seen = new HashSet<>();
-        while (!open.isEmpty()) {
-            long source = follow(open.remove());
-            if (ValueSource.isKnown(source) || !seen.add(source)) {
-                continue;
-            }
-            int number = ValueSource.number(source);
-            if (!ValueSource.isLate(source)) {
-                if (fails.test(number)) {
-                    return OptionalInt.of(number);
-                }
-            } else {
-                Arrays.stream(Objects.requireNonNull(late.get(number)).inputs).forEach(open::add);
-            }
-        }
-        return OptionalInt.empty();
+        return numbering.isLate(name) ? numbering.found(numbering.lateNamed(name), fails) : new NamedTask.Unknown();
     }
 }

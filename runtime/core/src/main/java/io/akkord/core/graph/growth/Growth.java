@@ -29,11 +29,20 @@ public final class Growth {
         if (in.oneByte() != BYTES) {
             throw new IllegalArgumentException("what a growing task has returned are no tasks");
         }
-        GraphSegment segment = SegmentCodec.decode(in.bytes());
+        return standingAlone(in.bytes(), inputs);
+    }
+
+    /** The segment of a call, which reads nothing of the graph. */
+    static GraphSegment ofCall(byte[] tasks) {
+        return standingAlone(tasks, 0);
+    }
+
+    private static GraphSegment standingAlone(byte[] encoded, int inputs) {
+        GraphSegment segment = SegmentCodec.decode(encoded);
         if (segment.firstTask() != inputs
                 || segment.firstOperation() + segment.firstOptions() > 0
                 || segment.outputs().length != 1) {
-            throw new IllegalArgumentException("what a task returned does not stand by itself");
+            throw new IllegalArgumentException("the tasks do not stand by themselves");
         }
         return segment;
     }

@@ -16,15 +16,23 @@ final class LateTask {
     /** The user's key, or the output's name; null if there is none. */
     final @Nullable String name;
 
+    /** As in {@link CallTable#of}; the output of a call is its answer. */
+    final int call;
+
     /** Inputs that are still to grow, one that is used twice counted twice. */
     int missing;
 
-    LateTask(int operation, int options, long[] inputs, byte[] literals, @Nullable String name) {
+    LateTask(int operation, int options, long[] inputs, byte[] literals, @Nullable String name, int call) {
         this.operation = operation;
         this.options = options;
         this.inputs = inputs;
         this.literals = literals;
         this.name = name;
+        this.call = call;
+    }
+
+    static LateTask output(long source, @Nullable String name, int call) {
+        return new LateTask(OUTPUT, 0, new long[] {source}, new byte[0], name, call);
     }
 
     boolean isOutput() {

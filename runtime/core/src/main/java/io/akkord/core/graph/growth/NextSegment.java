@@ -9,12 +9,13 @@ import io.akkord.core.graph.GraphSegment;
  * @param segment to be appended
  * @param held tasks that late ones read, from now on
  * @param letGo tasks that late ones have read until now: their readers are in the segment
+ * @param answers tasks whose results bodies wait for
  */
-public record NextSegment(GraphSegment segment, int[] held, int[] letGo) {
+public record NextSegment(GraphSegment segment, int[] held, int[] letGo, int[] answers) {
 
     private static final int[] NONE = {};
 
     static NextSegment of(GraphSegment segment) {
-        return new NextSegment(segment, NONE, NONE);
+        return new NextSegment(segment, NONE, NONE, NONE);
     }
 }

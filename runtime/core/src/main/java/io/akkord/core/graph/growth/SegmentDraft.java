@@ -32,6 +32,7 @@ final class SegmentDraft {
     private final List<String> outputNames = new ArrayList<>();
     private final IntList held = new IntList();
     private final IntList letGo = new IntList();
+    private final IntList answers = new IntList();
 
     SegmentDraft(CompiledGraph graph, TableRows rows) {
         this.firstTask = graph.taskCount();
@@ -99,8 +100,12 @@ final class SegmentDraft {
         return letGo;
     }
 
+    IntList answers() {
+        return answers;
+    }
+
     NextSegment toNext() {
-        return new NextSegment(toSegment(), held.toArray(), letGo.toArray());
+        return new NextSegment(toSegment(), held.toArray(), letGo.toArray(), answers.toArray());
     }
 
     private GraphSegment toSegment() {

@@ -10,9 +10,11 @@ public final class ResultSources {
 
     /** A worker's number, {@link ToWorker#FROM_JOURNAL} or {@link ToWorker#FROM_CHECKPOINT}. */
     public static int of(TaskTable tasks, int task) {
-        if (tasks.worker(task) != TaskTable.NO_WORKER) {
-            return tasks.worker(task);
-        }
+        return tasks.worker(task) == TaskTable.NO_WORKER ? durable(tasks, task) : tasks.worker(task);
+    }
+
+    /** Where it is durable, whoever holds it too. */
+    public static int durable(TaskTable tasks, int task) {
         return switch (tasks.place(task)) {
             case TaskTable.PLACE_INLINE -> ToWorker.FROM_JOURNAL;
             case TaskTable.PLACE_CHECKPOINT -> ToWorker.FROM_CHECKPOINT;

@@ -2,6 +2,8 @@ package io.akkord.core.supervisor.decision;
 
 import io.akkord.core.liveness.WorkerInfo;
 import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +44,8 @@ public final class WorkerSession {
     public final TreeMap<Integer, Long> changedCode = new TreeMap<>();
     /** Rows whose tasks it does not run for that, fused ones included. */
     public final BitSet refusedOperations = new BitSet();
+    /** The call that each of its bodies waits for, by their tasks. */
+    public final Map<Integer, Integer> waitsFor = new HashMap<>();
     /** It is about to leave; null if it is not. */
     @Nullable
     public DrainProgress drain;

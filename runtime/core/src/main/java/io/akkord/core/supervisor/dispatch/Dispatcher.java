@@ -99,6 +99,13 @@ public final class Dispatcher {
         }
     }
 
+    /** The body of a task waits for a call and takes no credit of its worker, or does so no more. */
+    public void setWaiting(int task, int worker, boolean waits) {
+        DispatchPolicy plan = policy();
+        plan.ledger.setLent(task, worker, waits);
+        plan.candidates.touch(worker);
+    }
+
     /** Gives a task that is under way to another worker too. */
     void copy(int task, int worker, long score, long runnerUp) {
         choice.choose(-1, score, runnerUp);

@@ -34,6 +34,9 @@ final class PolicyInspector {
         long[] readyMicros = new long[workers];
         for (int task = 0; task < state.counts().dispatchedEnd(); task++) {
             for (int worker : workersOf(task)) {
+                if (policy.ledger.isLent(task, worker)) {
+                    continue;
+                }
                 long cost = policy.ledger.countedMicros(task);
                 boolean isReady = state.tasks().openInputs(task) == 0;
                 inFlight[worker]++;

@@ -1,6 +1,7 @@
 package io.akkord.core.supervisor.dispatch;
 
 import io.akkord.api.Ordering;
+import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.ordering.Ranking;
 import io.akkord.core.ordering.Rankings;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
@@ -22,7 +23,11 @@ final class RankTable {
     /** Tasks that the mean run time is taken of. */
     private static final int SAMPLED = 10_000;
 
+    /** Ranks from here on are those of calls. */
+    private static final int CALLED = Integer.MAX_VALUE - (1 << 26);
+
     private final GraphView state;
+    private final CallTable calls;
     private final ExpectedCosts costs;
     private final long ageingMicros;
     private final Ranking ranking;
@@ -39,6 +44,7 @@ final class RankTable {
     RankTable(GraphView state, ExpectedCosts costs, SchedulerSettings settings) {
         this.state = state;
         this.costs = costs;
+        this.calls = state.calls();
         this.ageingMicros = Math.max(1, settings.ageingMicros());
         Ordering ordering = state.options().ordering();
         this.ranking = Rankings.of(ordering);
@@ -130,8 +136,10 @@ final class RankTable {
         meanMicros = sum / Math.max(1, sampled);
     }
 
+    /** What bodies wait for goes first, the latest call before others: so few of them wait at a time. */
     int rank(int task) {
-        return ranks[task];
+        int call = calls.of(task);
+        return call == CallTable.NONE ? ranks[task] : CALLED + Math.min(call, Integer.MAX_VALUE - CALLED);
     }
 
     int priority(int task) {
@@ -142,7 +150,7 @@ final class RankTable {
         return prioritised;
     }
 
-    /** Whether a task goes before another: by priority if any task has one, by rank, by number. */
+    /** Whether a task goes before another: by priority if any task has one, by call, by rank, by number. */
     boolean before(int task, int other) {
         if (prioritised) {
             int first = priority(task);
@@ -150,6 +158,9 @@ final class RankTable {
             if (first != second) {
                 return first > second;
             }
+        }
+        if (calls.of(task) != calls.of(other)) {
+            return calls.of(task) > calls.of(other);
         }
         int rank = ranks[task];
         int otherRank = ranks[other];

@@ -3,15 +3,21 @@ package io.akkord.core.supervisor.dispatch;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.TaskTable;
 import java.util.Arrays;
+import java.util.HashSet;
+import java.util.Set;
 
 /**
  * What is with each worker, by worker number: how many of its tasks can run, how many wait, and the expected work of
- * all. Kept as tasks come and go; a task is taken off with what it was counted with. Policy, not truth.
+ * all. Kept as tasks come and go; a task is taken off with what it was counted with. One whose body waits has lent its
+ * place, and counts for nothing. Policy, not truth.
  */
 final class WorkLedger {
 
+    private record Place(int task, int worker) {}
+
     private final GraphView state;
     private final ExpectedCosts costs;
+    private final Set<Place> lent = new HashSet<>();
     private byte[] counted = {};
     private int[] ready = {};
     private int[] waiting = {};
@@ -39,6 +45,10 @@ final class WorkLedger {
 
     void dispatched(int task, int worker) {
         counted[task] = CostClass.of(costs.runMicros(task));
+        count(task, worker);
+    }
+
+    private void count(int task, int worker) {
         boolean isReady = state.tasks().openInputs(task) == 0;
         addCost(task, worker, isReady);
         if (isReady) {
@@ -66,7 +76,7 @@ final class WorkLedger {
     }
 
     private void addCost(int task, int worker, boolean isReady) {
-        long cost = CostClass.value(counted[task]);
+        long cost = isLent(task, worker) ? 0 : CostClass.value(counted[task]);
         micros[worker] += cost;
         readyMicros[worker] += isReady ? cost : 0;
     }
@@ -77,7 +87,26 @@ final class WorkLedger {
         ready[worker]++;
     }
 
+    void setLent(int task, int worker, boolean isLent) {
+        Place place = new Place(task, worker);
+        if (isLent && lent.add(place)) {
+            takeOff(task, worker);
+        } else if (!isLent && lent.remove(place)) {
+            count(task, worker);
+        }
+    }
+
+    boolean isLent(int task, int worker) {
+        return !lent.isEmpty() && lent.contains(new Place(task, worker));
+    }
+
     void ended(int task, int worker) {
+        if (lent.isEmpty() || !lent.remove(new Place(task, worker))) {
+            takeOff(task, worker);
+        }
+    }
+
+    private void takeOff(int task, int worker) {
         long cost = CostClass.value(counted[task]);
         micros[worker] -= cost;
         if (state.tasks().openInputs(task) == 0) {
@@ -90,6 +119,9 @@ final class WorkLedger {
 
     /** The last input of a task that the worker has is recorded. */
     void becameReady(int task, int worker) {
+        if (isLent(task, worker)) {
+            return;
+        }
         waiting[worker]--;
         ready[worker]++;
         readyMicros[worker] += CostClass.value(counted[task]);

@@ -2,6 +2,7 @@ package io.akkord.core.supervisor.event;
 
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
+import io.akkord.core.graph.growth.CallId;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.Failure;
 import java.util.List;
@@ -56,6 +57,9 @@ public sealed interface GraphEvent {
 
     /** All parts of an extension have arrived; its tasks are dispatched after this. */
     record GraphExtended(long sequence, int parts, long digest) implements GraphEvent {}
+
+    /** A body has asked for tasks to be computed, an encoded segment that stands by itself; they are dispatched after this. */
+    record TasksCalled(CallId call, byte[] tasks) implements GraphEvent {}
 
     /** No further extension will come. */
     record GraphSealed(long sequence) implements GraphEvent {}

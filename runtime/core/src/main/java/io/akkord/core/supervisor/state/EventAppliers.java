@@ -37,6 +37,7 @@ final class EventAppliers {
         on(GraphEvent.GraphPart.class, segments::part);
         on(GraphEvent.GraphSubmitted.class, segments::submitted);
         on(GraphEvent.GraphExtended.class, segments::extended);
+        on(GraphEvent.TasksCalled.class, called -> segments.call(called.call(), called.tasks()));
         on(GraphEvent.GraphSealed.class, segments::sealed);
         on(GraphEvent.CodeAccepted.class, accepted -> truth.code.accept(truth.graph, accepted));
 

@@ -2,6 +2,7 @@ package io.akkord.core.supervisor.state;
 
 import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.CompiledGraph;
+import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.supervisor.event.GraphEvent.TaskFailed;
 
 /** What follows from the failure of a task: everything that needs its result can never run, or never run again. */
@@ -22,15 +23,25 @@ final class FailurePropagation {
     void fail(TaskFailed failure, Lineage lineage) {
         int task = failure.task();
         String node = failure.worker() < 0 ? "" : truth.workers.node(failure.worker());
-        truth.failures.add(task, new TaskFailures.Entry(failure.lastTry(), node, failure.failure()));
-        if (truth.failures.first == null) {
-            truth.failures.first = failure.failure();
-            truth.failures.firstTask = task;
-            truth.failures.firstAttempt = failure.lastTry();
-            truth.failures.firstNode = node;
-        }
+        keep(task, new TaskFailures.Entry(failure.lastTry(), node, failure.failure()));
         end(task, TaskTable.FAILED, failure.worker(), lineage);
         barDependents(task, lineage);
+    }
+
+    private void keep(int task, TaskFailures.Entry entry) {
+        int call = truth.calls().of(task);
+        if (call != CallTable.NONE) {
+            truth.failures.ofCalls.putIfAbsent(call, new TaskFailures.OfCall(task, entry));
+            truth.pending.advance(call);
+            return;
+        }
+        truth.failures.add(task, entry);
+        if (truth.failures.first == null) {
+            truth.failures.first = entry.failure();
+            truth.failures.firstTask = task;
+            truth.failures.firstAttempt = entry.attempt();
+            truth.failures.firstNode = entry.node();
+        }
     }
 
     /** Bars the tasks of a new segment that depend on what failed. Ascending, so that one pass is enough. */

@@ -3,6 +3,7 @@ package io.akkord.core.supervisor.state;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.graph.CompiledGraph;
+import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.graph.growth.GrowingGraph;
 import io.akkord.core.graph.growth.NamedTask;
 import java.util.Objects;
@@ -51,6 +52,14 @@ final class GraphTruth implements GraphView {
     /** Told of changes; not part of the truth. */
     StateWatcher watcher = StateWatcher.NONE;
 
+    /** The call that has brought this task, if one has, may have its answer now. */
+    void noteCallOf(int task) {
+        int call = calls().of(task);
+        if (call != CallTable.NONE) {
+            pending.advance(call);
+        }
+    }
+
     @Override
     public CompiledGraph graph() {
         return graph;
@@ -69,6 +78,11 @@ final class GraphTruth implements GraphView {
     @Override
     public Optional<String> refusalOfGrowth(int task, byte[] result) {
         return growth.refusal(task, result);
+    }
+
+    @Override
+    public CallTable calls() {
+        return growth.calls();
     }
 
     @Override

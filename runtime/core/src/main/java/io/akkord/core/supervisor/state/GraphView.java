@@ -3,6 +3,7 @@ package io.akkord.core.supervisor.state;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.graph.CompiledGraph;
+import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.graph.growth.NamedTask;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,9 @@ public interface GraphView {
 
     /** Why what a task returned cannot become part of the graph; empty if it can. */
     Optional<String> refusalOfGrowth(int task, byte[] result);
+
+    /** What bodies have asked their graph to compute. */
+    CallTable calls();
 
     /** Tasks that others read which have no number yet, once for each time. */
     int[] lateReads();
@@ -102,6 +106,11 @@ public interface GraphView {
 
     default boolean isEnded() {
         return outcome() != null;
+    }
+
+    /** Whether the journal of this running graph has ever lost its end: nothing else is said of one before it ends. */
+    default boolean hasLostEvents() {
+        return !isEnded() && !message().isEmpty();
     }
 
     /** Tasks that have not ended. */

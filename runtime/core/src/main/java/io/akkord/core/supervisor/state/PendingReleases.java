@@ -18,6 +18,7 @@ public final class PendingReleases {
     private final IntList stopped = new IntList();
     private final IntList stoppedAt = new IntList();
     private final IntList irreplaceable = new IntList();
+    private final IntList advanced = new IntList();
 
     /** Nobody needs the result that a worker holds. */
     void release(int task, int holder) {
@@ -36,6 +37,11 @@ public final class PendingReleases {
         irreplaceable.add(task);
     }
 
+    /** A call may have its answer. */
+    void advance(int call) {
+        advanced.add(call);
+    }
+
     /** Takes the results to be released since the last call: (task, holder). */
     public void drainReleased(PairConsumer consumer) {
         drain(released, releasedFrom, consumer);
@@ -51,12 +57,18 @@ public final class PendingReleases {
         return irreplaceable.drain();
     }
 
+    /** Takes the calls that may have got their answers since this was asked last. */
+    public int[] drainAdvanced() {
+        return advanced.drain();
+    }
+
     public void clear() {
         released.clear();
         releasedFrom.clear();
         stopped.clear();
         stoppedAt.clear();
         irreplaceable.clear();
+        advanced.clear();
     }
 
     private static void drain(IntList firsts, IntList seconds, PairConsumer consumer) {

@@ -89,6 +89,7 @@ final class RowApplier {
         if (tasks.mustBeDurable(task)) {
             lineage.suspect(task);
             lineage.rerunLost();
+            truth.noteCallOf(task);
         }
         lineage.releaseIfUnneeded(task);
     }

@@ -3,6 +3,7 @@ package io.akkord.core.supervisor.state;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.graph.growth.CallId;
 import io.akkord.core.graph.growth.NextSegment;
 import io.akkord.core.supervisor.event.GraphEvent;
 
@@ -55,8 +56,14 @@ final class SegmentApplier {
 
     /** Adds the tasks that a task has returned. */
     void grow(int task, byte[] result) {
-        truth.submission.growths.add(new SubmittedParts.Returned(task, result, truth.submission.segments.size()));
+        truth.submission.growths.add(new SubmittedParts.Grown(task, null, result, truth.submission.segments.size()));
         add(truth.growth.grew(task, result));
+    }
+
+    /** Adds the tasks that a body has called for; those that do not fit are refused before anything changes. */
+    void call(CallId id, byte[] tasks) {
+        add(truth.growth.called(id, tasks));
+        truth.submission.growths.add(new SubmittedParts.Grown(id.task(), id, tasks, truth.submission.segments.size()));
     }
 
     private void add(NextSegment next) {
@@ -68,8 +75,11 @@ final class SegmentApplier {
             truth.tasks.openDependents[read]++;
         }
         for (int output : segment.outputs()) {
-            truth.tasks.set(output, TaskTable.OUTPUT);
-            lineage.suspect(output);
+            request(output);
+        }
+        for (int answer : next.answers()) {
+            request(answer);
+            truth.noteCallOf(answer);
         }
         firmInputsOfEffects(segment.firstTask());
         failures.barNew(segment.firstTask(), lineage);
@@ -83,6 +93,11 @@ final class SegmentApplier {
         }
         lineage.rerunLost();
         truth.watcher.appended(segment.firstTask());
+    }
+
+    private void request(int task) {
+        truth.tasks.set(task, TaskTable.OUTPUT);
+        lineage.suspect(task);
     }
 
     /** Marks what the effects of a new segment read; what is recorded already and not durable is made again. */

@@ -18,7 +18,7 @@ import java.util.Optional;
 /** The state of a graph as bytes: every field in a fixed order, columns as differences. */
 final class SnapshotCodec {
 
-    /** As version 6, with what tasks returned in a graph that grows. */
+    /** As version 6, with what tasks returned and called for in a graph that grows. */
     private static final int VERSION = 7;
 
     /** What has not grown is written as before that was known: other builds can read it. */
@@ -46,9 +46,7 @@ final class SnapshotCodec {
         out.unsigned(truth.submission.segments.size());
         truth.submission.segments.forEach(segment -> out.bytes(SegmentCodec.encode(segment)));
         if (grows) {
-            out.unsigned(truth.submission.growths.size());
-            truth.submission.growths.forEach(returned ->
-                    out.unsigned(returned.task()).bytes(returned.result()).unsigned(returned.after()));
+            GrowthSnapshot.write(out, truth);
         }
         workers(out, truth.workers);
         tasks(out, truth);
@@ -168,7 +166,7 @@ final class SnapshotCodec {
         truth.message = in.text();
         truth.submittedMillis = in.unsigned();
         truth.endedMillis = in.unsigned();
-        segments(in, version, segments);
+        segments(in, version, truth, segments);
         workers(in, truth.workers);
         tasks(in, truth);
         failure(in, truth);
@@ -177,22 +175,16 @@ final class SnapshotCodec {
         truth.pending.clear();
     }
 
-    /** What was sent and what was returned, in the order in which it came. */
-    private static void segments(PackedReader in, int version, SegmentApplier segments) {
+    private static void segments(PackedReader in, int version, GraphTruth truth, SegmentApplier segments) {
         List<GraphSegment> sent = new ArrayList<>();
         for (int n = in.unsignedInt(); n > 0; n--) {
             sent.add(SegmentCodec.decodeToAppend(in.bytes()));
         }
-        int next = 0;
-        for (int n = version > WITHOUT_GROWTH ? in.unsignedInt() : 0; n > 0; n--) {
-            int task = in.unsignedInt();
-            byte[] result = in.bytes();
-            for (int after = in.unsignedInt(); next < after; next++) {
-                segments.append(sent.get(next));
-            }
-            segments.grow(task, result);
+        if (version > WITHOUT_GROWTH) {
+            GrowthSnapshot.read(in, sent, truth, segments);
+        } else {
+            sent.forEach(segments::append);
         }
-        sent.subList(next, sent.size()).forEach(segments::append);
     }
 
     private static void options(PackedReader in, GraphTruth truth) {

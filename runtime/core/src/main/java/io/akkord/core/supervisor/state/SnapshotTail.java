@@ -32,10 +32,17 @@ final class SnapshotTail {
         int[] tasks = failures.tasks();
         out.ints(tasks);
         for (int task : tasks) {
-            TaskFailures.Entry entry = failures.require(task);
-            out.unsigned(entry.attempt()).text(entry.node());
-            SnapshotCodec.failure(out, entry.failure());
+            write(out, failures.require(task));
         }
+    }
+
+    static void write(PackedWriter out, TaskFailures.Entry entry) {
+        out.unsigned(entry.attempt()).text(entry.node());
+        SnapshotCodec.failure(out, entry.failure());
+    }
+
+    static TaskFailures.Entry failure(PackedReader in) {
+        return new TaskFailures.Entry(in.unsignedInt(), in.text(), SnapshotCodec.failure(in));
     }
 
     static void read(PackedReader in, GraphTruth truth, int version) {
@@ -44,8 +51,7 @@ final class SnapshotTail {
         }
         if (version >= 5) {
             for (int task : in.ints()) {
-                truth.failures.add(
-                        task, new TaskFailures.Entry(in.unsignedInt(), in.text(), SnapshotCodec.failure(in)));
+                truth.failures.add(task, failure(in));
             }
             truth.historyStart.set(in.unsigned(), in.unsigned());
         } else if (truth.failures.first != null) {

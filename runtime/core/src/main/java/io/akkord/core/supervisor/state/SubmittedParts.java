@@ -1,23 +1,26 @@
 package io.akkord.core.supervisor.state;
 
 import io.akkord.core.graph.GraphSegment;
+import io.akkord.core.graph.growth.CallId;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What clients have sent of a graph: its segments, and the parts of one that is not complete. Part of the truth. */
 public final class SubmittedParts {
 
     /**
-     * Tasks that a task has returned.
+     * Tasks that a task has returned, or that its body has called for.
      *
-     * @param result as it was recorded
+     * @param call null for what was returned
+     * @param tasks as they were recorded
      * @param after how many segments had been sent before
      */
-    record Returned(int task, byte[] result, int after) {}
+    record Grown(int task, @Nullable CallId call, byte[] tasks, int after) {}
 
     final List<GraphSegment> segments = new ArrayList<>();
-    final List<Returned> growths = new ArrayList<>();
+    final List<Grown> growths = new ArrayList<>();
     final List<byte[]> parts = new ArrayList<>();
     long partsSequence;
     long digest;

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * How tasks failed, for those who ask for their results. Where thousands fail only the first are kept, in number and in
- * characters; for the others the graph's first failure stands.
+ * characters; for the others the graph's first failure stands. What fails in a call is for its caller to judge, and no failure of
+ * the graph: the first of each call is kept apart.
  */
 public final class TaskFailures {
 
@@ -22,6 +23,10 @@ public final class TaskFailures {
      */
     public record Entry(int attempt, String node, Failure failure) {}
 
+    /** The task that failed first in a call. */
+    public record OfCall(int task, Entry entry) {}
+
+    final TreeMap<Integer, OfCall> ofCalls = new TreeMap<>();
     private final TreeMap<Integer, Entry> entries = new TreeMap<>();
     private int chars;
 
@@ -50,6 +55,12 @@ public final class TaskFailures {
     /** Node of the worker where it did; empty if none reported it. */
     public String firstNode() {
         return firstNode;
+    }
+
+    /** Null if nothing of the call has failed. */
+    @Nullable
+    public OfCall ofCall(int call) {
+        return ofCalls.get(call);
     }
 
     void add(int task, Entry entry) {

@@ -22,7 +22,7 @@ public final class TaskTable {
     public static final byte DISPATCHED = 8;
     /** It was dispatched before and must be dispatched again. */
     public static final byte QUEUED = 16;
-    /** A requested output. */
+    /** A requested output, or the answer of a call. */
     public static final byte OUTPUT = 32;
 
     /** It is queued because its worker gave it back. */

@@ -51,8 +51,12 @@ public final class ResultLookup {
         return failed(state, state.failures().firstTask());
     }
 
-    /** The failure of a task; the first of the graph if its own is not kept. */
-    private static TaskResult.Failed failed(GraphView state, int of) {
+    /** The failure of a task; the first of its call, or of the graph, if its own is not kept. */
+    public static TaskResult.Failed failed(GraphView state, int of) {
+        TaskFailures.OfCall ofCall = state.failures().ofCall(state.calls().of(of));
+        if (ofCall != null) {
+            return failed(state, ofCall.task(), ofCall.entry());
+        }
         TaskFailures.Entry entry = state.failures().get(of);
         int task = entry == null ? state.failures().firstTask() : of;
         TaskFailures.Entry kept = entry == null
@@ -61,6 +65,10 @@ public final class ResultLookup {
                         state.failures().firstNode(),
                         Objects.requireNonNull(state.failures().first()))
                 : entry;
+        return failed(state, task, kept);
+    }
+
+    private static TaskResult.Failed failed(GraphView state, int task, TaskFailures.Entry kept) {
         List<String> inputs = new ArrayList<>();
         for (int at = state.graph().inputStart(task);
                 at < state.graph().inputEnd(task) && inputs.size() < SHOWN_INPUTS;

@@ -57,7 +57,7 @@ public final class InputFlow {
         dropIfUnused(graph, input);
     }
 
-    private void inputCame(TaskRow row) {
+    void inputCame(TaskRow row) {
         if (!row.gone && --row.missing == 0) {
             becomeReady.accept(row);
         }
@@ -134,15 +134,40 @@ public final class InputFlow {
     /** A row has ended: it uses its inputs no more. */
     public void done(WorkerGraph graph, TaskRow row) {
         for (LocalTask input : row.needs) {
-            if (input.awaited) {
-                if (--input.users == 0) {
-                    input.endAwaiting();
-                }
-            } else if (input.held) {
-                input.users--;
-                dropIfUnused(graph, input);
+            done(graph, input);
+        }
+    }
+
+    private void done(WorkerGraph graph, LocalTask input) {
+        if (input.awaited) {
+            if (--input.users == 0) {
+                input.endAwaiting();
             }
-            graph.tidy(input);
+        } else if (input.held) {
+            input.users--;
+            dropIfUnused(graph, input);
+        }
+        graph.tidy(input);
+    }
+
+    /** A row needs the result that answers its call, behind its inputs. */
+    void awaitAnswer(TaskRow row, int result, int source) {
+        LocalTask answer = row.graph.of(result);
+        row.needs = Arrays.copyOf(row.needs, row.inputs.length + 1);
+        row.needs[row.inputs.length] = answer;
+        answer.users++;
+        if (!answer.isUsable()) {
+            await(row.graph, row, answer, source);
+        }
+    }
+
+    /** A row needs its last answer no more, if it has had one. */
+    void dropAnswer(TaskRow row) {
+        LocalTask answer = row.answer();
+        if (answer != null) {
+            row.missing -= answer.stopAwaiting(row) ? 1 : 0;
+            row.needs = Arrays.copyOf(row.needs, row.inputs.length);
+            done(row.graph, answer);
         }
     }
 
@@ -186,8 +211,8 @@ public final class InputFlow {
             local.awaited = true;
             local.source = graph.number;
         }
-        for (int i = 0; i < row.inputs.length; i++) {
-            if (row.inputs[i] == input) {
+        for (int i = 0; i < row.needs.length; i++) {
+            if (row.needs[i].task == input) {
                 row.needs[i] = local;
                 row.missing++;
                 local.await(row);
@@ -202,6 +227,6 @@ public final class InputFlow {
     }
 
     private static int positions(TaskRow row, int input) {
-        return (int) Arrays.stream(row.inputs).filter(each -> each == input).count();
+        return (int) Arrays.stream(row.needs).filter(each -> each.task == input).count();
     }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The ready tasks of one graph in the order in which they run: the user's priority first, then the rank that the
  * supervisor gave by the graph's ordering, then the order of becoming ready. Under the ordering {@code PRIORITY} the rank
- * holds the priority and the waiting already.
+ * holds the priority and the waiting already. A body that has waited for a call has the highest rank.
  */
 public final class GraphQueue {
 
@@ -23,7 +23,8 @@ public final class GraphQueue {
 
         public static Entry of(TaskRow row, long sequence) {
             boolean ranked = row.graph.ordering == Ordering.PRIORITY;
-            return new Entry(row, ranked ? 0 : row.options().priority(), row.rank, sequence);
+            int rank = row.waited == null ? row.rank : Integer.MAX_VALUE;
+            return new Entry(row, ranked ? 0 : row.options().priority(), rank, sequence);
         }
 
         @Override

@@ -105,6 +105,21 @@ public final class LocalTask {
         return awaited && waiting != null && waiting.contains(waitingRow);
     }
 
+    /** A row waits for it no more; whether it did. */
+    public boolean stopAwaiting(TaskRow waitingRow) {
+        if (!isAwaitedBy(waitingRow)) {
+            return false;
+        }
+        Few<TaskRow> others = new Few<>();
+        forEachWaiting(each -> {
+            if (each != waitingRow) {
+                others.add(each);
+            }
+        });
+        waiting = others;
+        return true;
+    }
+
     /** Tells each row that waits, once for each position at which it does. */
     public void forEachWaiting(Consumer<TaskRow> consumer) {
         if (waiting != null) {

@@ -33,8 +33,12 @@ public final class TaskRow {
     /** What is known of the task itself; set when the row is accepted. */
     @Nullable
     public LocalTask local;
-    /** What is known of the inputs, position by position, as long as the row has not ended. */
+    /** What is known of the inputs, position by position, and of the last answer; as long as the row has not ended. */
     public LocalTask[] needs = {};
+
+    /** Null if its body has not waited in this try. */
+    @Nullable
+    public BodyWait waited;
 
     public State state = State.WAITING;
     /** It was cancelled, has ended, or another attempt has taken its place. */
@@ -153,9 +157,29 @@ public final class TaskRow {
         return (flags & io.akkord.core.message.ToWorker.FLAG_IMPURE) != 0;
     }
 
+    /** The result that answers its last call; null if there is none. */
+    @Nullable
+    public LocalTask answer() {
+        return needs.length > inputs.length ? needs[inputs.length] : null;
+    }
+
+    /** How long its body ran in this try before it waited last. */
+    public long ranNanos() {
+        return waited == null ? 0 : waited.ranNanos;
+    }
+
+    /** The present try is over: a body of it that waits does so in vain. */
+    public void abandonBody() {
+        if (waited != null) {
+            waited.body.abandon();
+        }
+    }
+
     /** Whether it needs nothing but a slot, and nobody outside waits for it. */
     public boolean mayBeBundled() {
         return flags == 0
+                && answer() == null
+                && waited == null
                 && mayFollow()
                 && !options.effect()
                 && options.resources().isEmpty()
@@ -166,6 +190,7 @@ public final class TaskRow {
     /** Whether it may as well run on another worker, as long as it has not started here. */
     public boolean mayMove() {
         return tries == 0
+                && waited == null
                 && !isImpure()
                 && options.node().isEmpty()
                 && options.role().isEmpty()

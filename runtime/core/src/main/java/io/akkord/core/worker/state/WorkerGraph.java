@@ -41,6 +41,9 @@ public final class WorkerGraph {
     /** Tasks that were dispatched here and have not ended. */
     private int rows;
 
+    /** Some body has waited here. */
+    public boolean hasCalls;
+
     public boolean dirty;
     /** The completions that gathered are to be reported. */
     public boolean reportDue;
@@ -137,6 +140,7 @@ public final class WorkerGraph {
         TaskRow removed = local.removeRow();
         if (removed != null) {
             rows--;
+            removed.abandonBody();
         }
         return removed;
     }

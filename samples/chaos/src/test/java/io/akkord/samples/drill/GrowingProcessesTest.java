@@ -3,28 +3,39 @@ package io.akkord.samples.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.cluster.cli.output.ExitCode;
+import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.cluster.terminal.TestTerminal;
 import java.nio.file.Path;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A graph that grows itself, on processes that are killed. */
+/** Graphs that grow themselves, on processes that are killed. */
 @Tag("processes")
 @Timeout(300)
-class CrawlProcessesTest {
+class GrowingProcessesTest {
 
     @TempDir
     Path folder;
 
     @Test
     void aCrawlerWhoseEveryProcessWasKilledReadsEachPageAndNoneAgainWhoseLinksWereSafe() {
+        survives(CrawlCommand::new, "--pages");
+    }
+
+    @Test
+    void tasksThatWaitedWhenEveryProcessWasKilledGetTheAnswersThatWereRecorded() {
+        survives(NestedCommand::new, "--calls");
+    }
+
+    private void survives(Function<Terminal, Object> command, String size) {
         TestTerminal terminal = new TestTerminal();
 
         int code = terminal.run(
-                CrawlCommand::new,
-                "--pages",
+                command::apply,
+                size,
                 "300",
                 "--task-millis",
                 "20",

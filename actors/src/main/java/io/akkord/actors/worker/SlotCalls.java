@@ -1,0 +1,124 @@
+package io.akkord.actors.worker;
+
+import io.akkord.api.AkkordException;
+import io.akkord.api.EffectToken;
+import io.akkord.api.GraphRejectedException;
+import io.akkord.api.Session;
+import io.akkord.api.TaskFailedException;
+import io.akkord.core.message.CallFailure;
+import io.akkord.core.message.ToWorker;
+import io.akkord.core.worker.state.BodyWait;
+import io.akkord.core.worker.state.TaskRow;
+import io.akkord.execution.call.CallingBody;
+import io.akkord.execution.executing.ExecutingFile;
+import io.akkord.execution.result.Kept;
+import io.akkord.execution.task.Failures;
+import io.akkord.execution.task.TaskBody;
+import io.akkord.execution.value.ValueCodec;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Gives the bodies of one run their sessions, and goes on with those that have waited. For the thread in which the run began. */
+final class SlotCalls {
+
+    private final WorkerHost host;
+    private final BodyRun run;
+    /** The present body, if it has asked for its session. */
+    private @Nullable CallingBody present;
+
+    private volatile @Nullable Thread resumed;
+
+    SlotCalls(WorkerHost host, BodyRun run) {
+        this.host = host;
+        this.run = run;
+    }
+
+    Session session() {
+        if (present == null) {
+            present = new CallingBody(run.row(), host.codec(), host.parked());
+        }
+        return present.session(run::leaveSlot);
+    }
+
+    /** The thread for which the slot waits; null if it runs the body itself. From any thread. */
+    @Nullable
+    Thread resumed() {
+        return resumed;
+    }
+
+    /**
+     * Runs a body from its first line, or from where it waits.
+     *
+     * @throws io.akkord.execution.call.SuspendedException if it waits
+     */
+    @Nullable
+    Object run(TaskRow task, TaskBody body) throws Throwable {
+        BodyWait waited = task.waited;
+        present = null;
+        if (waited != null) {
+            CallingBody calling = (CallingBody) waited.body;
+            calling.answered(waited.called.call(), answer(task, Objects.requireNonNull(waited.answer)));
+            Thread own = calling.thread();
+            if (own != null) {
+                return resume(calling, own);
+            }
+            present = calling;
+        }
+        return begin(task, body, run.inputs(task, body));
+    }
+
+    private @Nullable Object begin(TaskRow task, TaskBody body, @Nullable Object[] inputs) throws Throwable {
+        Object value;
+        try {
+            value = task.options().effect() ? runEffect(task, body, inputs) : body.run(task.literals(), inputs);
+        } catch (Throwable thrown) {
+            if (present == null) {
+                throw thrown;
+            }
+            return present.ended(null, thrown);
+        }
+        return present == null ? value : present.ended(value, null);
+    }
+
+    private static @Nullable Object runEffect(TaskRow task, TaskBody body, @Nullable Object[] inputs) throws Throwable {
+        try (EffectToken.Binding bound = task.effectToken().bind()) {
+            return body.run(task.literals(), inputs);
+        }
+    }
+
+    private @Nullable Object resume(CallingBody calling, Thread own) throws Throwable {
+        ExecutingFile.Row noted = host.executing().row();
+        resumed = own;
+        noted.runsIn(own);
+        try {
+            return calling.resume();
+        } finally {
+            resumed = null;
+            noted.runsIn(Thread.currentThread());
+        }
+    }
+
+    private Supplier<@Nullable Object> answer(TaskRow task, ToWorker.Answer answer) throws InputGoneException {
+        CallFailure failure = answer.failure().orElse(null);
+        if (failure != null) {
+            return () -> {
+                throw exception(failure);
+            };
+        }
+        ValueCodec codec = host.codec();
+        Kept value = Kept.shared(run.input(task.graphId(), answer.result(), true));
+        return () -> value.read(codec, false);
+    }
+
+    private static AkkordException exception(CallFailure failure) {
+        return failure.key().isEmpty()
+                ? new GraphRejectedException(failure.cause().message())
+                : new TaskFailedException(
+                        failure.key(),
+                        failure.node(),
+                        failure.attempt(),
+                        failure.inputs(),
+                        Failures.toThrowable(failure.cause()));
+    }
+}

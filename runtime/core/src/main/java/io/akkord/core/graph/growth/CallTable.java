@@ -1,0 +1,60 @@
+package io.akkord.core.graph.growth;
+
+import io.akkord.core.collection.IntColumn;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The calls of a graph, numbered as they came: which tasks each has brought, and which of these has its answer. */
+public final class CallTable {
+
+    /** No call, or no task. */
+    public static final int NONE = -1;
+
+    private final Map<CallId, Integer> numbers = new HashMap<>();
+    private final List<CallId> ids = new ArrayList<>();
+    private final IntColumn answers = new IntColumn();
+    /** By task, up to the last one that a call has brought. */
+    private final IntColumn owners = new IntColumn();
+
+    int add(CallId id) {
+        numbers.put(id, ids.size());
+        ids.add(id);
+        answers.add(NONE);
+        return ids.size() - 1;
+    }
+
+    /** The newest task of the graph is one of this call. */
+    void addTask(int call, int task) {
+        owners.addRepeated(NONE, task - owners.size());
+        owners.add(call);
+    }
+
+    void setAnswer(int call, int task) {
+        answers.set(call, task);
+    }
+
+    public boolean isEmpty() {
+        return ids.isEmpty();
+    }
+
+    /** The number of a call; {@link #NONE} if it is new. */
+    public int find(CallId id) {
+        return numbers.getOrDefault(id, NONE);
+    }
+
+    public CallId id(int call) {
+        return ids.get(call);
+    }
+
+    /** The task whose result the caller gets; {@link #NONE} while that is still to grow. */
+    public int answer(int call) {
+        return answers.get(call);
+    }
+
+    /** The call that has brought a task, or the task that returned it; {@link #NONE} if it goes back to a client. */
+    public int of(int task) {
+        return task < owners.size() ? owners.get(task) : NONE;
+    }
+}

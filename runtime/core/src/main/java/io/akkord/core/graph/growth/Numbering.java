@@ -1,0 +1,221 @@
+package io.akkord.core.graph.growth;
+
+import io.akkord.core.collection.IntColumn;
+import io.akkord.core.collection.IntList;
+import io.akkord.core.graph.CompiledGraph;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
+
+/** Gives each task of a growing graph its number as soon as all that it reads has one, and keeps those that wait for that. */
+final class Numbering {
+
+    private final CompiledGraph graph;
+    private final CallTable calls;
+    private final BitSet growers = new BitSet();
+    /** What stands for the results of growing tasks, as {@link ValueSource}s. */
+    private final Map<Integer, Long> standIns = new HashMap<>();
+
+    private final Map<Integer, LateTask> late = new HashMap<>();
+    /** Numbers of those that were late, by the ids that they had; -1 for those that still are. */
+    private final IntColumn placed = new IntColumn();
+    /** Late tasks by what they miss; one that misses it twice is there twice. */
+    private final Map<Long, IntList> waiting = new HashMap<>();
+
+    private final Set<String> lateNames = new HashSet<>();
+
+    Numbering(CompiledGraph graph, CallTable calls) {
+        this.graph = graph;
+        this.calls = calls;
+    }
+
+    boolean grows(int task) {
+        return growers.get(task);
+    }
+
+    /** Whether a task or an output of this name waits for its number. */
+    boolean isLate(String name) {
+        return lateNames.contains(name);
+    }
+
+    /** A task has returned others, of which this one stands for its result. */
+    void standIn(int task, long source, SegmentDraft draft) {
+        standIns.put(task, source);
+        settle(ValueSource.growthOf(task), draft);
+    }
+
+    /** Gives a task its number, or has it wait; where its result comes from. */
+    long add(LateTask task, SegmentDraft draft) {
+        int id = placed.size();
+        for (long input : task.inputs) {
+            long missed = follow(input);
+            if (!ValueSource.isKnown(missed)) {
+                task.missing++;
+                waiting.computeIfAbsent(missed, any -> new IntList(2)).add(id);
+            }
+        }
+        if (task.missing == 0) {
+            return place(task, draft);
+        }
+        placed.add(-1);
+        late.put(id, task);
+        for (long input : task.inputs) {
+            hold(follow(input), draft);
+        }
+        if (task.name != null) {
+            lateNames.add(task.name);
+        }
+        return ValueSource.late(id);
+    }
+
+    private static void hold(long source, SegmentDraft draft) {
+        if (ValueSource.isKnown(source)) {
+            draft.held().add((int) source);
+        }
+    }
+
+    private int place(LateTask task, SegmentDraft draft) {
+        int[] inputs = Arrays.stream(task.inputs)
+                .mapToInt(input -> (int) follow(input))
+                .toArray();
+        if (task.isOutput()) {
+            if (task.name == null) {
+                calls.setAnswer(task.call, inputs[0]);
+                draft.answers().add(inputs[0]);
+            } else {
+                draft.output(task.name, inputs[0]);
+            }
+            return inputs[0];
+        }
+        int number = draft.task(task.operation, task.options, inputs, task.literals, task.name);
+        growers.set(number, draft.grows(task.operation, graph));
+        if (task.call != CallTable.NONE) {
+            calls.addTask(task.call, number);
+        }
+        return number;
+    }
+
+    /** Something is known that was not: what waited for nothing else gets its number, and so on. */
+    private void settle(long first, SegmentDraft draft) {
+        Deque<Long> changed = new ArrayDeque<>(List.of(first));
+        while (!changed.isEmpty()) {
+            long source = changed.remove();
+            IntList waiters = waiting.remove(source);
+            if (waiters == null) {
+                continue;
+            }
+            long now = follow(source);
+            if (!ValueSource.isKnown(now)) {
+                waiting.merge(now, waiters, Numbering::joined);
+                continue;
+            }
+            for (int i = 0; i < waiters.size(); i++) {
+                int id = waiters.get(i);
+                LateTask task = Objects.requireNonNull(late.get(id));
+                hold(now, draft);
+                if (--task.missing == 0) {
+                    late.remove(id);
+                    if (task.name != null) {
+                        lateNames.remove(task.name);
+                    }
+                    placed.set(id, place(task, draft));
+                    Arrays.stream(task.inputs).forEach(input -> draft.letGo().add((int) follow(input)));
+                    changed.add(ValueSource.late(id));
+                }
+            }
+        }
+    }
+
+    /** The shorter one goes behind the longer one: a chain of any length costs no more than what waits for its end. */
+    private static IntList joined(IntList one, IntList other) {
+        IntList longer = one.size() < other.size() ? other : one;
+        IntList shorter = longer == one ? other : one;
+        for (int i = 0; i < shorter.size(); i++) {
+            longer.add(shorter.get(i));
+        }
+        return longer;
+    }
+
+    /** The task that has the value, or what is missing until there is one. */
+    private long follow(long from) {
+        long at = from;
+        while (true) {
+            if (ValueSource.isKnown(at)) {
+                if (!growers.get((int) at)) {
+                    return at;
+                }
+                at = ValueSource.growthOf((int) at);
+            }
+            Long next = next(at);
+            if (next == null) {
+                return at;
+            }
+            at = next;
+        }
+    }
+
+    private @Nullable Long next(long missing) {
+        int number = ValueSource.number(missing);
+        if (!ValueSource.isLate(missing)) {
+            return standIns.get(number);
+        }
+        int task = placed.get(number);
+        return task < 0 ? null : Long.valueOf(task);
+    }
+
+    /** Tasks that late ones read, once for each time. */
+    int[] lateReads() {
+        return late.values().stream()
+                .flatMapToLong(task -> Arrays.stream(task.inputs))
+                .map(this::follow)
+                .filter(ValueSource::isKnown)
+                .mapToInt(task -> (int) task)
+                .toArray();
+    }
+
+    long lateNamed(String name) {
+        return late.entrySet().stream()
+                .filter(entry -> name.equals(entry.getValue().name))
+                .mapToLong(entry -> ValueSource.late(entry.getKey()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    NamedTask found(long source, IntPredicate fails) {
+        long value = follow(source);
+        return ValueSource.isKnown(value)
+                ? new NamedTask.Known((int) value)
+                : new NamedTask.Late(firstFailed(value, fails));
+    }
+
+    /** Looks through what is missing for a growing task that failed. */
+    private OptionalInt firstFailed(long missing, IntPredicate fails) {
+        Deque<Long> open = new ArrayDeque<>(List.of(missing));
+        Set<Long> seen = new HashSet<>();
+        while (!open.isEmpty()) {
+            long source = follow(open.remove());
+            if (ValueSource.isKnown(source) || !seen.add(source)) {
+                continue;
+            }
+            int number = ValueSource.number(source);
+            if (!ValueSource.isLate(source)) {
+                if (fails.test(number)) {
+                    return OptionalInt.of(number);
+                }
+            } else {
+                Arrays.stream(Objects.requireNonNull(late.get(number)).inputs).forEach(open::add);
+            }
+        }
+        return OptionalInt.empty();
+    }
+}

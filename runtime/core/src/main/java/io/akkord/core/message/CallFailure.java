@@ -1,0 +1,17 @@
+package io.akkord.core.message;
+
+import io.akkord.api.GraphRejectedException;
+import java.util.List;
+
+/**
+ * Why a call has no value.
+ *
+ * @param key of the task that failed; empty if the call itself was refused
+ * @param inputs keys of that task's first inputs
+ */
+public record CallFailure(String key, String node, int attempt, List<String> inputs, Failure cause) {
+
+    public static CallFailure refusal(String why) {
+        return new CallFailure("", "", 0, List.of(), Failure.of(GraphRejectedException.class.getName(), why));
+    }
+}

@@ -1,0 +1,50 @@
+package io.akkord.core.supervisor.state;
+
+import io.akkord.core.graph.GraphSegment;
+import io.akkord.core.graph.growth.CallId;
+import io.akkord.core.packed.PackedReader;
+import io.akkord.core.packed.PackedWriter;
+import java.util.List;
+
+/** What the snapshot of a graph that grows from inside has behind the segments of its client. */
+final class GrowthSnapshot {
+
+    private GrowthSnapshot() {}
+
+    static void write(PackedWriter out, GraphTruth truth) {
+        out.unsigned(truth.submission.growths.size());
+        for (SubmittedParts.Grown grown : truth.submission.growths) {
+            CallId call = grown.call();
+            out.unsigned(grown.task()).bytes(grown.tasks()).unsigned(grown.after());
+            out.oneByte(call == null ? 0 : 1);
+            if (call != null) {
+                out.fixedLong(call.high()).fixedLong(call.low()).unsigned(call.nth());
+            }
+        }
+        out.unsigned(truth.failures.ofCalls.size());
+        truth.failures.ofCalls.forEach(
+                (call, failed) -> SnapshotTail.write(out.unsigned(call).unsigned(failed.task()), failed.entry()));
+    }
+
+    /** Appends what was sent and what has grown, in the order in which it came. */
+    static void read(PackedReader in, List<GraphSegment> sent, GraphTruth truth, SegmentApplier segments) {
+        int next = 0;
+        for (int n = in.unsignedInt(); n > 0; n--) {
+            int task = in.unsignedInt();
+            byte[] tasks = in.bytes();
+            for (int after = in.unsignedInt(); next < after; next++) {
+                segments.append(sent.get(next));
+            }
+            if (in.oneByte() == 0) {
+                segments.grow(task, tasks);
+            } else {
+                segments.call(new CallId(task, in.fixedLong(), in.fixedLong(), in.unsignedInt()), tasks);
+            }
+        }
+        sent.subList(next, sent.size()).forEach(segments::append);
+        for (int n = in.unsignedInt(); n > 0; n--) {
+            truth.failures.ofCalls.put(
+                    in.unsignedInt(), new TaskFailures.OfCall(in.unsignedInt(), SnapshotTail.failure(in)));
+        }
+    }
+}
