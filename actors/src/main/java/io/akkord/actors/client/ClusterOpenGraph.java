@@ -37,7 +37,7 @@ final class ClusterOpenGraph implements OpenGraph {
     private static final CompletionStage<ClientReply> NOTHING_TO_SEAL = CompletableFuture.completedFuture(null);
 
     private final GatewayClient gateway;
-    private final ResultFetcher fetcher;
+    private final ClusterTasks tasks;
     private final Submitter submitter;
     private final PendingCalls calls;
     private final GraphId id;
@@ -61,7 +61,7 @@ final class ClusterOpenGraph implements OpenGraph {
             long life,
             GraphOptions options) {
         this.gateway = gateway;
-        this.fetcher = fetcher;
+        this.tasks = new ClusterTasks(fetcher, id);
         this.submitter = submitter;
         this.calls = calls;
         this.id = id;
@@ -87,9 +87,10 @@ final class ClusterOpenGraph implements OpenGraph {
         if (sequence == 0) {
             sent.thenAccept(accepted -> StatusWatch.start(gateway, id.value(), status -> {}, lost -> {}));
         }
+        String number = TaskNames.ofNumber(compiler.numberOf(task));
         last = sent;
         calls.sending(sent);
-        return new Future<>(name, compiler.numberOf(task), task, sent);
+        return new ClusterFuture<>(tasks, name, task, sent.thenApply(accepted -> number));
     }
 
     /** At once, if it is small and not too many are under way; again, behind the one before, if it came before that. */
@@ -171,37 +172,6 @@ final class ClusterOpenGraph implements OpenGraph {
         } catch (AkkordException e) {
             throw new AkkordException(
                     "not all that was submitted is in graph " + id + ", and it is not sealed: " + e.getMessage(), e);
-        }
-    }
-
-    private final class Future<T> implements TaskFuture<T> {
-        private final String key;
-        private final int number;
-        private final Task<T> task;
-        private final CompletionStage<?> sent;
-
-        Future(String key, int number, Task<T> task, CompletionStage<?> sent) {
-            this.key = key;
-            this.number = number;
-            this.task = task;
-            this.sent = sent;
-        }
-
-        @Override
-        public String key() {
-            return key;
-        }
-
-        @Override
-        public Task<T> task() {
-            return task;
-        }
-
-        @Override
-        @SuppressWarnings("unchecked")
-        public CompletionStage<T> result() {
-            return UserFuture.of(sent.thenCompose(accepted -> fetcher.result(id, TaskNames.ofNumber(number)))
-                    .thenApply(value -> (T) value));
         }
     }
 }

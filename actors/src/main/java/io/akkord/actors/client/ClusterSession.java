@@ -14,7 +14,7 @@ import java.util.concurrent.CompletionStage;
 public interface ClusterSession extends Session {
 
     /** Open graphs, and the last that ended. */
-    CompletionStage<List<GraphStatus>> graphs();
+    CompletionStage<List<GraphStatus>> recentGraphs();
 
     /**
      * Asks a node to leave in good order. May be repeated, to see whether it has.

@@ -10,6 +10,7 @@ import io.akkord.actors.protocol.GatewayCommand;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.AkkordException;
 import io.akkord.api.Graph;
+import io.akkord.api.GraphFilter;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
@@ -123,17 +124,27 @@ public final class GatewaySession implements ClusterSession {
     }
 
     private <T> T computeAsGraph(Task<T> task) {
+        return call(task, submitted -> calls.result(submitted.graph(), submitted.accepted()));
+    }
+
+    @Override
+    public <T> T compute(Task<T> task, Duration limit) {
+        long began = System.nanoTime();
+        return call(task, submitted -> calls.result(submitted.graph(), submitted.accepted(), limit, began));
+    }
+
+    private <T> T call(Task<T> task, Function<Submitted<T>, T> result) {
         Submitted<T> submitted = startOne(task, GraphOptions.DEFAULT);
         for (int losses = 0; losses < MOST_LOSSES; losses++) {
             try {
-                return calls.result(submitted.graph(), submitted.accepted());
+                return result.apply(submitted);
             } catch (GraphNotFoundException lost) {
                 // Its caller waits, so nobody has deleted it: a failover of the journal's database has lost all of it.
                 submitted = startOne(
                         task, GraphOptions.DEFAULT.withId(submitted.graph().id().value()));
             }
         }
-        return calls.result(submitted.graph(), submitted.accepted());
+        return result.apply(submitted);
     }
 
     @Override
@@ -221,7 +232,12 @@ public final class GatewaySession implements ClusterSession {
     }
 
     @Override
-    public CompletionStage<List<GraphStatus>> graphs() {
+    public CompletionStage<List<GraphStatus>> graphs(GraphFilter filter) {
+        return UserFuture.of(new GraphSearch(gateway, filter).behind(""));
+    }
+
+    @Override
+    public CompletionStage<List<GraphStatus>> recentGraphs() {
         return UserFuture.of(gateway.askGateway(GatewayCommand.ListAll::new, Duration.ofSeconds(5))
                 .thenApply(reply -> {
                     if (reply instanceof ClientReply.Graphs graphs) {

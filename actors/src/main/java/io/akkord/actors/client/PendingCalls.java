@@ -3,6 +3,9 @@ package io.akkord.actors.client;
 import io.akkord.api.AkkordException;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.Results;
+import io.akkord.api.WaitTimeoutException;
+import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -10,6 +13,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -35,13 +39,32 @@ final class PendingCalls {
      * @param accepted completes when its supervisor has it
      */
     <T> T result(GraphHandle<T> graph, CompletionStage<?> accepted) {
+        return waitingFor(graph, () -> {
+            Results.await(accepted);
+            return Results.await(graph.result());
+        });
+    }
+
+    /** The same for a limited time, which began at that monotonic time. */
+    <T> T result(GraphHandle<T> graph, CompletionStage<?> accepted, Duration limit, long beganNanos) {
+        return waitingFor(graph, () -> {
+            CompletionStage<T> result = accepted.thenCompose(done -> graph.result());
+            if (Results.awaitAny(List.of(result), limit.minusNanos(System.nanoTime() - beganNanos))) {
+                return Results.await(result);
+            }
+            // A cancellation that overtakes the submission would find nothing to end.
+            sending(accepted.thenCompose(done -> graph.cancel("its caller waited no longer than " + limit)));
+            throw WaitTimeoutException.ofCall(graph.id(), limit);
+        });
+    }
+
+    private <T> T waitingFor(GraphHandle<T> graph, Supplier<T> wait) {
         waiting.add(graph);
         if (ended) {
             graph.cancel(CLOSED);
         }
         try {
-            Results.await(accepted);
-            return Results.await(graph.result());
+            return wait.get();
         } catch (AkkordException e) {
             if (Thread.currentThread().isInterrupted()) {
                 graph.cancel("its caller was interrupted");

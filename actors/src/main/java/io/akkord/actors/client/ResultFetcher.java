@@ -63,6 +63,11 @@ final class ResultFetcher {
         return gateway.awaitOnce(id.value(), client -> new GraphCommand.GetResult(key, client));
     }
 
+    /** Completes when the task has ended, with where its result is, or why there is none. */
+    CompletionStage<ClientReply> end(GraphId id, String key) {
+        return gateway.await(id.value(), client -> new GraphCommand.GetResult(key, client));
+    }
+
     /** The value of an output that was asked for before; asks again if that gave nothing. */
     CompletionStage<@Nullable Object> result(GraphId id, String key, CompletionStage<ClientReply> early) {
         return early.handle((reply, error) -> reply == null || reply instanceof ClientReply.ResultMissing
@@ -72,8 +77,7 @@ final class ResultFetcher {
     }
 
     private CompletionStage<@Nullable Object> result(GraphId id, String key, long since) {
-        return gateway.await(id.value(), client -> new GraphCommand.GetResult(key, client))
-                .thenCompose(reply -> take(id, key, reply, since));
+        return end(id, key).thenCompose(reply -> take(id, key, reply, since));
     }
 
     private CompletionStage<@Nullable Object> take(GraphId id, String key, ClientReply reply, long since) {

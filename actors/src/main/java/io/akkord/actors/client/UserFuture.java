@@ -1,6 +1,7 @@
 package io.akkord.actors.client;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -111,7 +112,12 @@ final class UserFuture<T> extends CompletableFuture<T> {
 
     @Override
     public T join() {
-        return outcome.join();
+        try {
+            return outcome.join();
+        } catch (CompletionException e) {
+            // That one has the lines of the thread that brought the answer.
+            throw new CompletionException(e.getCause());
+        }
     }
 
     @Override

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import io.akkord.actors.line.Lines;
@@ -15,6 +16,7 @@ import io.akkord.actors.protocol.GatewayCommand;
 import io.akkord.actors.supervisor.RefusingReplies;
 import io.akkord.actors.supervisor.Supervisors;
 import io.akkord.api.GraphId;
+import java.time.Duration;
 
 /** The door of a node for clients: passes commands to supervisors wherever they are, and gathers listings. */
 public final class Gateway extends AbstractBehavior<GatewayCommand> {
@@ -46,6 +48,7 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
         return newReceiveBuilder()
                 .onMessage(GatewayCommand.ToGraph.class, this::onToGraph)
                 .onMessage(GatewayCommand.ListAll.class, this::onList)
+                .onMessage(GatewayCommand.ListIds.class, this::onListIds)
                 .onMessage(GatewayCommand.ConnectBack.class, this::onConnectBack)
                 .onMessage(GatewayCommand.AskToLeave.class, this::onAskToLeave)
                 .build();
@@ -79,6 +82,17 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
                 .<Object>spawnAnonymous(Listing.create(getContext().getSelf(), list.replyTo()))
                 .narrow();
         catalogue.tell(new CatalogueCommand.ListGraphs(listing));
+        return this;
+    }
+
+    /** Without an answer of the catalogue the client asks again. */
+    private Behavior<GatewayCommand> onListIds(GatewayCommand.ListIds list) {
+        AskPattern.<CatalogueCommand, CatalogueReply>ask(
+                        catalogue,
+                        CatalogueCommand.ListGraphs::new,
+                        Duration.ofSeconds(5),
+                        getContext().getSystem().scheduler())
+                .thenAccept(reply -> list.replyTo().tell(IdPage.of(reply, list)));
         return this;
     }
 }

@@ -62,4 +62,7 @@ public sealed interface ClientReply {
 
     /** Every graph that the catalogue knows. */
     record Graphs(List<GraphStatus> graphs) implements ClientReply {}
+
+    /** A page of ids in ascending order; empty behind the last. */
+    record GraphIds(List<String> ids) implements ClientReply {}
 }

@@ -25,6 +25,15 @@ public sealed interface GatewayCommand {
      */
     record ConnectBack(String node, String host, int port) implements GatewayCommand {}
 
+    /**
+     * The next ids of the catalogue. Answer: {@link ClientReply.GraphIds}.
+     *
+     * @param ended whether graphs that have ended are wanted too
+     * @param behind the last id of the page before; empty for the first page
+     */
+    record ListIds(String prefix, boolean ended, String behind, ActorRef<ClientReply> replyTo)
+            implements GatewayCommand {}
+
     /** Messages that stay on the node. */
     non-sealed interface Local extends GatewayCommand {}
 }

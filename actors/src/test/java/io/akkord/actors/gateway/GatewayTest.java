@@ -151,6 +151,7 @@ class GatewayTest {
                 List.of(
                         new GatewayCommand.ToGraph("good", new GraphCommand.GetStatus(client.ref())),
                         new GatewayCommand.ListAll(client.ref()),
+                        new GatewayCommand.ListIds("", true, "", client.ref()),
                         new GatewayCommand.ConnectBack("akka://outside@127.0.0.1:1", "127.0.0.1", 1),
                         new GatewayCommand.AskToLeave("host:1", client.ref())),
                 new Stranger());

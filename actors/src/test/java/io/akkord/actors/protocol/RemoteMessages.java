@@ -91,6 +91,7 @@ public final class RemoteMessages {
                 new CatalogueReply.Unusable("damaged at event 2"),
                 new CatalogueReply.Listing(List.of("a", "b"), List.of("c"))));
         all.add(new GatewayCommand.ListAll(ref(refs, "client")));
+        all.add(new GatewayCommand.ListIds("report-", true, "report-7", ref(refs, "client")));
         all.add(new GatewayCommand.ConnectBack("akka://outside@127.0.0.1:1", "127.0.0.1", 1));
         all.add(new GatewayCommand.AskToLeave("host:1", ref(refs, "client")));
         graphCommands(ref(refs, "client"), ref(refs, "catalogue"))
@@ -176,6 +177,7 @@ public final class RemoteMessages {
                 new ClientReply.Refused("the id is taken"),
                 new ClientReply.Status(status()),
                 new ClientReply.Outputs(3, List.of("a", "b")),
+                new ClientReply.GraphIds(List.of("a", "b")),
                 new ClientReply.ResultInline(bytes(99)),
                 new ClientReply.ResultAt("host", 4711, "g-1", 12),
                 new ClientReply.ResultFailed(

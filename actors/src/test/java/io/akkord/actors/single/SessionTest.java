@@ -136,7 +136,7 @@ class SessionTest {
         Ops.gate("listed").awaitArrival();
         Conditions.until(session.attach(new GraphId("listed-ended")), status -> status.state()
                 .isFinal());
-        List<GraphStatus> graphs = Patience.get(session.graphs());
+        List<GraphStatus> graphs = Patience.get(session.recentGraphs());
         assertThat(graphs)
                 .anySatisfy(status -> assertThat(status.id().value()).isEqualTo("listed-open"))
                 .anySatisfy(status -> {

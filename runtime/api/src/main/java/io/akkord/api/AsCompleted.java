@@ -39,7 +39,7 @@ public final class AsCompleted<T> implements Iterable<TaskFuture<T>> {
     /** One more, also while the others are gone through. */
     public void add(TaskFuture<T> future) {
         left.incrementAndGet();
-        future.result().whenComplete((value, error) -> done.add(future));
+        future.whenDone().whenComplete((same, error) -> done.add(future));
     }
 
     /**

@@ -79,6 +79,50 @@ public record Graph(Map<String, Task<?>> outputs) {
             return add(key, Task.Kind.CALL, operation, List.of(a, b, c, d));
         }
 
+        public <A, B, C, D, E, R> Builder task(
+                String key, Operation5<A, B, C, D, E, R> operation, String a, String b, String c, String d, String e) {
+            return add(key, Task.Kind.CALL, operation, List.of(a, b, c, d, e));
+        }
+
+        public <A, B, C, D, E, F, R> Builder task(
+                String key,
+                Operation6<A, B, C, D, E, F, R> operation,
+                String a,
+                String b,
+                String c,
+                String d,
+                String e,
+                String f) {
+            return add(key, Task.Kind.CALL, operation, List.of(a, b, c, d, e, f));
+        }
+
+        public <A, B, C, D, E, F, G, R> Builder task(
+                String key,
+                Operation7<A, B, C, D, E, F, G, R> operation,
+                String a,
+                String b,
+                String c,
+                String d,
+                String e,
+                String f,
+                String g) {
+            return add(key, Task.Kind.CALL, operation, List.of(a, b, c, d, e, f, g));
+        }
+
+        public <A, B, C, D, E, F, G, H, R> Builder task(
+                String key,
+                Operation8<A, B, C, D, E, F, G, H, R> operation,
+                String a,
+                String b,
+                String c,
+                String d,
+                String e,
+                String f,
+                String g,
+                String h) {
+            return add(key, Task.Kind.CALL, operation, List.of(a, b, c, d, e, f, g, h));
+        }
+
         /** Folds the inputs from left to right. */
         public <T> Builder fold(String key, Operation2<T, T, T> operation, List<String> inputs) {
             return add(key, Task.Kind.FOLD, operation, inputs);

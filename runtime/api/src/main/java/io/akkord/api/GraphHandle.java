@@ -25,6 +25,11 @@ public interface GraphHandle<T> {
      */
     CompletionStage<T> result();
 
+    /** Waits for the {@link #result()}. What went wrong is thrown as by {@link Session#compute(Task)}. */
+    default T await() {
+        return Results.await(result());
+    }
+
     /**
      * The result of one task that has a key, or is an output; waits until it is recorded. Outputs stay. A large result of any
      * other task goes when no task of the graph needs it any more, and this fails with {@link GraphNotFoundException}: make

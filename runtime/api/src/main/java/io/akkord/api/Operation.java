@@ -12,4 +12,12 @@ import java.io.Serializable;
  * ahead of the journal, and their results are shared between tasks, so they must not change their arguments.
  */
 public sealed interface Operation extends Serializable
-        permits Operation0, Operation1, Operation2, Operation3, Operation4 {}
+        permits Operation0,
+                Operation1,
+                Operation2,
+                Operation3,
+                Operation4,
+                Operation5,
+                Operation6,
+                Operation7,
+                Operation8 {}

@@ -1,8 +1,12 @@
 package io.akkord.api;
 
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Waits for what a session promised, in the thread that wants it. */
@@ -29,6 +33,29 @@ public final class Results {
             }
             throw new AkkordException("failed: " + cause, cause);
         }
+    }
+
+    /**
+     * Waits until one of the stages is done, well or not, or until the time is over; whether one is. Nothing stays attached to them.
+     *
+     * @throws AkkordException if this thread is interrupted
+     */
+    public static boolean awaitAny(List<? extends CompletionStage<?>> stages, Duration limit) {
+        List<CompletableFuture<?>> all = stages.stream()
+                .<CompletableFuture<?>>map(CompletionStage::toCompletableFuture)
+                .toList();
+        if (all.stream().noneMatch(CompletableFuture::isDone)) {
+            CompletableFuture<Boolean> over = new CompletableFuture<Boolean>()
+                    .completeOnTimeout(true, TimeUnit.NANOSECONDS.convert(limit), TimeUnit.NANOSECONDS);
+            try {
+                await(CompletableFuture.anyOf(
+                                Stream.concat(all.stream(), Stream.of(over)).toArray(CompletableFuture<?>[]::new))
+                        .handle((value, error) -> true));
+            } finally {
+                over.complete(true);
+            }
+        }
+        return all.stream().anyMatch(CompletableFuture::isDone);
     }
 
     /** What went wrong, without the wrappers that futures put around it. */

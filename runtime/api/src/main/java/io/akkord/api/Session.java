@@ -1,7 +1,10 @@
 package io.akkord.api;
 
+import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Where graphs are run: inline, in this JVM or on a cluster. The same program runs in each; only the line that makes
@@ -32,6 +35,38 @@ public interface Session extends AutoCloseable {
 
     /** Runs the tasks as one graph and waits for their values, in order. */
     <T> List<T> compute(List<Task<T>> tasks);
+
+    /** As {@link #compute(List)}, for tasks of different types; {@link #computeAll} keeps the type of each. */
+    @SuppressWarnings("unchecked") // a task only gives values
+    default <T> List<T> compute(Collection<? extends Task<? extends T>> tasks) {
+        List<Task<T>> all = tasks.stream().map(task -> (Task<T>) task).toList();
+        return compute(all);
+    }
+
+    /** Runs tasks of any types as one graph, so that what they share runs once, and waits for their values. */
+    default TaskValues computeAll(Task<?>... tasks) {
+        List<Task<?>> all = List.of(tasks);
+        return new TaskValues(all, this.<Object>compute(all));
+    }
+
+    /**
+     * As {@link #compute(Task)}, for a limited time.
+     *
+     * @throws WaitTimeoutException if the value is not there by then; the graph is cancelled, and what runs is interrupted
+     */
+    default <T> T compute(Task<T> task, Duration limit) {
+        GraphHandle<T> graph = submit(task);
+        CompletionStage<T> result = graph.result();
+        try {
+            if (!Results.awaitAny(List.of(result), limit)) {
+                throw WaitTimeoutException.ofCall(graph.id(), limit);
+            }
+        } catch (AkkordException givenUp) {
+            graph.cancel("its caller does not wait any more");
+            throw givenUp;
+        }
+        return Results.await(result);
+    }
 
     /**
      * As {@link #compute(Task)}, under a name: a program that was killed, and computes the same again, goes on with what was
@@ -74,6 +109,32 @@ public interface Session extends AutoCloseable {
     /** As {@link #attach(GraphId)}. */
     default GraphHandle<Map<String, Object>> attach(String name) {
         return attach(new GraphId(name));
+    }
+
+    /**
+     * As {@link #attach(GraphId)}, for a graph with one output, which is the handle's result. That fails with an {@link
+     * AkkordException} if there are several, or if the value has another type.
+     */
+    default <T> GraphHandle<T> attach(GraphId id, Class<T> type) {
+        return new TypedHandle<>(attach(id), type);
+    }
+
+    /** As {@link #attach(GraphId, Class)}. */
+    default <T> GraphHandle<T> attach(String name, Class<T> type) {
+        return attach(new GraphId(name), type);
+    }
+
+    /** All graphs: see {@link #graphs(GraphFilter)}. */
+    default CompletionStage<List<GraphStatus>> graphs() {
+        return graphs(GraphFilter.ALL);
+    }
+
+    /**
+     * The graphs that pass a filter, of whichever program, in the order of their ids: those that run or wait, and those that have
+     * ended and are still kept. Graphs of {@link Durability#NONE} are not listed.
+     */
+    default CompletionStage<List<GraphStatus>> graphs(GraphFilter filter) {
+        throw new UnsupportedOperationException(getClass().getName() + " lists no graphs; implement graphs(filter)");
     }
 
     /** A graph to which its client adds tasks while it runs. */

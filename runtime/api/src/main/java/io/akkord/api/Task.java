@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * One call of an operation with its inputs: lazy, immutable and typed. Nothing runs until a {@link Session} is asked
@@ -31,6 +32,12 @@ public final class Task<T> {
         /** As {@link #CALL}, but the operation returns a task, whose result is the result: see {@link Task#flatMap}. */
         GROW
     }
+
+    /**
+     * Has no values: give none. The compiler tries a {@code combine} that ends with it only if the one of tasks alone does not fit,
+     * so the two are never ambiguous.
+     */
+    public enum NoMore {}
 
     private final Kind kind;
     private final Optional<Operation> operation;
@@ -102,6 +109,38 @@ public final class Task<T> {
         return of(Kind.CALL, Optional.of(operation), List.of(literal(a), literal(b), literal(c), literal(d)));
     }
 
+    /** Calls an operation with values that are given. */
+    public static <A, B, C, D, E, R> Task<R> call(Operation5<A, B, C, D, E, R> operation, A a, B b, C c, D d, E e) {
+        return combine(operation, literal(a), literal(b), literal(c), literal(d), literal(e));
+    }
+
+    /** Calls an operation with values that are given. */
+    public static <A, B, C, D, E, F, R> Task<R> call(
+            Operation6<A, B, C, D, E, F, R> operation, A a, B b, C c, D d, E e, F f) {
+        return combine(operation, literal(a), literal(b), literal(c), literal(d), literal(e), literal(f));
+    }
+
+    /** Calls an operation with values that are given. */
+    public static <A, B, C, D, E, F, G, R> Task<R> call(
+            Operation7<A, B, C, D, E, F, G, R> operation, A a, B b, C c, D d, E e, F f, G g) {
+        return combine(operation, literal(a), literal(b), literal(c), literal(d), literal(e), literal(f), literal(g));
+    }
+
+    /** Calls an operation with values that are given. */
+    public static <A, B, C, D, E, F, G, H, R> Task<R> call(
+            Operation8<A, B, C, D, E, F, G, H, R> operation, A a, B b, C c, D d, E e, F f, G g, H h) {
+        return combine(
+                operation,
+                literal(a),
+                literal(b),
+                literal(c),
+                literal(d),
+                literal(e),
+                literal(f),
+                literal(g),
+                literal(h));
+    }
+
     /** Calls an operation with the results of two tasks; {@link #literal} makes a task of a value that is given. */
     public static <A, B, R> Task<R> combine(Operation2<A, B, R> operation, Task<A> a, Task<B> b) {
         return of(Kind.CALL, Optional.of(operation), List.of(a, b));
@@ -116,6 +155,104 @@ public final class Task<T> {
     public static <A, B, C, D, R> Task<R> combine(
             Operation4<A, B, C, D, R> operation, Task<A> a, Task<B> b, Task<C> c, Task<D> d) {
         return of(Kind.CALL, Optional.of(operation), List.of(a, b, c, d));
+    }
+
+    /** Calls an operation with the results of five tasks. */
+    public static <A, B, C, D, E, R> Task<R> combine(
+            Operation5<A, B, C, D, E, R> operation, Task<A> a, Task<B> b, Task<C> c, Task<D> d, Task<E> e) {
+        return of(Kind.CALL, Optional.of(operation), List.of(a, b, c, d, e));
+    }
+
+    /** Calls an operation with the results of six tasks. */
+    public static <A, B, C, D, E, F, R> Task<R> combine(
+            Operation6<A, B, C, D, E, F, R> operation,
+            Task<A> a,
+            Task<B> b,
+            Task<C> c,
+            Task<D> d,
+            Task<E> e,
+            Task<F> f) {
+        return of(Kind.CALL, Optional.of(operation), List.of(a, b, c, d, e, f));
+    }
+
+    /** Calls an operation with the results of seven tasks. */
+    public static <A, B, C, D, E, F, G, R> Task<R> combine(
+            Operation7<A, B, C, D, E, F, G, R> operation,
+            Task<A> a,
+            Task<B> b,
+            Task<C> c,
+            Task<D> d,
+            Task<E> e,
+            Task<F> f,
+            Task<G> g) {
+        return of(Kind.CALL, Optional.of(operation), List.of(a, b, c, d, e, f, g));
+    }
+
+    /** Calls an operation with the results of eight tasks. */
+    public static <A, B, C, D, E, F, G, H, R> Task<R> combine(
+            Operation8<A, B, C, D, E, F, G, H, R> operation,
+            Task<A> a,
+            Task<B> b,
+            Task<C> c,
+            Task<D> d,
+            Task<E> e,
+            Task<F> f,
+            Task<G> g,
+            Task<H> h) {
+        return of(Kind.CALL, Optional.of(operation), List.of(a, b, c, d, e, f, g, h));
+    }
+
+    /** Calls an operation with results of tasks and values that are given. */
+    public static <A, B, R> Task<R> combine(Operation2<A, B, R> operation, Task<A> a, B b, NoMore... none) {
+        return mixed(operation, a, b);
+    }
+
+    /** Calls an operation with results of tasks and values that are given. */
+    public static <A, B, R> Task<R> combine(Operation2<A, B, R> operation, A a, Task<B> b, NoMore... none) {
+        return mixed(operation, a, b);
+    }
+
+    /** Calls an operation with results of tasks and values that are given. */
+    public static <A, B, C, R> Task<R> combine(
+            Operation3<A, B, C, R> operation, Task<A> a, Task<B> b, C c, NoMore... none) {
+        return mixed(operation, a, b, c);
+    }
+
+    /** Calls an operation with results of tasks and values that are given. */
+    public static <A, B, C, R> Task<R> combine(
+            Operation3<A, B, C, R> operation, Task<A> a, B b, Task<C> c, NoMore... none) {
+        return mixed(operation, a, b, c);
+    }
+
+    /** Calls an operation with results of tasks and values that are given. */
+    public static <A, B, C, R> Task<R> combine(
+            Operation3<A, B, C, R> operation, A a, Task<B> b, Task<C> c, NoMore... none) {
+        return mixed(operation, a, b, c);
+    }
+
+    /** Calls an operation with results of tasks and values that are given. */
+    public static <A, B, C, R> Task<R> combine(Operation3<A, B, C, R> operation, Task<A> a, B b, C c, NoMore... none) {
+        return mixed(operation, a, b, c);
+    }
+
+    /** Calls an operation with results of tasks and values that are given. */
+    public static <A, B, C, R> Task<R> combine(Operation3<A, B, C, R> operation, A a, Task<B> b, C c, NoMore... none) {
+        return mixed(operation, a, b, c);
+    }
+
+    /** Calls an operation with results of tasks and values that are given. */
+    public static <A, B, C, R> Task<R> combine(Operation3<A, B, C, R> operation, A a, B b, Task<C> c, NoMore... none) {
+        return mixed(operation, a, b, c);
+    }
+
+    /** Where a parameter is an Object, a task fits as a value too: it is its result that is meant. */
+    private static <R> Task<R> mixed(Operation operation, Object... arguments) {
+        return of(
+                Kind.CALL,
+                Optional.of(operation),
+                Stream.of(arguments)
+                        .<Task<?>>map(each -> each instanceof Task<?> task ? task : literal(each))
+                        .toList());
     }
 
     /** All results as one list, in the given order. */

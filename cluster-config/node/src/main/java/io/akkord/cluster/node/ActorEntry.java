@@ -87,7 +87,7 @@ final class ActorEntry implements NodeActors {
 
         @Override
         public CompletionStage<List<GraphStatus>> graphs() {
-            return cluster.graphs();
+            return cluster.recentGraphs();
         }
 
         @Override

@@ -1,14 +1,18 @@
 package io.akkord.cluster.node;
 
 import io.akkord.api.Graph;
+import io.akkord.api.GraphFilter;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
+import io.akkord.api.GraphStatus;
 import io.akkord.api.OpenGraph;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
@@ -41,6 +45,11 @@ public final class OwningSession implements Session {
     }
 
     @Override
+    public <T> T compute(Task<T> task, Duration limit) {
+        return session.get().compute(task, limit);
+    }
+
+    @Override
     public <T> GraphHandle<T> submit(Task<T> task, GraphOptions options) {
         return noted(session.get().submit(task, options));
     }
@@ -60,6 +69,11 @@ public final class OwningSession implements Session {
         OpenGraph graph = session.get().open(options);
         SubmittedGraphs.add(graph.id());
         return graph;
+    }
+
+    @Override
+    public CompletionStage<List<GraphStatus>> graphs(GraphFilter filter) {
+        return session.get().graphs(filter);
     }
 
     private static <T> GraphHandle<T> noted(GraphHandle<T> handle) {

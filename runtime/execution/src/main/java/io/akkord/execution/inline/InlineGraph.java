@@ -29,6 +29,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,7 @@ final class InlineGraph {
     private final ValueCodec codec;
     private final TaskBodies bodies;
     private boolean keepsAll;
+    private volatile boolean open;
     private final CompiledGraph graph = new CompiledGraph();
     private final GrowingGraph growth = new GrowingGraph(graph);
     private final List<GraphSegment> segments = new ArrayList<>();
@@ -59,6 +61,7 @@ final class InlineGraph {
     private final BitSet answers = new BitSet();
     private int depth;
     private boolean stopped;
+    private BooleanSupplier givenUp = () -> false;
     private int succeeded;
     private int failed;
     private @Nullable TaskFailedException firstFailure;
@@ -73,6 +76,7 @@ final class InlineGraph {
         this.codec = codec;
         this.bodies = bodies;
         this.keepsAll = keepsAll;
+        this.open = keepsAll;
     }
 
     GraphId id() {
@@ -94,6 +98,11 @@ final class InlineGraph {
         return stopped;
     }
 
+    /** From when this holds, no task and no try begins. */
+    void giveUpWhen(BooleanSupplier condition) {
+        givenUp = condition;
+    }
+
     /** Adds the segment and runs its tasks. */
     void run(GraphSegment segment, boolean failFast) {
         int first = graph.taskCount();
@@ -101,7 +110,7 @@ final class InlineGraph {
         segments.add(segment);
         for (int task = first; task < graph.taskCount() && !stopped; task = begun.nextClearBit(task)) {
             runTask(task);
-            stopped = failFast && firstFailure != null;
+            stopped = (failFast && firstFailure != null) || givenUp.getAsBoolean();
         }
     }
 
@@ -185,7 +194,7 @@ final class InlineGraph {
 
     private void attempt(int task) {
         TaskRunner.Outcome outcome =
-                TaskRunner.run(() -> run(task), graph.options(task).retry());
+                TaskRunner.run(() -> run(task), graph.options(task).retry(), givenUp);
         Throwable thrown = outcome.thrown();
         if (thrown == null) {
             values[task] = outcome.value();
@@ -307,8 +316,12 @@ final class InlineGraph {
         return graph.outputs()[i];
     }
 
-    GraphStatus status(boolean open) {
-        GraphStatus.State state = open
+    void seal() {
+        open = false;
+    }
+
+    GraphStatus status() {
+        GraphStatus.State state = open && !stopped
                 ? GraphStatus.State.IDLE
                 : firstFailure == null ? GraphStatus.State.COMPLETED : GraphStatus.State.FAILED;
         Optional<String> message = Optional.ofNullable(firstFailure).map(Throwable::getMessage);

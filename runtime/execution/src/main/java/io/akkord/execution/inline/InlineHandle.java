@@ -37,13 +37,13 @@ final class InlineHandle<T> implements GraphHandle<T> {
 
     @Override
     public CompletionStage<GraphStatus> status() {
-        return CompletableFuture.completedStage(graph.status(false));
+        return CompletableFuture.completedStage(graph.status());
     }
 
     /** Calls the listener once, here and now. */
     @Override
     public void onProgress(Consumer<GraphStatus> listener) {
-        listener.accept(graph.status(false));
+        listener.accept(graph.status());
     }
 
     @Override

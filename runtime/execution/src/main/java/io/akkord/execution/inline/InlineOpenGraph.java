@@ -82,11 +82,13 @@ final class InlineOpenGraph implements OpenGraph {
     @Override
     public synchronized CompletionStage<GraphStatus> seal() {
         sealed = true;
-        return CompletableFuture.completedStage(graph.status(false));
+        graph.seal();
+        return CompletableFuture.completedStage(graph.status());
     }
 
     @Override
     public synchronized void close() {
         sealed = true;
+        graph.seal();
     }
 }

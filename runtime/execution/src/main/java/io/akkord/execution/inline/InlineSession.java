@@ -2,15 +2,18 @@ package io.akkord.execution.inline;
 
 import io.akkord.api.Durability;
 import io.akkord.api.Graph;
+import io.akkord.api.GraphFilter;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
+import io.akkord.api.GraphStatus;
 import io.akkord.api.OpenGraph;
 import io.akkord.api.Results;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.api.WaitTimeoutException;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.execution.allow.AllowList;
@@ -19,9 +22,13 @@ import io.akkord.execution.operation.OperationResolver;
 import io.akkord.execution.operation.ProgramClasses;
 import io.akkord.execution.task.TaskBodies;
 import io.akkord.execution.value.ValueCodec;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +79,26 @@ public final class InlineSession implements Session {
     @Override
     public <T> List<T> compute(List<Task<T>> tasks) {
         return compute(Task.gather(tasks));
+    }
+
+    /** Interrupts the caller's thread, in which the tasks run: one that takes no notice is waited for. */
+    @Override
+    @SuppressWarnings("unchecked") // the task says what it returns
+    public <T> T compute(Task<T> task, Duration limit) {
+        InlineGraph graph = newGraph(idOf(GraphOptions.DEFAULT, "g-"), false);
+        GraphSegment segment = new GraphCompiler(encoder, GraphOptions.DEFAULT)
+                .extend(Graph.of(task).outputs());
+        try (TimeLimit time = new TimeLimit(limit)) {
+            graph.giveUpWhen(time::isOver);
+            graph.run(segment, false);
+            if (time.isOver()) {
+                throw WaitTimeoutException.ofCall(graph.id(), limit);
+            }
+        }
+        remember(graph);
+        return new InlineHandle<>(
+                        graph, outputs -> (T) outputs.values().iterator().next())
+                .await();
     }
 
     @Override
@@ -144,6 +171,17 @@ public final class InlineSession implements Session {
         InlineGraph graph = known == null ? newGraph(id, true) : known;
         remember(graph);
         return new InlineOpenGraph(graph, options, encoder);
+    }
+
+    /** Of the last hundred graphs of this session. */
+    @Override
+    public synchronized CompletionStage<List<GraphStatus>> graphs(GraphFilter filter) {
+        return CompletableFuture.completedStage(latest.values().stream()
+                .filter(graph -> !graph.id().isTransient() && graph.segmentCount() > 0)
+                .map(InlineGraph::status)
+                .filter(filter::accepts)
+                .sorted(Comparator.comparing(GraphStatus::id))
+                .toList());
     }
 
     /** Forgets the graphs. */

@@ -4,6 +4,7 @@ import io.akkord.api.RetryPolicy;
 import io.akkord.execution.result.Kept;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Runs one body as a worker does: again if its policy says so. */
@@ -24,7 +25,7 @@ final class TaskRunner {
 
     private TaskRunner() {}
 
-    static Outcome run(Body body, RetryPolicy policy) {
+    static Outcome run(Body body, RetryPolicy policy, BooleanSupplier givenUp) {
         Throwable thrown = null;
         for (int tries = 1; tries <= policy.maxTries(); tries++) {
             try {
@@ -36,6 +37,9 @@ final class TaskRunner {
                 Thread.currentThread().interrupt();
                 return new Outcome(null, tries, e);
             } catch (Throwable e) {
+                if (givenUp.getAsBoolean()) {
+                    return new Outcome(null, tries, e);
+                }
                 thrown = e;
             }
         }

@@ -6,6 +6,10 @@ import io.akkord.api.Operation1;
 import io.akkord.api.Operation2;
 import io.akkord.api.Operation3;
 import io.akkord.api.Operation4;
+import io.akkord.api.Operation5;
+import io.akkord.api.Operation6;
+import io.akkord.api.Operation7;
+import io.akkord.api.Operation8;
 import io.akkord.api.OperationRefusedException;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
@@ -19,7 +23,11 @@ enum OperationShape {
     ONE(Operation1.class),
     TWO(Operation2.class),
     THREE(Operation3.class),
-    FOUR(Operation4.class);
+    FOUR(Operation4.class),
+    FIVE(Operation5.class),
+    SIX(Operation6.class),
+    SEVEN(Operation7.class),
+    EIGHT(Operation8.class);
 
     private final Class<? extends Operation> type;
 

@@ -1,0 +1,62 @@
+package io.akkord.api;
+
+import java.lang.invoke.MethodType;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/** A handle whose result is the only output of its graph, checked to have a type. */
+record TypedHandle<T>(GraphHandle<Map<String, Object>> graph, Class<T> type) implements GraphHandle<T> {
+    @Override
+    public CompletionStage<T> result() {
+        return graph.result().thenApply(this::only);
+    }
+
+    @SuppressWarnings("unchecked") // checked, a primitive type by its box
+    private T only(Map<String, Object> outputs) {
+        if (outputs.size() != 1) {
+            throw new AkkordException("graph " + id() + " has " + outputs.size()
+                    + " outputs, not one; attach without a type, and take them by name");
+        }
+        Object value = outputs.values().iterator().next();
+        Class<?> boxed = MethodType.methodType(type).wrap().returnType();
+        try {
+            return (T) boxed.cast(value);
+        } catch (ClassCastException other) {
+            throw new AkkordException(
+                    "the result of graph " + id() + " is a " + value.getClass().getTypeName() + ", not a "
+                            + boxed.getTypeName() + "; attach with that type, or with an interface of it",
+                    other);
+        }
+    }
+
+    @Override
+    public GraphId id() {
+        return graph.id();
+    }
+
+    @Override
+    public CompletionStage<GraphStatus> status() {
+        return graph.status();
+    }
+
+    @Override
+    public void onProgress(Consumer<GraphStatus> listener) {
+        graph.onProgress(listener);
+    }
+
+    @Override
+    public CompletionStage<Object> result(String key) {
+        return graph.result(key);
+    }
+
+    @Override
+    public CompletionStage<GraphStatus> acceptChanged(String by) {
+        return graph.acceptChanged(by);
+    }
+
+    @Override
+    public CompletionStage<GraphStatus> cancel(String reason) {
+        return graph.cancel(reason);
+    }
+}
