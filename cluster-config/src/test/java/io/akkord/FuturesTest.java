@@ -24,9 +24,12 @@ import io.akkord.api.TaskFutures;
 import io.akkord.api.TaskValues;
 import io.akkord.api.WaitTimeoutException;
 import io.akkord.execution.inline.InlineSession;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -203,5 +206,36 @@ class FuturesTest extends InEverySession {
                         .isEqualTo(3);
             });
         }
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    void aPolicyTriesAgainOnlyAfterTheExceptionsThatItNames(Session session) {
+        RetryPolicy thrice = new RetryPolicy(3, Duration.ZERO, 1, Duration.ZERO);
+        Stream<RetryPolicy> policies = Stream.of(
+                thrice.on(IOException.class).on(ArithmeticException.class),
+                thrice.except(RuntimeException.class),
+                thrice.on(RuntimeException.class),
+                thrice.on(Exception.class).except(IOException.class));
+
+        assertThat(policies.map(policy -> attempts(session, gate.failing(1000).withRetry(policy))))
+                .containsExactly(3, 3, 1, 1);
+        assertThat(gate.runs).hasValue(8);
+    }
+
+    @ParameterizedTest
+    @MethodSource("withWorkers")
+    void aDeadlineThatPassesIsATimeoutToAPolicy(Session session) {
+        Task<Integer> late = gate.waiting().withDeadline(SHORT);
+        RetryPolicy twice = new RetryPolicy(2, Duration.ZERO, 1, Duration.ZERO);
+
+        assertThat(attempts(session, late.withRetry(twice.on(TimeoutException.class))))
+                .isEqualTo(2);
+        assertThat(attempts(session, late.withRetry(twice.on(IOException.class))))
+                .isEqualTo(1);
+    }
+
+    private static int attempts(Session session, Task<?> task) {
+        return ((TaskFailedException) catchThrowable(() -> session.compute(task))).attempt();
     }
 }

@@ -57,7 +57,7 @@ final class BodyEnds {
         } else {
             Throwable thrown = error == null ? new IllegalStateException("the run has no outcome") : error;
             boolean retriable = !(thrown instanceof NotAllowedException || thrown instanceof OperationMissingException);
-            core.failed(run.row(), Failures.of(thrown), retriable);
+            core.failed(run.row(), Failures.of(thrown), retriable && isCovered(run, thrown.getClass()));
         }
     }
 
@@ -78,7 +78,11 @@ final class BodyEnds {
     private void late(BodyRun run) {
         TimeoutException late = new TimeoutException(deadline(run) + " passed and the task was interrupted");
         late.setStackTrace(new StackTraceElement[0]);
-        core.failed(run.row(), Failures.of(late), true);
+        core.failed(run.row(), Failures.of(late), isCovered(run, TimeoutException.class));
+    }
+
+    private static boolean isCovered(BodyRun run, Class<? extends Throwable> thrown) {
+        return run.row().options().retry().covers(thrown);
     }
 
     /** The worker is to leave, and all that runs here are bodies that have called for the end of the process. */
@@ -99,7 +103,7 @@ final class BodyEnds {
         StackTraceElement[] stack = run.stack();
         StuckBody body = host.stuck().add(run, node);
         host.supply().assignment().runs().remove(run);
-        core.failed(run.row(), failure(run, body, stack), true);
+        core.failed(run.row(), failure(run, body, stack), isCovered(run, TimeoutException.class));
         return body;
     }
 

@@ -12,6 +12,8 @@ import io.akkord.core.message.ToPeer;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.message.WorkerAddress;
+import java.io.FileNotFoundException;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +41,7 @@ public final class LinkMessages {
 
     public static List<ToWorker> toWorker() {
         TaskOptions options = TaskOptions.DEFAULT
-                .withRetry(RetryPolicy.tries(3))
+                .withRetry(RetryPolicy.tries(3).on(IOException.class).except(FileNotFoundException.class))
                 .withDeadline(Duration.ofMillis(1500))
                 .withPriority(-4)
                 .withResource("gpu", 2)

@@ -18,9 +18,11 @@ import java.util.zip.CRC32C;
  */
 public final class SegmentCodec {
 
-    private static final int VERSION = 4;
+    private static final int VERSION = 5;
 
-    /** What has no tasks that return tasks, or no effects, is written as before they were known: its digest is still the same. */
+    /** A segment is written in the oldest version that knows all that it uses: its digest is still the same. */
+    static final int WITHOUT_RETRY_TYPES = 4;
+
     private static final int WITHOUT_GROWTH = 3;
 
     private static final int WITHOUT_EFFECTS = 2;
@@ -47,8 +49,11 @@ public final class SegmentCodec {
     }
 
     private static int versionOf(GraphSegment segment) {
-        if (segment.operationTable().stream().anyMatch(row -> row.kind() == OperationSpec.Kind.GROW)) {
+        if (segment.optionsTable().stream().anyMatch(TableCodec::retriesByType)) {
             return VERSION;
+        }
+        if (segment.operationTable().stream().anyMatch(row -> row.kind() == OperationSpec.Kind.GROW)) {
+            return WITHOUT_RETRY_TYPES;
         }
         return segment.optionsTable().stream().anyMatch(TaskOptions::effect) ? WITHOUT_GROWTH : WITHOUT_EFFECTS;
     }
@@ -135,12 +140,12 @@ public final class SegmentCodec {
         return above.getValue() << 32 | below.getValue();
     }
 
-    private static <T> void writeList(PackedWriter out, List<T> list, BiConsumer<PackedWriter, T> write) {
+    static <T> void writeList(PackedWriter out, List<T> list, BiConsumer<PackedWriter, T> write) {
         out.unsigned(list.size());
         list.forEach(entry -> write.accept(out, entry));
     }
 
-    private static <T> List<T> readList(PackedReader in, Function<PackedReader, T> read) {
+    static <T> List<T> readList(PackedReader in, Function<PackedReader, T> read) {
         List<T> list = new ArrayList<>();
         for (int left = in.unsignedInt(); left > 0; left--) {
             list.add(read.apply(in));

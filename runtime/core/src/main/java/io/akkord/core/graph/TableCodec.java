@@ -5,6 +5,7 @@ import io.akkord.api.TaskOptions;
 import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -16,6 +17,10 @@ public final class TableCodec {
     private static final OperationSpec.Kind[] KINDS = OperationSpec.Kind.values();
     private static final int IMPURE = 1;
     private static final int EFFECT = 2;
+
+    /** Instead of the number of tries, which is never 0: types of exceptions come first. */
+    private static final int BY_TYPE = 0;
+
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
     private static final long MOST_SECONDS = Long.MAX_VALUE / NANOS_PER_SECOND;
 
@@ -52,6 +57,11 @@ public final class TableCodec {
 
     public static void write(PackedWriter out, TaskOptions options) {
         RetryPolicy retry = options.retry();
+        if (retriesByType(options)) {
+            out.unsigned(BY_TYPE);
+            SegmentCodec.writeList(out, retry.onlyTypes(), PackedWriter::text);
+            SegmentCodec.writeList(out, retry.exceptTypes(), PackedWriter::text);
+        }
         out.unsigned(retry.maxTries());
         write(out, retry.firstBackoff());
         out.fixedLong(Double.doubleToLongBits(retry.factor()));
@@ -73,8 +83,7 @@ public final class TableCodec {
 
     /** A row as a segment of that version has it: version 1 knows no expectations, version 2 no effects. */
     static TaskOptions readOptions(PackedReader in, int version) {
-        RetryPolicy retry = new RetryPolicy(
-                in.unsignedInt(), readDuration(in), Double.longBitsToDouble(in.fixedLong()), readDuration(in));
+        RetryPolicy retry = readRetry(in, version);
         Optional<Duration> deadline = readFlag(in) ? Optional.of(readDuration(in)) : Optional.empty();
         int priority = Math.toIntExact(within(in.signed(), Integer.MIN_VALUE, Integer.MAX_VALUE, "priority"));
         Map<String, Integer> resources = readResources(in);
@@ -94,6 +103,25 @@ public final class TableCodec {
                 version > 1 && readFlag(in) ? Optional.of(readDuration(in)) : Optional.empty(),
                 version > 1 && readFlag(in) ? OptionalLong.of(in.unsigned()) : OptionalLong.empty(),
                 purity == EFFECT);
+    }
+
+    static boolean retriesByType(TaskOptions options) {
+        return !options.retry().onlyTypes().isEmpty()
+                || !options.retry().exceptTypes().isEmpty();
+    }
+
+    private static RetryPolicy readRetry(PackedReader in, int version) {
+        int first = in.unsignedInt();
+        boolean byType = first == BY_TYPE && version > SegmentCodec.WITHOUT_RETRY_TYPES;
+        List<String> only = byType ? SegmentCodec.readList(in, PackedReader::text) : List.of();
+        List<String> except = byType ? SegmentCodec.readList(in, PackedReader::text) : List.of();
+        return new RetryPolicy(
+                byType ? in.unsignedInt() : first,
+                readDuration(in),
+                Double.longBitsToDouble(in.fixedLong()),
+                readDuration(in),
+                only,
+                except);
     }
 
     private static Map<String, Integer> readResources(PackedReader in) {

@@ -37,7 +37,7 @@ final class TaskRunner {
                 Thread.currentThread().interrupt();
                 return new Outcome(null, tries, e);
             } catch (Throwable e) {
-                if (givenUp.getAsBoolean()) {
+                if (givenUp.getAsBoolean() || !policy.covers(e.getClass())) {
                     return new Outcome(null, tries, e);
                 }
                 thrown = e;
