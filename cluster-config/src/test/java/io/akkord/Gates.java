@@ -1,5 +1,6 @@
 package io.akkord;
 
+import io.akkord.api.Session;
 import io.akkord.api.Task;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -69,5 +70,24 @@ public final class Gates {
 
     public static String text(int n) {
         return "#" + n;
+    }
+
+    /** Twice the number, by a task that is returned. */
+    public static Task<Integer> doubled(int n) {
+        return Task.call(Gates::add, n, n);
+    }
+
+    /** Waits for a task that waits for the gate. */
+    public static int callWaiting(String name) {
+        return Session.current().compute(ALL.get(name).waiting().flatMap(Gates::doubled));
+    }
+
+    /** Waits, so many calls deep, for a task that throws once. */
+    public static int callFailing(String name, int depth) {
+        return Session.current()
+                .compute(
+                        depth == 0
+                                ? ALL.get(name).failing(1).flatMap(Gates::doubled)
+                                : Task.call(Gates::callFailing, name, depth - 1));
     }
 }

@@ -1,7 +1,9 @@
 package io.akkord.actors.client;
 
+import io.akkord.api.Results;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFuture;
+import io.akkord.api.TaskStatus;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -18,7 +20,9 @@ final class ClusterFuture<T> implements TaskFuture<T> {
     private final Set<CompletionStage<TaskFuture<T>>> waiters = ConcurrentHashMap.newKeySet();
 
     private boolean asking;
-    private boolean failed;
+
+    /** The count of retries in the graph at which it was known to have no value. */
+    private long failedAt = -1;
 
     private volatile boolean hasValue;
 
@@ -51,7 +55,7 @@ final class ClusterFuture<T> implements TaskFuture<T> {
 
     @Override
     public synchronized CompletionStage<TaskFuture<T>> whenDone() {
-        if (hasValue || failed) {
+        if (hasValue || failedAt == tasks.retries()) {
             return CompletableFuture.completedFuture(this);
         }
         CompletionStage<TaskFuture<T>> stage = UserFuture.of(new CompletableFuture<>());
@@ -65,17 +69,39 @@ final class ClusterFuture<T> implements TaskFuture<T> {
     }
 
     private void ask() {
-        sent.thenCompose(tasks::end).whenComplete((well, error) -> ended(error == null && well));
+        long retries = tasks.retries();
+        sent.thenCompose(tasks::end).whenComplete((well, error) -> ended(error == null && well, retries));
     }
 
-    private synchronized void ended(boolean well) {
+    private synchronized void ended(boolean well, long retries) {
+        if (!well && retries != tasks.retries()) {
+            ask();
+            return;
+        }
         asking = false;
         if (well) {
             hasValue = true;
         } else {
-            failed = true;
+            failedAt = retries;
         }
         waiters.forEach(stage -> stage.toCompletableFuture().complete(this));
+    }
+
+    @Override
+    public CompletionStage<TaskStatus> status() {
+        return UserFuture.of(sent.thenCompose(tasks::status)
+                .thenApply(status -> new TaskStatus(key, status.state(), status.node())));
+    }
+
+    @Override
+    public boolean cancel() {
+        return !hasValue && Results.await(sent.thenCompose(tasks::cancel)).state() == TaskStatus.State.CANCELLED;
+    }
+
+    @Override
+    public TaskFuture<T> retry() {
+        Results.await(sent.thenCompose(tasks::retry));
+        return this;
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.akkord.api.GraphDamagedException;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.TaskStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,12 @@ final class ClusterGraphHandle<T> implements GraphHandle<T> {
     @Override
     public CompletionStage<GraphStatus> status() {
         return UserFuture.of(present());
+    }
+
+    @Override
+    public CompletionStage<List<TaskStatus>> tasks() {
+        return UserFuture.of(
+                present().thenCompose(known -> new ClusterTasks(gateway, fetcher, id).all(new ArrayList<>())));
     }
 
     private CompletionStage<GraphStatus> present() {

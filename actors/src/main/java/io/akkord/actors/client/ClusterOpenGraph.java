@@ -61,7 +61,7 @@ final class ClusterOpenGraph implements OpenGraph {
             long life,
             GraphOptions options) {
         this.gateway = gateway;
-        this.tasks = new ClusterTasks(fetcher, id);
+        this.tasks = new ClusterTasks(gateway, fetcher, id);
         this.submitter = submitter;
         this.calls = calls;
         this.id = id;

@@ -11,6 +11,7 @@ import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
+import io.akkord.api.TaskCancelledException;
 import io.akkord.api.TaskFailedException;
 import io.akkord.execution.task.Failures;
 import io.akkord.execution.transfer.Intake;
@@ -143,6 +144,9 @@ final class ResultFetcher {
     static AkkordException exception(ClientReply reply) {
         if (reply instanceof ClientReply.Damaged damaged) {
             return new GraphDamagedException(damaged.message());
+        }
+        if (reply instanceof ClientReply.ResultCancelled cancelled) {
+            return new TaskCancelledException(cancelled.message());
         }
         if (reply instanceof ClientReply.Refused refused) {
             return new GraphRejectedException(refused.message());

@@ -2,6 +2,7 @@ package io.akkord.actors.protocol;
 
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.TaskStatus;
 import io.akkord.core.explain.Explanation;
 import io.akkord.core.message.Failure;
 import java.util.List;
@@ -65,4 +66,10 @@ public sealed interface ClientReply {
 
     /** A page of ids in ascending order; empty behind the last. */
     record GraphIds(List<String> ids) implements ClientReply {}
+
+    /** The task was cancelled, or skipped because another one was. */
+    record ResultCancelled(String message) implements ClientReply {}
+
+    /** Where some tasks stand; none behind the last. */
+    record TaskStates(List<TaskStatus> tasks) implements ClientReply {}
 }

@@ -20,6 +20,10 @@ import io.akkord.api.GraphOptions;
     @JsonSubTypes.Type(value = GraphCommand.WatchGraph.class, name = "WatchGraph"),
     @JsonSubTypes.Type(value = GraphCommand.GetResult.class, name = "GetResult"),
     @JsonSubTypes.Type(value = GraphCommand.ExplainTask.class, name = "ExplainTask"),
+    @JsonSubTypes.Type(value = GraphCommand.CancelTask.class, name = "CancelTask"),
+    @JsonSubTypes.Type(value = GraphCommand.RetryTask.class, name = "RetryTask"),
+    @JsonSubTypes.Type(value = GraphCommand.GetTask.class, name = "GetTask"),
+    @JsonSubTypes.Type(value = GraphCommand.GetTasks.class, name = "GetTasks"),
     @JsonSubTypes.Type(value = GraphCommand.WakeGraph.class, name = "WakeGraph"),
     @JsonSubTypes.Type(value = GraphCommand.PruneGraph.class, name = "PruneGraph")
 })
@@ -95,6 +99,18 @@ public sealed interface GraphCommand {
      * that is done, or {@link CatalogueCommand.GraphStays}.
      */
     record PruneGraph(ActorRef<CatalogueCommand> replyTo) implements GraphCommand {}
+
+    /** From a client: end one task. Answer when the journal holds it: as for {@link GetTask}. */
+    record CancelTask(String task, ActorRef<ClientReply> replyTo) implements GraphCommand {}
+
+    /** From a client: run one task after all. Answer as for {@link SubmitGraph}. */
+    record RetryTask(String task, ActorRef<ClientReply> replyTo) implements GraphCommand {}
+
+    /** From a client: where a task stands. Answer: {@link ClientReply.TaskStates}, with none if there is none. */
+    record GetTask(String task, ActorRef<ClientReply> replyTo) implements GraphCommand {}
+
+    /** From a client: the tasks from a number on, as many as fit. Answer: {@link ClientReply.TaskStates}. */
+    record GetTasks(int from, ActorRef<ClientReply> replyTo) implements GraphCommand {}
 
     /** Messages that stay on the node. */
     non-sealed interface Local extends GraphCommand {}

@@ -67,6 +67,13 @@ final class ClientRequests {
             lines.send(get.replyTo(), page(scheduler.results().outputNames(), get.from()));
             return true;
         }
+        if (command instanceof GraphCommand.GetTasks get) {
+            clients.asked(AwakeClock.nanoTime());
+            lines.send(
+                    get.replyTo(),
+                    new ClientReply.TaskStates(scheduler.progress().page(get.from())));
+            return true;
+        }
         if (command instanceof GraphCommand.ExplainTask explain) {
             clients.asked(AwakeClock.nanoTime());
             explanations.explain(
@@ -77,7 +84,7 @@ final class ClientRequests {
                     explain.replyTo());
             return true;
         }
-        if (question(command) || submission(command) || change(command)) {
+        if (question(command) || submission(command) || change(command) || ofOneTask(command)) {
             clients.seen(AwakeClock.nanoTime());
             return true;
         }
@@ -185,6 +192,29 @@ final class ClientRequests {
             return false;
         }
         return true;
+    }
+
+    private boolean ofOneTask(GraphCommand command) {
+        if (command instanceof GraphCommand.GetTask get) {
+            tellState(get.task(), get.replyTo());
+        } else if (command instanceof GraphCommand.CancelTask cancel) {
+            scheduler.futures().cancel(cancel.task());
+            tellState(cancel.task(), cancel.replyTo());
+        } else if (command instanceof GraphCommand.RetryTask retry) {
+            answer(
+                    SubmissionReply.of(scheduler.futures().retry(retry.task())),
+                    retry.replyTo(),
+                    () -> accept(retry.replyTo()));
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    /** As it is now, once that is recorded. */
+    private void tellState(String task, ActorRef<ClientReply> client) {
+        ClientReply state = new ClientReply.TaskStates(scheduler.progress().named(task));
+        afterRecord(() -> lines.send(client, state));
     }
 
     private void answer(SubmissionReply reception, ActorRef<ClientReply> client, Runnable accept) {

@@ -32,6 +32,14 @@ public final class RefusingReplies {
             get.replyTo().tell(reply);
         } else if (command instanceof GraphCommand.ExplainTask explain) {
             explain.replyTo().tell(reply);
+        } else if (command instanceof GraphCommand.CancelTask cancel) {
+            cancel.replyTo().tell(reply);
+        } else if (command instanceof GraphCommand.RetryTask retry) {
+            retry.replyTo().tell(reply);
+        } else if (command instanceof GraphCommand.GetTask get) {
+            get.replyTo().tell(reply);
+        } else if (command instanceof GraphCommand.GetTasks get) {
+            get.replyTo().tell(reply);
         } else if (command instanceof GraphCommand.PruneGraph prune) {
             prune.replyTo().tell(new CatalogueCommand.GraphStays(graph));
         } else if (command instanceof GraphCommand.WakeGraph wake) {

@@ -76,6 +76,9 @@ final class ResultReplies {
             return new ClientReply.ResultFailed(
                     failed.key(), failed.node(), failed.attempt(), failed.inputs(), failed.failure());
         }
+        if (result instanceof TaskResult.Cancelled cancelled) {
+            return new ClientReply.ResultCancelled(cancelled.message());
+        }
         if (result instanceof TaskResult.Released) {
             return new ClientReply.ResultMissing(
                     "the result of " + key

@@ -150,6 +150,7 @@ final class SupervisorShell {
         return !(command instanceof GraphCommand.Local
                 || command instanceof GraphCommand.GetStatus
                 || command instanceof GraphCommand.GetOutputs
+                || command instanceof GraphCommand.GetTasks
                 || command instanceof GraphCommand.ExplainTask
                 || command instanceof GraphCommand.PruneGraph);
     }

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.TaskStatus;
 import io.akkord.core.explain.Explanation;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
@@ -125,6 +126,10 @@ public final class RemoteMessages {
                 new GraphCommand.GetOutputs(7, client),
                 new GraphCommand.WatchGraph(client),
                 new GraphCommand.GetResult("key", client),
+                new GraphCommand.CancelTask("blur#7", client),
+                new GraphCommand.RetryTask("blur#7", client),
+                new GraphCommand.GetTask("blur#7", client),
+                new GraphCommand.GetTasks(3, client),
                 new GraphCommand.ExplainTask("blur#7", client),
                 new GraphCommand.WakeGraph(catalogue),
                 new GraphCommand.PruneGraph(catalogue));
@@ -177,6 +182,10 @@ public final class RemoteMessages {
                 new ClientReply.Refused("the id is taken"),
                 new ClientReply.Status(status()),
                 new ClientReply.Outputs(3, List.of("a", "b")),
+                new ClientReply.ResultCancelled("task a was cancelled"),
+                new ClientReply.TaskStates(List.of(
+                        new TaskStatus("a", TaskStatus.State.RUNNING, Optional.of("host:1")),
+                        new TaskStatus("b", TaskStatus.State.WAITING, Optional.empty()))),
                 new ClientReply.GraphIds(List.of("a", "b")),
                 new ClientReply.ResultInline(bytes(99)),
                 new ClientReply.ResultAt("host", 4711, "g-1", 12),

@@ -103,6 +103,10 @@ public final class GraphAudit {
             tasks.recomputed(again);
         } else if (event instanceof TaskFailed failed) {
             tasks.failed(failed);
+        } else if (event instanceof GraphEvent.TaskCancelled cancelled) {
+            tasks.cancelled(cancelled);
+        } else if (event instanceof GraphEvent.TasksRevived revived) {
+            tasks.revived(revived);
         } else if (event instanceof GraphCompleted completed) {
             end(completed.outcome());
         }

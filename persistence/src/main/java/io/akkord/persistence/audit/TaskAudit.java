@@ -3,10 +3,12 @@ package io.akkord.persistence.audit;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.message.Completions;
+import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.event.GraphEvent.ResultsRecomputed;
 import io.akkord.core.supervisor.event.GraphEvent.TaskFailed;
 import io.akkord.core.supervisor.event.GraphEvent.TasksCompleted;
 import io.akkord.core.supervisor.event.GraphEvent.TasksDispatched;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -30,6 +32,9 @@ final class TaskAudit {
     private final BitSet recorded = new BitSet();
     private final BitSet failed = new BitSet();
     private final BitSet again = new BitSet();
+
+    /** Vertices that were cancelled or skipped, and not revived. */
+    private final Set<Integer> halted = new HashSet<>();
 
     TaskAudit(CompiledGraph graph, AuditFindings findings) {
         this.graph = graph;
@@ -62,6 +67,7 @@ final class TaskAudit {
             int task = columns.tasks()[row];
             findings.require(!recorded.get(task), AuditRule.RECORDED_ONCE, () -> name(task) + " was recorded before");
             findings.require(!failed.get(task), AuditRule.ONE_OUTCOME, () -> name(task) + " failed before");
+            findings.require(!halted.contains(task), AuditRule.ONE_OUTCOME, () -> name(task) + " was cancelled before");
             requireDispatched(task, columns.attempts()[row], event.workers()[row]);
             recorded.set(task);
             digests.putIfAbsent(task, columns.digests()[row]);
@@ -113,7 +119,21 @@ final class TaskAudit {
         failed.set(task);
     }
 
-    /** A body may have got over the failure of its call, so that tasks of that need not be recorded. */
+    void cancelled(GraphEvent.TaskCancelled event) {
+        halted.add(event.task());
+        Arrays.stream(event.skipped()).forEach(halted::add);
+    }
+
+    void revived(GraphEvent.TasksRevived event) {
+        for (int vertex : event.tasks()) {
+            halted.remove(vertex);
+            if (vertex >= 0) {
+                failed.clear(vertex);
+            }
+        }
+    }
+
+    /** A body may have got over the failure of its call, so that tasks of that need not be recorded. Cancelled futures leave out tasks that no event names. */
     void requireAllRecorded(CallTable calls) {
         Set<Integer> failedCalls = failed.stream()
                 .map(calls::of)
@@ -121,8 +141,9 @@ final class TaskAudit {
                 .boxed()
                 .collect(Collectors.toSet());
         findings.require(
-                IntStream.range(0, graph.taskCount())
-                        .allMatch(task -> recorded.get(task) || failedCalls.contains(calls.of(task))),
+                !halted.isEmpty()
+                        || IntStream.range(0, graph.taskCount())
+                                .allMatch(task -> recorded.get(task) || failedCalls.contains(calls.of(task))),
                 AuditRule.COMPLETE_AT_THE_END,
                 () -> recorded.cardinality() + " of " + graph.taskCount() + " tasks are recorded");
     }

@@ -74,6 +74,8 @@ public final class RunRecord {
             grow();
         } else if (event instanceof GraphEvent.ResultsRecomputed again) {
             complete(again.workers(), again.completions());
+        } else if (event instanceof GraphEvent.TasksRevived revived) {
+            Arrays.stream(revived.tasks()).forEach(failures::remove);
         } else if (event instanceof GraphEvent.TaskFailed failed) {
             states[failed.task()] = TaskState.FAILED;
             ranOn[failed.task()] = failed.worker();

@@ -26,6 +26,7 @@ public final class GraphEventSchema {
         LossFactsV1.addTo(table);
         RestatementsV1.addTo(table);
         TaskFactsV1.addTo(table);
+        FutureFactsV1.addTo(table);
         WorkerFactsV1.addTo(table);
         DeathFactsV1.addTo(table);
         return table;

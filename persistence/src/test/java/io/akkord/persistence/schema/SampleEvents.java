@@ -57,6 +57,8 @@ public final class SampleEvents {
                 new GraphEvent.GraphCancelled("the client's lease ran out", 1_767_225_601_000L),
                 new GraphEvent.GraphCompleted(GraphStatus.State.COMPLETED, "", 1_767_225_602_000L),
                 new GraphEvent.WorkerLeaving(3),
+                new GraphEvent.TaskCancelled(7, new int[] {-2, 5, 9}),
+                new GraphEvent.TasksRevived(new int[] {-2, 5, 7}),
                 new GraphEvent.ResultsCarried(
                         1_000_000_000_001L,
                         900_000_000_000L,

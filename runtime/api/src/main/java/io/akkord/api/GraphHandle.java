@@ -1,5 +1,6 @@
 package io.akkord.api;
 
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
@@ -15,6 +16,15 @@ public interface GraphHandle<T> {
 
     /** The state now, asked of the supervisor. */
     CompletionStage<GraphStatus> status();
+
+    /**
+     * Where each task stands, inputs before what reads them. A large graph is read in pages while it goes on. What waits for the
+     * result of a {@link Task#flatMap} is listed once that has returned its tasks.
+     */
+    default CompletionStage<List<TaskStatus>> tasks() {
+        throw new UnsupportedOperationException(
+                getClass().getName() + " does not implement tasks(); take one that a session gave");
+    }
 
     /** Calls the listener whenever the state has changed, at most ten times a second, on a thread of the session. */
     void onProgress(Consumer<GraphStatus> listener);

@@ -8,7 +8,7 @@ import java.util.Optional;
  * @param tasks tasks in all
  * @param recorded tasks whose completion the journal holds
  * @param dispatched tasks that are with a worker, running or waiting
- * @param failed tasks that failed, and those that can no longer run because of them
+ * @param failed tasks that failed or were cancelled, and those that do not run because of them
  * @param recomputed results that were lost with their worker and made again
  * @param attemptsLost attempts that ended with their worker
  * @param epoch lives of the supervisor so far
@@ -36,7 +36,7 @@ public record GraphStatus(
         RUNNING,
         /** An open graph with nothing to do at the moment. */
         IDLE,
-        /** Every requested output is durable. */
+        /** Every requested output is durable, but for futures that were cancelled. */
         COMPLETED,
         /** At least one task failed and nothing more can run. */
         FAILED,

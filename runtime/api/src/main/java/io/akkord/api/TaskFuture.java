@@ -33,7 +33,7 @@ public interface TaskFuture<T> {
     default T await(Duration limit) {
         if (TaskFutures.awaitAny(List.of(this), limit).done().isEmpty()) {
             throw new WaitTimeoutException(
-                    "task " + key() + " was not done within " + limit + " and goes on; wait again, or longer");
+                    "task " + key() + " was not done within " + limit + " and goes on; wait again, or cancel it");
         }
         return await();
     }
@@ -44,5 +44,36 @@ public interface TaskFuture<T> {
      */
     default CompletionStage<TaskFuture<T>> whenDone() {
         return result().handle((value, error) -> this);
+    }
+
+    /** Where the task stands now. */
+    default CompletionStage<TaskStatus> status() {
+        throw new UnsupportedOperationException(
+                getClass().getName() + " does not implement status(); take one that a session gave");
+    }
+
+    /**
+     * Ends this task, what depends on it, and what only these needed; what runs of them is interrupted. Who waits for them gets a
+     * {@link TaskCancelledException}. Other futures go on, but for those of an equal task, which is the same one. Returns when the
+     * journal holds it.
+     *
+     * @return whether it is cancelled now; false if it had completed or failed before, if its graph had ended, or if it is an
+     *     {@link Task#effect()} that a worker was given: such a one always runs to its end
+     */
+    default boolean cancel() {
+        throw new UnsupportedOperationException(
+                getClass().getName() + " does not implement cancel(); take one that a session gave");
+    }
+
+    /**
+     * Runs again what has failed or was cancelled of this task and of all that it needs, with the same keys and effect tokens.
+     * Futures that lacked nothing else go on too. What has completed stays, and what runs goes on. Returns when the journal holds it.
+     *
+     * @return this future, to be asked anew
+     * @throws GraphRejectedException if the graph is sealed or has ended
+     */
+    default TaskFuture<T> retry() {
+        throw new UnsupportedOperationException(
+                getClass().getName() + " does not implement retry(); take one that a session gave");
     }
 }

@@ -1,6 +1,7 @@
 package io.akkord.api;
 
 import java.lang.invoke.MethodType;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -58,5 +59,10 @@ record TypedHandle<T>(GraphHandle<Map<String, Object>> graph, Class<T> type) imp
     @Override
     public CompletionStage<GraphStatus> cancel(String reason) {
         return graph.cancel(reason);
+    }
+
+    @Override
+    public CompletionStage<List<TaskStatus>> tasks() {
+        return graph.tasks();
     }
 }

@@ -10,6 +10,7 @@ import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.event.GraphEvent.TasksDispatched;
 import io.akkord.core.supervisor.state.WorkerTable;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 
@@ -44,6 +45,9 @@ final class AttemptHistory {
 
     private final WorkerTable workers;
     private final List<Begun> all = new ArrayList<>();
+
+    /** Attempts that began because the task was revived. */
+    private final BitSet revived = new BitSet();
 
     AttemptHistory(WorkerTable workers) {
         this.workers = workers;
@@ -87,6 +91,12 @@ final class AttemptHistory {
                             "its worker gave it back before it was started: another one had an idle slot",
                             number,
                             wallMillis));
+        } else if (event instanceof GraphEvent.TaskCancelled cancelled
+                && (cancelled.task() == task || indexOf(cancelled.skipped(), task) >= 0)) {
+            endAll(End.OVERTAKEN, "a future was cancelled", number, wallMillis);
+        } else if (event instanceof GraphEvent.TasksRevived again && indexOf(again.tasks(), task) >= 0) {
+            endAll(End.OVERTAKEN, "something that it needs had failed", number, wallMillis);
+            all.stream().reduce((earlier, later) -> later).ifPresent(last -> revived.set(last.dispatch.attempt() + 1));
         } else if (event instanceof GraphEvent.GraphCompleted) {
             endAll(End.OVERTAKEN, "the graph ended", number, wallMillis);
         }
@@ -159,7 +169,7 @@ final class AttemptHistory {
         PlacementReplay.Dispatched dispatch = attempt.dispatch;
         return new Attempt(
                 dispatch.attempt(),
-                reason(dispatch.reason()),
+                revived.get(dispatch.attempt()) ? Reason.REVIVED : reason(dispatch.reason()),
                 attempt.worker,
                 attempt.node,
                 attempt.event,

@@ -9,7 +9,9 @@ import io.akkord.core.supervisor.dispatch.PlacementReplay;
 import io.akkord.core.supervisor.event.GraphEvent;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -34,7 +36,7 @@ public final class Explainer {
     private long begin;
 
     private final List<String> notes = new ArrayList<>();
-    private String failure = "";
+    private final Map<Integer, String> failures = new HashMap<>();
 
     /**
      * An explainer of one task.
@@ -63,8 +65,8 @@ public final class Explainer {
             timeline.completed(completed, number, wallMillis);
         } else if (event instanceof GraphEvent.EventsLost lost) {
             notes.add(lost.text());
-        } else if (event instanceof GraphEvent.TaskFailed failed && failure.isEmpty()) {
-            failure = "task " + past.graph().key(failed.task()) + " failed: " + failed.failure();
+        } else if (event instanceof GraphEvent.TaskFailed failed) {
+            failures.put(failed.task(), ": " + failed.failure());
         }
         grow();
         if (task >= 0) {
@@ -160,7 +162,7 @@ public final class Explainer {
     private String reason(List<Input> inputs) {
         State state = stateOf(task);
         if (state == State.BARRED || state == State.FAILED) {
-            return failure;
+            return past.origin(task).stream().mapToObj(this::halt).findFirst().orElse("no future needs it any more");
         }
         if (state == State.RECORDED) {
             return "";
@@ -187,6 +189,11 @@ public final class Explainer {
                 ? "no worker could be given tasks when the journal ended"
                 : "all its inputs are recorded; no worker has taken it yet"
                         + (past.restrictions(task).isEmpty() ? "" : ", and it needs " + past.restrictions(task));
+    }
+
+    private String halt(int origin) {
+        return "task " + past.graph().key(origin)
+                + (past.hasFailed(origin) ? " failed" + failures.getOrDefault(origin, "") : " was cancelled");
     }
 
     private static boolean isMissing(Input input) {

@@ -46,7 +46,7 @@ public record Explanation(
         /** Not dispatched yet. */
         WAITING,
         FAILED,
-        /** Can never run, because something before it failed. */
+        /** Does not run, because something before it failed, or because of a cancellation. */
         BARRED
     }
 
@@ -57,7 +57,9 @@ public record Explanation(
         LINEAGE,
         STOLEN,
         SPECULATIVE,
-        OTHER
+        OTHER,
+        /** It had failed or was not to run, and a client wanted it after all. */
+        REVIVED
     }
 
     /** How an attempt ended. */

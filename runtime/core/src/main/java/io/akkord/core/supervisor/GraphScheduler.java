@@ -15,11 +15,13 @@ import io.akkord.core.supervisor.dispatch.Dispatcher;
 import io.akkord.core.supervisor.dispatch.Speculation;
 import io.akkord.core.supervisor.dispatch.Stealing;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.futures.FutureChanges;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.StatusReport;
 import io.akkord.core.supervisor.status.ResultQueries;
 import io.akkord.core.supervisor.status.StallReason;
+import io.akkord.core.supervisor.status.TaskProgress;
 import io.akkord.core.supervisor.status.UninterruptibleBodies;
 import io.akkord.core.supervisor.workers.Adoption;
 import io.akkord.core.supervisor.workers.BrokenLinks;
@@ -67,6 +69,7 @@ public final class GraphScheduler {
     private final GraphCompletion ending;
     private final BodyCalls calls;
     private final Inbox inbox;
+    private final FutureChanges futures;
     private final List<WorkerDeath> deaths = new ArrayList<>();
     private List<WorkerInfo> present = List.of();
     private @Nullable Cancellation cancellation;
@@ -102,6 +105,7 @@ public final class GraphScheduler {
         this.uninterruptible = new UninterruptibleBodies(state);
         this.compaction = new Compaction(state, recorder);
         this.results = new ResultQueries(state, sessions);
+        this.futures = new FutureChanges(state, recorder, reports);
     }
 
     /**
@@ -208,7 +212,12 @@ public final class GraphScheduler {
 
     /** Closes an extension. */
     public SubmissionReply extend(long sequence, int parts, long digest) {
-        return submission.extend(sequence, parts, digest);
+        long before = state.submission().lastExtension();
+        SubmissionReply reply = submission.extend(sequence, parts, digest);
+        if (state.submission().lastExtension() > before) {
+            futures.extended();
+        }
+        return reply;
     }
 
     /**
@@ -293,6 +302,16 @@ public final class GraphScheduler {
             speculation.copyStragglers(nowNanos);
         }
         ending.settle();
+    }
+
+    /** Cancels and retries single tasks. */
+    public FutureChanges futures() {
+        return futures;
+    }
+
+    /** Where single tasks stand. */
+    public TaskProgress progress() {
+        return new TaskProgress(state, sessions);
     }
 
     /** Where results are. */

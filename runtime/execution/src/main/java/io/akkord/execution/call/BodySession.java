@@ -3,10 +3,12 @@ package io.akkord.execution.call;
 import io.akkord.api.AkkordException;
 import io.akkord.api.CurrentSession;
 import io.akkord.api.Graph;
+import io.akkord.api.GraphFilter;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
+import io.akkord.api.GraphStatus;
 import io.akkord.api.OpenGraph;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
@@ -26,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** {@link Session#current()} for one run of a body, from its first line to its last; for the thread that made it. */
@@ -148,6 +151,11 @@ public final class BodySession implements Session {
 
     @Override
     public OpenGraph open(GraphOptions options) {
+        throw noOtherGraph();
+    }
+
+    @Override
+    public CompletionStage<List<GraphStatus>> graphs(GraphFilter filter) {
         throw noOtherGraph();
     }
 

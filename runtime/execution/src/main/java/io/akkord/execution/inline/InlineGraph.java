@@ -6,6 +6,7 @@ import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.TaskFailedException;
+import io.akkord.api.TaskStatus;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentComparison;
@@ -23,13 +24,17 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +65,15 @@ final class InlineGraph {
     private final BitSet begun = new BitSet();
     private final BitSet answers = new BitSet();
     private int depth;
+
+    /** Tasks whose failure is their own. */
+    private final BitSet threw = new BitSet();
+
+    /** How often a client had a task that threw run again. */
+    private final Map<Integer, Integer> retries = new HashMap<>();
+
+    private final Set<Integer> revivedCalls = new HashSet<>();
+
     private boolean stopped;
     private BooleanSupplier givenUp = () -> false;
     private int succeeded;
@@ -120,6 +134,9 @@ final class InlineGraph {
             runCall(id, tasks);
         }
         int call = growth.calls().find(id);
+        if (revivedCalls.remove(call)) {
+            runRest(task -> growth.calls().of(task) == call);
+        }
         TaskFailedException failure = failedCalls.get(call);
         if (failure != null) {
             throw failure;
@@ -143,6 +160,54 @@ final class InlineGraph {
             runTask(task);
         }
         depth--;
+    }
+
+    /** Runs again what threw of a task and of all that it needs, and then what could not run without; for an open graph. */
+    void retry(String name) {
+        if (!open || stopped) {
+            throw new GraphRejectedException("the graph " + (open ? "has ended" : "is sealed")
+                    + " and runs nothing again; submit the task to another one");
+        }
+        BitSet obstacles = Obstacles.of(vertex(name), growth, task -> failures[task] != null);
+        int[] again = IntStream.range(0, graph.taskCount())
+                .filter(task ->
+                        failures[task] != null && (obstacles.get(task) || (isOfClient(task) && !threw.get(task))))
+                .toArray();
+        for (int task : again) {
+            if (threw.get(task)) {
+                retries.merge(task, 1, Integer::sum);
+            }
+            threw.clear(task);
+            begun.clear(task);
+            if (failedCalls.remove(growth.calls().of(task)) != null) {
+                revivedCalls.add(growth.calls().of(task));
+            }
+            failures[task] = null;
+            failed--;
+        }
+        firstFailure = threw.stream()
+                .filter(this::isOfClient)
+                .mapToObj(task -> Objects.requireNonNull(failures[task]))
+                .findFirst()
+                .orElse(null);
+        runRest(task -> true);
+    }
+
+    private boolean isOfClient(int task) {
+        return growth.calls().of(task) == CallTable.NONE;
+    }
+
+    private void runRest(IntPredicate wanted) {
+        for (int task = begun.nextClearBit(0); task < graph.taskCount(); task = begun.nextClearBit(task + 1)) {
+            if (wanted.test(task)) {
+                runTask(task);
+            }
+        }
+    }
+
+    private int vertex(String name) {
+        NamedTask found = growth.find(name, task -> false);
+        return found instanceof NamedTask.Late late ? late.vertex() : ((NamedTask.Known) found).task();
     }
 
     private void add(NextSegment added) {
@@ -205,10 +270,15 @@ final class InlineGraph {
                 add(growth.grew(task, codec.encode(value(task))));
             }
         } else {
+            threw.set(task);
             fail(
                     task,
                     new TaskFailedException(
-                            graph.key(task), InlineSession.NODE, outcome.tries(), inputKeys(task), thrown));
+                            graph.key(task),
+                            InlineSession.NODE,
+                            retries.getOrDefault(task, 0) + outcome.tries(),
+                            inputKeys(task),
+                            thrown));
         }
     }
 
@@ -326,5 +396,25 @@ final class InlineGraph {
                 : firstFailure == null ? GraphStatus.State.COMPLETED : GraphStatus.State.FAILED;
         Optional<String> message = Optional.ofNullable(firstFailure).map(Throwable::getMessage);
         return new GraphStatus(id, state, graph.taskCount(), succeeded, 0, failed, 0, 0, 1, 1, message);
+    }
+
+    TaskStatus.State state(String name) {
+        return state(vertex(name));
+    }
+
+    private TaskStatus.State state(int vertex) {
+        if (vertex < 0 || !begun.get(vertex)) {
+            return TaskStatus.State.SKIPPED;
+        }
+        if (failures[vertex] == null) {
+            return TaskStatus.State.COMPLETED;
+        }
+        return threw.get(vertex) ? TaskStatus.State.FAILED : TaskStatus.State.SKIPPED;
+    }
+
+    List<TaskStatus> tasks() {
+        return IntStream.range(0, graph.taskCount())
+                .mapToObj(task -> new TaskStatus(graph.key(task), state(task), Optional.empty()))
+                .toList();
     }
 }

@@ -5,8 +5,10 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.TaskFailedException;
+import io.akkord.api.TaskStatus;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -38,6 +40,11 @@ final class InlineHandle<T> implements GraphHandle<T> {
     @Override
     public CompletionStage<GraphStatus> status() {
         return CompletableFuture.completedStage(graph.status());
+    }
+
+    @Override
+    public CompletionStage<List<TaskStatus>> tasks() {
+        return CompletableFuture.completedStage(graph.tasks());
     }
 
     /** Calls the listener once, here and now. */

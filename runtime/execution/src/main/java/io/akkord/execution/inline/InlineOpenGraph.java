@@ -15,21 +15,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 
 /** A growing graph: what is submitted has run when submit returns. */
 final class InlineOpenGraph implements OpenGraph {
-
-    /** Each that asks has the result for itself. */
-    private record Future<T>(String key, Task<T> task, Supplier<CompletionStage<Object>> outcome)
-            implements TaskFuture<T> {
-
-        @Override
-        @SuppressWarnings("unchecked") // the task says what it returns
-        public CompletionStage<T> result() {
-            return (CompletionStage<T>) outcome.get();
-        }
-    }
 
     private final InlineGraph graph;
     private final GraphOptions options;
@@ -56,13 +44,14 @@ final class InlineOpenGraph implements OpenGraph {
         String name = task.key().orElse(TaskNames.ofExtension(submitted));
         GraphSegment segment = compiler.extend(Map.of(name, task));
         String number = TaskNames.ofNumber(segment.outputs()[0]);
-        return new Future<>(
+        return new InlineFuture<>(
+                graph,
                 name,
                 task,
                 add(submitted++, segment)
-                        .<Supplier<CompletionStage<Object>>>map(
-                                refusal -> () -> CompletableFuture.failedStage(new GraphRejectedException(refusal)))
-                        .orElse(() -> graph.result(number)));
+                        .<CompletionStage<String>>map(
+                                refusal -> CompletableFuture.failedStage(new GraphRejectedException(refusal)))
+                        .orElse(CompletableFuture.completedStage(number)));
     }
 
     /** The refusal, if there is one. */

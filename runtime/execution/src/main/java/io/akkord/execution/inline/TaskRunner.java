@@ -4,6 +4,7 @@ import io.akkord.api.RetryPolicy;
 import io.akkord.execution.result.Kept;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,9 @@ final class TaskRunner {
         Throwable thrown = null;
         for (int tries = 1; tries <= policy.maxTries(); tries++) {
             try {
+                if (givenUp.getAsBoolean()) {
+                    throw new TimeoutException("the time of the call is over");
+                }
                 if (tries > 1) {
                     TimeUnit.NANOSECONDS.sleep(TimeUnit.NANOSECONDS.convert(policy.backoffAfter(tries - 1)));
                 }

@@ -91,6 +91,8 @@ public final class JournalRules {
             require(Invariant.RECORDED_ONCE, calls.add(called.call()), () -> called.call() + " is recorded twice");
         } else if (event instanceof GraphEvent.TaskFailed failure) {
             fail(failure);
+        } else if (event instanceof GraphEvent.TasksRevived revived) {
+            Arrays.stream(revived.tasks()).forEach(failed::clear);
         } else if (event instanceof GraphEvent.WorkerSeen seen) {
             workerIds.put(seen.worker(), seen.workerId());
         } else if (event instanceof GraphEvent.WorkerLost lost) {

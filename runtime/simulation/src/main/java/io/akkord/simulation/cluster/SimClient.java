@@ -35,6 +35,9 @@ public final class SimClient {
     public void start() {
         load();
         next(0);
+        if (open && world.plan().changesFutures()) {
+            new SimFutures(world, this::supervisor).start();
+        }
         if (world.plan().cancelled()) {
             world.time().after(world.dice().nanos(Dice.SECOND), this::cancel);
         }
@@ -145,6 +148,7 @@ public final class SimClient {
             FinalChecks.checkNothingUnneeded(world, supervisor.state());
         }
         supervisor.tell(() -> {
+            SimFutures.wantAll(supervisor.scheduler());
             supervisor.scheduler().seal(segment - 1);
             supervisor.afterRecord(() -> sealed = true);
         });

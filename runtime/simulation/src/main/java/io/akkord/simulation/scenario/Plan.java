@@ -93,6 +93,11 @@ public record Plan(
         return !isExact() && seed % 6 == 0;
     }
 
+    /** In every seventh schedule the client of an open graph cancels and retries futures. */
+    public boolean changesFutures() {
+        return checksAll() && !isExact() && seed % 7 == 3;
+    }
+
     public boolean isExact() {
         return pace == Pace.EXACT;
     }

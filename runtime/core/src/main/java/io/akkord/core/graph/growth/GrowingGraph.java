@@ -6,10 +6,14 @@ import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.SegmentCheck;
 import io.akkord.core.graph.TaskNames;
 import io.akkord.core.message.Completions;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,6 +33,9 @@ public final class GrowingGraph {
     private final TableRows rows = new TableRows();
     private final CallTable calls = new CallTable();
     private final Numbering numbering;
+    /** Where the answers of calls come from, by caller. */
+    private final Map<Integer, List<Long>> answers = new HashMap<>();
+
     private @Nullable SenderNumbers client;
 
     /** @param graph that the segments are appended to, right after they were given */
@@ -132,7 +139,9 @@ public final class GrowingGraph {
         SenderNumbers numbers = new SenderNumbers(0, 0, 0);
         SegmentDraft draft = new SegmentDraft(graph, rows);
         take(segment, numbers, call, draft);
-        numbering.add(LateTask.output(numbers.task(segment.outputs()[0]), null, call), draft);
+        long answer = numbers.task(segment.outputs()[0]);
+        numbering.add(LateTask.output(answer, null, call), draft);
+        answers.computeIfAbsent(id.task(), any -> new ArrayList<>(1)).add(answer);
         return draft.toNext();
     }
 
@@ -207,5 +216,23 @@ public final class GrowingGraph {
             return numbering.found(task, fails);
         }
         return numbering.isLate(name) ? numbering.found(numbering.lateNamed(name), fails) : new NamedTask.Unknown();
+    }
+
+    /** The tasks without numbers, to read. */
+    public LateTasks lateTasks() {
+        return numbering.lateTasks();
+    }
+
+    /** The {@linkplain LateTasks vertices} that one reads, once for each time. */
+    public IntStream inputs(int vertex) {
+        return vertex < 0
+                ? Arrays.stream(lateTasks().inputs(vertex))
+                : IntStream.range(graph.inputStart(vertex), graph.inputEnd(vertex))
+                        .map(graph::input);
+    }
+
+    /** The vertices that stand for the answers to the calls of one. */
+    public IntStream answers(int vertex) {
+        return answers.getOrDefault(vertex, List.of()).stream().mapToInt(numbering::vertex);
     }
 }

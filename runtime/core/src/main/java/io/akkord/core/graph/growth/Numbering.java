@@ -33,6 +33,8 @@ final class Numbering {
     private final Map<Long, IntList> waiting = new HashMap<>();
 
     private final Set<String> lateNames = new HashSet<>();
+    /** Ids of the late tasks that the last growth gave numbers. */
+    private final IntList lastPlaced = new IntList();
 
     Numbering(CompiledGraph graph, CallTable calls) {
         this.graph = graph;
@@ -107,6 +109,7 @@ final class Numbering {
 
     /** Something is known that was not: what waited for nothing else gets its number, and so on. */
     private void settle(long first, SegmentDraft draft) {
+        lastPlaced.clear();
         Deque<Long> changed = new ArrayDeque<>(List.of(first));
         while (!changed.isEmpty()) {
             long source = changed.remove();
@@ -129,6 +132,7 @@ final class Numbering {
                         lateNames.remove(task.name);
                     }
                     placed.set(id, place(task, draft));
+                    lastPlaced.add(id);
                     Arrays.stream(task.inputs).forEach(input -> draft.letGo().add((int) follow(input)));
                     changed.add(ValueSource.late(id));
                 }
@@ -195,7 +199,7 @@ final class Numbering {
         long value = follow(source);
         return ValueSource.isKnown(value)
                 ? new NamedTask.Known((int) value)
-                : new NamedTask.Late(firstFailed(value, fails));
+                : new NamedTask.Late(LateTasks.vertex(value), firstFailed(value, fails));
     }
 
     /** Looks through what is missing for a growing task that failed. */
@@ -217,5 +221,13 @@ final class Numbering {
             }
         }
         return OptionalInt.empty();
+    }
+
+    LateTasks lateTasks() {
+        return new LateTasks(late, placed, lastPlaced, this::follow);
+    }
+
+    int vertex(long source) {
+        return LateTasks.vertex(follow(source));
     }
 }

@@ -176,4 +176,11 @@ final class DispatchPolicy implements StateWatcher {
     public void unqueued(int task) {
         someUnqueued = true;
     }
+
+    @Override
+    public void revived(int task) {
+        if (order.neverDispatched(task) == 0) {
+            order.putBack(new int[] {task});
+        }
+    }
 }

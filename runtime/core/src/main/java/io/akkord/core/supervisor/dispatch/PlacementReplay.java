@@ -17,10 +17,12 @@ import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.StateWatcher;
 import io.akkord.core.supervisor.state.TaskTable;
 import io.akkord.core.supervisor.state.WorkerTable;
+import io.akkord.core.supervisor.status.FailureOrigin;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -272,7 +274,7 @@ public final class PlacementReplay {
 
     /** Whether the task itself failed. */
     public boolean hasFailed(int task) {
-        return state.tasks().has(task, TaskTable.FAILED);
+        return state.halt(task) == TaskTable.FAILED;
     }
 
     /** Whether it can never run because of a failure before it. */
@@ -293,5 +295,10 @@ public final class PlacementReplay {
     public Optional<Integer> learntMicros(int task) {
         int micros = state.costs().runMicros(state.graph().operationRow(task), -1);
         return micros < 0 ? Optional.empty() : Optional.of(micros);
+    }
+
+    /** The task whose failure or cancellation holds this one up; empty if there is none. */
+    public OptionalInt origin(int task) {
+        return FailureOrigin.of(state, task);
     }
 }

@@ -79,6 +79,9 @@ final class UnplaceableTasks {
     Optional<String> message() {
         for (int row : found.sortedKeys()) {
             int task = Objects.requireNonNull(found.get(row)).task();
+            if (state.halt(task) != 0) {
+                continue;
+            }
             return Optional.of("task " + state.graph().key(task) + " waits for a worker with "
                     + Restrictions.describe(state.graph().optionsAt(row)));
         }

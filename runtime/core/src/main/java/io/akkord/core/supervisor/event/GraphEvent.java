@@ -92,7 +92,7 @@ public sealed interface GraphEvent {
 
         /** The task's first dispatch. */
         public static final byte REASON_FIRST = 0;
-        /** The attempt before it was lost with its worker. */
+        /** The attempt before it was lost with its worker, or the task was revived. */
         public static final byte REASON_LOST = 1;
         /** Its recorded result was lost and is still needed. */
         public static final byte REASON_LINEAGE = 2;
@@ -161,6 +161,16 @@ public sealed interface GraphEvent {
 
     /** A worker said that it is about to leave: it is given no more tasks, and what only it has goes to others. */
     record WorkerLeaving(int worker) implements GraphEvent {}
+
+    /**
+     * A client cancelled one task. Tasks are named by their {@linkplain io.akkord.core.graph.growth.LateTasks vertices}.
+     *
+     * @param skipped what depends on it, and what only these needed
+     */
+    record TaskCancelled(int task, int[] skipped) implements GraphEvent {}
+
+    /** Tasks that had failed, were cancelled or skipped are to run after all; named as in {@link TaskCancelled}. */
+    record TasksRevived(int[] tasks) implements GraphEvent {}
 
     /** A client asked for the end. */
     record GraphCancelled(String reason, long wallMillis) implements GraphEvent {}

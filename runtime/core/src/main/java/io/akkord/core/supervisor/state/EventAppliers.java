@@ -46,6 +46,8 @@ final class EventAppliers {
         on(GraphEvent.ResultsRecomputed.class, rows::recomputed);
         on(GraphEvent.TaskFailed.class, failed -> failures.fail(failed, lineage));
 
+        on(GraphEvent.TaskCancelled.class, cancelled -> failures.cancel(cancelled, lineage));
+        on(GraphEvent.TasksRevived.class, new RevivalApplier(truth, locations, lineage)::revived);
         on(GraphEvent.TasksRetracted.class, losses::retract);
         on(GraphEvent.ResultsMissing.class, losses::miss);
         on(GraphEvent.ResultsAdopted.class, losses::adopt);

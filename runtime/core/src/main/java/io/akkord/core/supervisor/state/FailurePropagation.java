@@ -3,6 +3,8 @@ package io.akkord.core.supervisor.state;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.growth.CallTable;
+import io.akkord.core.graph.growth.LateTasks;
+import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.event.GraphEvent.TaskFailed;
 
 /** What follows from the failure of a task: everything that needs its result can never run, or never run again. */
@@ -41,6 +43,38 @@ final class FailurePropagation {
             truth.failures.firstTask = task;
             truth.failures.firstAttempt = entry.attempt();
             truth.failures.firstNode = entry.node();
+        }
+    }
+
+    void cancel(GraphEvent.TaskCancelled event, Lineage lineage) {
+        halt(event.task(), TaskTable.CANCELLED, lineage);
+        for (int vertex : event.skipped()) {
+            halt(vertex, TaskTable.BARRED, lineage);
+        }
+    }
+
+    private void halt(int vertex, int how, Lineage lineage) {
+        if (vertex < 0) {
+            truth.haltedLate.put(vertex, how);
+            return;
+        }
+        if (!tasks.isFinal(vertex)) {
+            barWithDependents(vertex, lineage);
+        }
+        tasks.set(vertex, how);
+    }
+
+    /** What was halted while it was late stays so under its number. */
+    void haltPlaced(Lineage lineage) {
+        if (truth.haltedLate.isEmpty()) {
+            return;
+        }
+        LateTasks late = truth.lateTasks();
+        for (int vertex : late.lastPlaced()) {
+            Integer how = truth.haltedLate.remove(vertex);
+            if (how != null) {
+                halt(late.number(vertex), how, lineage);
+            }
         }
     }
 

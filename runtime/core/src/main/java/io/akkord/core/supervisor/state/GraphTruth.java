@@ -5,9 +5,12 @@ import io.akkord.api.GraphStatus;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.graph.growth.GrowingGraph;
+import io.akkord.core.graph.growth.LateTasks;
 import io.akkord.core.graph.growth.NamedTask;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The truth about one graph as data: what {@link EventAppliers} make of its events, and nothing else. */
@@ -25,6 +28,9 @@ final class GraphTruth implements GraphView {
     final DeathsByTask deaths = new DeathsByTask();
     final TaskFailures failures = new TaskFailures();
     final HistoryStart historyStart = new HistoryStart();
+
+    /** The flags of late tasks that are not to run, by vertex. */
+    final TreeMap<Integer, Integer> haltedLate = new TreeMap<>();
 
     /** What is to be done about applied events; not part of the truth. */
     final PendingReleases pending = new PendingReleases();
@@ -198,5 +204,30 @@ final class GraphTruth implements GraphView {
     @Override
     public void watch(StateWatcher present) {
         watcher = present;
+    }
+
+    @Override
+    public LateTasks lateTasks() {
+        return growth.lateTasks();
+    }
+
+    @Override
+    public int halt(int vertex) {
+        return vertex < 0 ? haltedLate.getOrDefault(vertex, 0) : tasks.flags(vertex) & TaskTable.CANCELLED;
+    }
+
+    @Override
+    public boolean hasHalted() {
+        return counts.failed > 0 || failures.first != null || !failures.ofCalls.isEmpty() || !haltedLate.isEmpty();
+    }
+
+    @Override
+    public IntStream inputs(int vertex) {
+        return growth.inputs(vertex);
+    }
+
+    @Override
+    public IntStream answers(int vertex) {
+        return growth.answers(vertex);
     }
 }

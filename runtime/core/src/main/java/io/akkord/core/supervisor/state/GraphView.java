@@ -4,8 +4,10 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.growth.CallTable;
+import io.akkord.core.graph.growth.LateTasks;
 import io.akkord.core.graph.growth.NamedTask;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,6 +87,20 @@ public interface GraphView {
 
     /** When it ended, wall time; 0 before. */
     long endedMillis();
+
+    LateTasks lateTasks();
+
+    /** The {@linkplain LateTasks vertices} that one reads, once for each time. */
+    IntStream inputs(int vertex);
+
+    /** The vertices that stand for the answers to the calls of one. */
+    IntStream answers(int vertex);
+
+    /** Why a task, late or not, does not run: {@link TaskTable#FAILED}, {@link TaskTable#BARRED}, {@link TaskTable#CANCELLED}, or 0. */
+    int halt(int vertex);
+
+    /** Whether any task has failed or was cancelled, and not revived. */
+    boolean hasHalted();
 
     /** Whether no further extension will come. */
     boolean isSealed();

@@ -83,6 +83,7 @@ final class SegmentApplier {
         }
         firmInputsOfEffects(segment.firstTask());
         failures.barNew(segment.firstTask(), lineage);
+        failures.haltPlaced(lineage);
         for (int input : segment.inputs()) {
             if (input < segment.firstTask()) {
                 lineage.suspect(input);

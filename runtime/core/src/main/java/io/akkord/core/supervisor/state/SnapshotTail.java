@@ -26,6 +26,10 @@ final class SnapshotTail {
         out.unsigned(truth.historyStart.last())
                 .unsigned(truth.historyStart.first())
                 .fixedLong(truth.life);
+        if (!truth.haltedLate.isEmpty()) {
+            out.unsigned(truth.haltedLate.size());
+            truth.haltedLate.forEach((vertex, flags) -> out.signed(vertex).unsigned(flags));
+        }
     }
 
     private static void failures(PackedWriter out, TaskFailures failures) {
@@ -62,6 +66,9 @@ final class SnapshotTail {
         }
         if (version >= 6) {
             truth.life = in.fixedLong();
+        }
+        for (int n = version >= 7 && !in.atEnd() ? in.unsignedInt() : 0; n > 0; n--) {
+            truth.haltedLate.put((int) in.signed(), in.unsignedInt());
         }
     }
 

@@ -24,6 +24,9 @@ public interface StateWatcher {
     /** The last input of a task that was not recorded is. */
     default void ready(int task) {}
 
+    /** A task that was never dispatched, and was not to be, is to be after all. */
+    default void revived(int task) {}
+
     /** A task must be dispatched again. */
     default void queued(int task) {}
 

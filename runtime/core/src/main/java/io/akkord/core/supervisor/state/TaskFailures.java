@@ -1,9 +1,11 @@
 package io.akkord.core.supervisor.state;
 
+import io.akkord.api.AkkordException;
 import io.akkord.core.message.Failure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +17,12 @@ public final class TaskFailures {
 
     private static final int MOST = 1_000;
     private static final int MOST_CHARS = 1 << 20;
+    private static final Entry NOT_KEPT = new Entry(
+            0,
+            "",
+            Failure.of(
+                    AkkordException.class.getName(),
+                    "too many tasks failed to keep what each threw; akkord explain shows it"));
 
     /**
      * How a task failed for good.
@@ -69,6 +77,24 @@ public final class TaskFailures {
             entries.put(task, entry);
             chars += size;
         }
+    }
+
+    void remove(int task) {
+        Entry gone = entries.remove(task);
+        chars -= gone == null ? 0 : size(gone.failure());
+    }
+
+    /**
+     * The task that failed first runs again: another failure stands for the graph, if there is one.
+     *
+     * @param failed all tasks that have failed; looked at only if no failure is kept
+     */
+    void replaceFirst(IntStream failed) {
+        firstTask = entries.isEmpty() ? failed.findFirst().orElse(-1) : entries.firstKey();
+        Entry entry = entries.getOrDefault(firstTask, NOT_KEPT);
+        first = firstTask < 0 ? null : entry.failure();
+        firstAttempt = entry.attempt();
+        firstNode = entry.node();
     }
 
     private static int size(Failure failure) {

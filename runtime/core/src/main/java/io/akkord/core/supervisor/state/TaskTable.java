@@ -14,10 +14,13 @@ public final class TaskTable {
 
     /** The journal holds a completion. */
     public static final byte RECORDED = 1;
-    /** The task itself failed for good. */
+    /** The task itself failed, and only a client has it run again. */
     public static final byte FAILED = 2;
-    /** It can never run, or never run again, because something that it depends on failed. */
+    /** It does not run, or not again: what it depends on failed or was cancelled, or all that needed it was. */
     public static final byte BARRED = 4;
+    /** Both at once: a client cancelled this very task. */
+    public static final byte CANCELLED = FAILED | BARRED;
+
     /** An attempt is with a worker. */
     public static final byte DISPATCHED = 8;
     /** It was dispatched before and must be dispatched again. */

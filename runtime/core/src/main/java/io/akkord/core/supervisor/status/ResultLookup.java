@@ -7,6 +7,8 @@ import io.akkord.core.supervisor.state.TaskTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
 
 /** Answers where results are, from the truth. */
 public final class ResultLookup {
@@ -21,9 +23,7 @@ public final class ResultLookup {
             return of(state, known.task());
         }
         if (found instanceof NamedTask.Late late) {
-            return late.failed().isPresent()
-                    ? failed(state, FailureOrigin.of(state, late.failed().getAsInt()))
-                    : new TaskResult.Pending();
+            return halted(state, late.vertex()).orElseGet(TaskResult.Pending::new);
         }
         return new TaskResult.Unknown(key);
     }
@@ -31,7 +31,7 @@ public final class ResultLookup {
     static TaskResult of(GraphView state, int task) {
         TaskTable tasks = state.tasks();
         if (tasks.has(task, TaskTable.FAILED | TaskTable.BARRED)) {
-            return failed(state, FailureOrigin.of(state, task));
+            return halted(state, task).orElseThrow();
         }
         if (!tasks.isRecorded(task)) {
             return new TaskResult.Pending();
@@ -44,6 +44,36 @@ public final class ResultLookup {
                     ? new TaskResult.Pending()
                     : new TaskResult.Released(task);
         };
+    }
+
+    /** The vertex that stands for a name; empty if there is none. */
+    public static OptionalInt vertex(GraphView state, String name) {
+        NamedTask found = state.find(name);
+        if (found instanceof NamedTask.Late late) {
+            return OptionalInt.of(late.vertex());
+        }
+        return found instanceof NamedTask.Known known ? OptionalInt.of(known.task()) : OptionalInt.empty();
+    }
+
+    private static Optional<TaskResult> halted(GraphView state, int vertex) {
+        OptionalInt found = FailureOrigin.of(state, vertex);
+        if (found.isEmpty()) {
+            return state.halt(vertex) == 0
+                    ? Optional.empty()
+                    : Optional.of(new TaskResult.Cancelled(shown(state, vertex)
+                            + " was skipped, as no future needs it any more; submit it to have it run"));
+        }
+        int origin = found.getAsInt();
+        return Optional.of(
+                state.halt(origin) == TaskTable.FAILED
+                        ? failed(state, origin)
+                        : new TaskResult.Cancelled(shown(state, origin) + " was cancelled"
+                                + (origin == vertex ? "" : ", and " + shown(state, vertex) + " needs it")
+                                + "; retry the future to have it run"));
+    }
+
+    private static String shown(GraphView state, int vertex) {
+        return vertex < 0 ? "a task behind a flatMap" : "task " + state.graph().key(vertex);
     }
 
     /** The first failure of the graph. */

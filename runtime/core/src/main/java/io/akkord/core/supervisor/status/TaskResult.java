@@ -24,6 +24,9 @@ public sealed interface TaskResult {
     /** There will be none. */
     record Failed(String key, String node, int attempt, List<String> inputs, Failure failure) implements TaskResult {}
 
+    /** There will be none, as a client wanted. */
+    record Cancelled(String message) implements TaskResult {}
+
     /** The graph has no such task. */
     record Unknown(String key) implements TaskResult {}
 }

@@ -310,6 +310,12 @@ public final class TaskReports {
         moves.send(recorder);
     }
 
+    /** Tasks were halted, or halted ones are about to be revived: completions of them that wait are dropped. */
+    public void dropHalted() {
+        someFailed = true;
+        acknowledgeAll();
+    }
+
     /** Tells the workers what is recorded and what is not wanted of what they reported. */
     public void acknowledgeAll() {
         if (someFailed) {

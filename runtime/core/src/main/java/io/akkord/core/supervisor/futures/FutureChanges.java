@@ -1,0 +1,136 @@
+package io.akkord.core.supervisor.futures;
+
+import io.akkord.core.collection.IntList;
+import io.akkord.core.graph.GraphSegment;
+import io.akkord.core.graph.TaskNames;
+import io.akkord.core.supervisor.decision.Recorder;
+import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.state.TaskTable;
+import io.akkord.core.supervisor.status.FailureOrigin;
+import io.akkord.core.supervisor.status.ResultLookup;
+import io.akkord.core.supervisor.workers.TaskReports;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+/**
+ * Cancels and retries single tasks. Invariant: a future lacks its value only if it, or something that it needs, has failed or was
+ * cancelled itself. So what was only skipped is revived as soon as a future needs it that nothing else holds up.
+ */
+public final class FutureChanges {
+    private final GraphView state;
+    private final Recorder recorder;
+    private final TaskReports reports;
+
+    public FutureChanges(GraphView state, Recorder recorder, TaskReports reports) {
+        this.state = state;
+        this.recorder = recorder;
+        this.reports = reports;
+    }
+
+    /** Cancels the task of a name, unless it is too late for that. */
+    public void cancel(String name) {
+        vertex(name).filter(this::mayBeCancelled).forEach(vertex -> {
+            recorder.record(new GraphEvent.TaskCancelled(vertex, Skipping.with(state, vertex)));
+            reports.dropHalted();
+        });
+    }
+
+    private boolean mayBeCancelled(int vertex) {
+        return !state.isEnded()
+                && (vertex < 0 || !(isRecorded(vertex) || Skipping.isCommitted(state, vertex)))
+                && FailureOrigin.of(state, vertex).stream()
+                        .allMatch(origin -> origin != vertex && state.halt(origin) == TaskTable.CANCELLED);
+    }
+
+    /** Revives all that holds up the task of a name, and the futures that lacked nothing else; the refusal, if it is too late. */
+    public Optional<String> retry(String name) {
+        if (state.isSealed() || state.isEnded()) {
+            return Optional.of("the graph " + (state.isSealed() ? "is sealed" : "has ended")
+                    + " and runs nothing again; submit the task to another one");
+        }
+        Set<Integer> obstacles = upstream(vertex(name));
+        if (revive(obstacles)) {
+            Readers readers = new Readers(state);
+            Set<Integer> behind = reach(stream(obstacles).flatMap(readers::of), readers::of);
+            reviveSkipped(
+                    stream(behind)
+                            .filter(each -> readers.isRequested(each) || isRecorded(each))
+                            .toArray(),
+                    readers);
+        }
+        return Optional.empty();
+    }
+
+    /** A result that could not be made again may be needed at any time, by lineage. */
+    private boolean isRecorded(int vertex) {
+        return vertex >= 0 && state.tasks().isRecorded(vertex);
+    }
+
+    /** For those of the wanted that nothing holds up; in three passes, however much they share. */
+    private void reviveSkipped(int[] wanted, Readers readers) {
+        IntStream origins = stream(upstream(Arrays.stream(wanted))).filter(each -> FailureOrigin.is(state, each));
+        Set<Integer> heldUp = reach(origins, readers::of);
+        revive(upstream(Arrays.stream(wanted).filter(each -> !heldUp.contains(each))));
+    }
+
+    /** The graph was extended: the new futures may need what was skipped. */
+    public void extended() {
+        if (!state.hasHalted()) {
+            return;
+        }
+        List<GraphSegment> sent = state.submission().segments();
+        for (int output : sent.get(sent.size() - 1).outputs()) {
+            revive(upstream(vertex(TaskNames.ofNumber(output))
+                    .filter(each -> FailureOrigin.of(state, each).isEmpty())));
+        }
+    }
+
+    /** Whether any of them was halted. */
+    private boolean revive(Set<Integer> vertices) {
+        int[] halted = stream(vertices).filter(each -> state.halt(each) != 0).toArray();
+        if (halted.length > 0) {
+            reports.dropHalted();
+            recorder.record(new GraphEvent.TasksRevived(halted));
+        }
+        return halted.length > 0;
+    }
+
+    private Set<Integer> upstream(IntStream from) {
+        return reach(from, each -> IntStream.concat(state.inputs(each), answers(each)));
+    }
+
+    /** A call that has failed runs again only if its caller has failed too, and has never given a value that rests on it. */
+    private IntStream answers(int caller) {
+        boolean anew = state.halt(caller) == TaskTable.FAILED && !isRecorded(caller);
+        return state.answers(caller)
+                .filter(answer -> anew || FailureOrigin.of(state, answer).isEmpty());
+    }
+
+    /** All that is halted or late, and reached through such, in ascending order. */
+    private Set<Integer> reach(IntStream from, IntFunction<IntStream> neighbours) {
+        Set<Integer> reached = new TreeSet<>();
+        IntList open = new IntList();
+        from.forEach(open::add);
+        while (!open.isEmpty()) {
+            int vertex = open.removeLast();
+            if ((vertex < 0 || state.halt(vertex) != 0) && reached.add(vertex)) {
+                neighbours.apply(vertex).forEach(open::add);
+            }
+        }
+        return reached;
+    }
+
+    private IntStream vertex(String name) {
+        return ResultLookup.vertex(state, name).stream();
+    }
+
+    private static IntStream stream(Set<Integer> vertices) {
+        return vertices.stream().mapToInt(Integer::intValue);
+    }
+}

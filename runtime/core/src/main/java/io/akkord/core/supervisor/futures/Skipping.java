@@ -1,0 +1,64 @@
+package io.akkord.core.supervisor.futures;
+
+import io.akkord.core.collection.IntList;
+import io.akkord.core.supervisor.state.GraphView;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Finds what does not run when a task is cancelled: first all that depends on it, then, by counting references down, all that only
+ * these would have read, or have called for. Cost: the edges of what is found.
+ */
+final class Skipping {
+    private final GraphView state;
+    private final Readers readers;
+    private final Set<Integer> seen = new HashSet<>();
+    private final IntList found = new IntList();
+    private final Map<Integer, Integer> readsLeft = new HashMap<>();
+
+    private Skipping(GraphView state) {
+        this.state = state;
+        this.readers = new Readers(state);
+    }
+
+    /** Vertices, without the given one. */
+    static int[] with(GraphView state, int vertex) {
+        return new Skipping(state).find(vertex);
+    }
+
+    private int[] find(int cancelled) {
+        add(cancelled);
+        for (int next = 0; next < found.size(); next++) {
+            readers.of(found.get(next)).forEach(this::add);
+        }
+        for (int next = 0; next < found.size(); next++) {
+            state.inputs(found.get(next)).forEach(this::readLess);
+            state.answers(found.get(next)).forEach(this::add);
+        }
+        return Arrays.stream(found.toArray()).skip(1).sorted().toArray();
+    }
+
+    private void readLess(int input) {
+        int left = readsLeft.computeIfAbsent(input, readers::openReads) - 1;
+        readsLeft.put(input, left);
+        if (left == 0 && !readers.isRequested(input)) {
+            add(input);
+        }
+    }
+
+    private void add(int vertex) {
+        boolean open =
+                vertex < 0 ? state.halt(vertex) == 0 : !state.tasks().isFinal(vertex) && !isCommitted(state, vertex);
+        if (open && seen.add(vertex)) {
+            found.add(vertex);
+        }
+    }
+
+    /** An effect that a worker was given runs to its end: it may have happened, and its worker may begin it until it hears. */
+    static boolean isCommitted(GraphView state, int task) {
+        return state.graph().options(task).effect() && state.tasks().attempt(task) > 0;
+    }
+}

@@ -1,0 +1,58 @@
+package io.akkord.core.supervisor.state;
+
+import io.akkord.core.graph.growth.CallTable;
+import io.akkord.core.supervisor.event.GraphEvent;
+import java.util.stream.IntStream;
+
+/** Takes back what {@link FailurePropagation} did to tasks: they read their inputs again, and go on as if their attempt was lost. */
+final class RevivalApplier {
+    private final GraphTruth truth;
+    private final TaskTable tasks;
+    private final ResultLocations locations;
+    private final Lineage lineage;
+
+    RevivalApplier(GraphTruth truth, ResultLocations locations, Lineage lineage) {
+        this.truth = truth;
+        this.tasks = truth.tasks;
+        this.locations = locations;
+        this.lineage = lineage;
+    }
+
+    void revived(GraphEvent.TasksRevived event) {
+        for (int vertex : event.tasks()) {
+            if (vertex < 0) {
+                truth.haltedLate.remove(vertex);
+            } else {
+                revive(vertex);
+            }
+        }
+        int first = truth.failures.firstTask;
+        if (first >= 0 && truth.halt(first) != TaskTable.FAILED) {
+            truth.failures.replaceFirst(IntStream.range(0, tasks.count)
+                    .filter(task -> truth.halt(task) == TaskTable.FAILED
+                            && truth.calls().of(task) == CallTable.NONE));
+        }
+        lineage.rerunLost();
+    }
+
+    private void revive(int task) {
+        tasks.clear(task, TaskTable.CANCELLED);
+        truth.failures.remove(task);
+        truth.failures.ofCalls.computeIfPresent(
+                truth.calls().of(task), (call, first) -> first.task() == task ? null : first);
+        if (tasks.isRecorded(task)) {
+            lineage.suspect(task);
+            return;
+        }
+        truth.counts.failed--;
+        for (int at = truth.graph.inputStart(task); at < truth.graph.inputEnd(task); at++) {
+            tasks.openDependents[truth.graph.input(at)]++;
+            lineage.suspect(truth.graph.input(at));
+        }
+        if (tasks.attempt(task) > 0) {
+            locations.queue(task);
+        } else {
+            truth.watcher.revived(task);
+        }
+    }
+}

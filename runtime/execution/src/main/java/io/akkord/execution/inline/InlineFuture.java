@@ -1,0 +1,41 @@
+package io.akkord.execution.inline;
+
+import io.akkord.api.Results;
+import io.akkord.api.Task;
+import io.akkord.api.TaskFuture;
+import io.akkord.api.TaskStatus;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * A task that has run already. Each that asks has the result for itself.
+ *
+ * @param taken the name to ask the graph by, or why that has refused the task
+ */
+record InlineFuture<T>(InlineGraph graph, String key, Task<T> task, CompletionStage<String> taken)
+        implements TaskFuture<T> {
+    @Override
+    @SuppressWarnings("unchecked") // the task says what it returns
+    public CompletionStage<T> result() {
+        return (CompletionStage<T>)
+                (taken.toCompletableFuture().isCompletedExceptionally() ? taken : graph.result(Results.await(taken)));
+    }
+
+    @Override
+    public CompletionStage<TaskStatus> status() {
+        return taken.thenApply(name -> new TaskStatus(key, graph.state(name), Optional.empty()));
+    }
+
+    @Override
+    public boolean cancel() {
+        return false;
+    }
+
+    @Override
+    public TaskFuture<T> retry() {
+        synchronized (graph) {
+            graph.retry(Results.await(taken));
+        }
+        return this;
+    }
+}
