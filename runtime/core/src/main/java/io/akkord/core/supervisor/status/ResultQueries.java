@@ -1,5 +1,6 @@
 package io.akkord.core.supervisor.status;
 
+import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.TaskNames;
 import io.akkord.core.graph.growth.NamedTask;
 import io.akkord.core.liveness.WorkerInfo;
@@ -44,9 +45,12 @@ public final class ResultQueries {
         return state.tasks().has(task, TaskTable.OUTPUT);
     }
 
-    /** Names of the outputs, in order. */
+    /** Names of the outputs in the order of their submission, also of those that wait for tasks to be returned. */
     public List<String> outputNames() {
-        return state.graph().outputNames();
+        List<GraphSegment> sent = state.submission().segments();
+        return sent.size() == 1
+                ? sent.get(0).outputNames()
+                : sent.stream().flatMap(each -> each.outputNames().stream()).toList();
     }
 
     /** A worker that holds results, with the present address of its transfer server; empty if it is not linked. */
