@@ -84,7 +84,8 @@ public final class Akkord {
     }
 
     /**
-     * A client of a running cluster.
+     * A client of a running cluster. The program's jars and class folders go with its graphs, to workers that lack them
+     * and whose {@code akkord.allow-code} lets them in.
      *
      * @param coordinators where coordinators listen, as {@code host:port}; none for the setting {@code akkord.cluster},
      *     which the environment variable {@code AKKORD_CLUSTER} sets
@@ -95,6 +96,6 @@ public final class Akkord {
         ClusterClient client = ClusterClient.connect(
                 ConfigFactory.load(),
                 Arrays.stream(coordinators).map(HostPort::parse).toList());
-        return new OwningSession(client::session, client::close);
+        return client.sessionOf(CALLERS.getCallerClass());
     }
 }

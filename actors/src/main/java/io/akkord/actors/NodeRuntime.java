@@ -12,6 +12,7 @@ import io.akkord.actors.catalogue.CatalogueKeeper;
 import io.akkord.actors.catalogue.CatalogueSettling;
 import io.akkord.actors.client.ClusterSession;
 import io.akkord.actors.client.GatewaySession;
+import io.akkord.actors.gateway.CodeReceiver;
 import io.akkord.actors.gateway.Doorman;
 import io.akkord.actors.gateway.Gateway;
 import io.akkord.actors.line.Lines;
@@ -218,8 +219,11 @@ public final class NodeRuntime implements AutoCloseable {
         if (own.protocol() != Build.SILENT.protocol()) {
             system.systemActorOf(Doorman.create(own), Addresses.GATEWAY, ACTORS);
         }
+        ActorRef<GatewayCommand> code = Addresses.isAlone(system)
+                ? system.deadLetters()
+                : system.systemActorOf(CodeReceiver.create(settings), "akkord-code", DispatcherSelector.blocking());
         return system.systemActorOf(
-                Gateway.create(catalogue, directory, () -> askedToLeave.complete(null)),
+                Gateway.create(catalogue, directory, code, () -> askedToLeave.complete(null)),
                 Addresses.gateway(own.protocol()),
                 ACTORS);
     }

@@ -13,6 +13,13 @@ import java.util.concurrent.CompletionStage;
 /** A session on a cluster, which also knows the graphs of others. */
 public interface ClusterSession extends Session {
 
+    /**
+     * From now on graphs take the code of their program with them.
+     *
+     * @param caller the class that opens the session, in this thread
+     */
+    void sendCodeOf(Class<?> caller);
+
     /** Open graphs, and the last that ended. */
     CompletionStage<List<GraphStatus>> recentGraphs();
 

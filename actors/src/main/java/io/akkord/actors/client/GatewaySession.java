@@ -26,6 +26,7 @@ import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.execution.allow.AllowList;
+import io.akkord.execution.code.ProgramOrigin;
 import io.akkord.execution.handshake.Handshake;
 import io.akkord.execution.operation.OperationEncoder;
 import io.akkord.execution.operation.ProgramClasses;
@@ -41,6 +42,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** A session through the gateways of a cluster; the same from inside and from outside. */
 public final class GatewaySession implements ClusterSession {
@@ -59,6 +61,7 @@ public final class GatewaySession implements ClusterSession {
     private final GatewayClient gateway;
     private final TransferClient transfer;
     private final ValueEncoder encoder;
+    private volatile Supplier<ValueEncoder> encoders;
     private final ResultFetcher fetcher;
     private final Submitter submitter;
     private final BooleanSupplier isInTask;
@@ -75,6 +78,7 @@ public final class GatewaySession implements ClusterSession {
         this.gateway = new GatewayClient(system, gateways, PATIENCE);
         this.transfer = TransferChannel.client(handshake);
         this.encoder = new OperationEncoder(codec);
+        this.encoders = () -> encoder;
         this.fetcher = new ResultFetcher(gateway, transfer, codec, loader);
         this.submitter = new Submitter(gateway);
         this.isInTask = isInTask;
@@ -183,7 +187,7 @@ public final class GatewaySession implements ClusterSession {
         if (options.id().isPresent()) {
             wake(id);
         }
-        GraphSegment segment = new GraphCompiler(encoder, options).extend(graph.outputs());
+        GraphSegment segment = new GraphCompiler(encoders.get(), options).extend(graph.outputs());
         Submitter.Encoded encoded = Submitter.Encoded.of(segment);
         GraphOptions journaled = options.withoutId();
         long life = names.life(id);
@@ -228,7 +232,7 @@ public final class GatewaySession implements ClusterSession {
     @Override
     public OpenGraph open(GraphOptions options) {
         GraphId id = names.of(options, "open-");
-        return new ClusterOpenGraph(gateway, fetcher, submitter, calls, encoder, id, names.life(id), options);
+        return new ClusterOpenGraph(gateway, fetcher, submitter, calls, encoders.get(), id, names.life(id), options);
     }
 
     @Override
@@ -275,6 +279,13 @@ public final class GatewaySession implements ClusterSession {
                                     ? new GraphNotFoundException(missing.message())
                                     : ResultFetcher.exception(reply);
                         }));
+    }
+
+    @Override
+    public void sendCodeOf(Class<?> caller) {
+        CodeSender sender = new CodeSender(gateway);
+        List<Class<?>> callers = ProgramOrigin.callers(caller);
+        encoders = () -> new SendingEncoder(encoder, sender, callers);
     }
 
     @Override

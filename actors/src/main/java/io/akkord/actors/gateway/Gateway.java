@@ -23,24 +23,34 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
 
     private final ActorRef<CatalogueCommand> catalogue;
     private final NodeLeaving leaving;
+    private final ActorRef<GatewayCommand> code;
     private final Supervisors supervisors;
 
-    private Gateway(ActorContext<GatewayCommand> context, ActorRef<CatalogueCommand> catalogue, NodeLeaving leaving) {
+    private Gateway(
+            ActorContext<GatewayCommand> context,
+            ActorRef<CatalogueCommand> catalogue,
+            ActorRef<GatewayCommand> code,
+            NodeLeaving leaving) {
         super(context);
         this.catalogue = catalogue;
         this.leaving = leaving;
+        this.code = code;
         this.supervisors = Supervisors.get(context.getSystem());
     }
 
     /**
      * The behavior.
      *
+     * @param code a {@link CodeReceiver}
      * @param leave has this node leave in good order
      */
     public static Behavior<GatewayCommand> create(
-            ActorRef<CatalogueCommand> catalogue, ActorRef<DirectoryCommand> directory, Runnable leave) {
-        return Behaviors.setup(
-                context -> new Gateway(context, catalogue, new NodeLeaving(context.getSystem(), directory, leave)));
+            ActorRef<CatalogueCommand> catalogue,
+            ActorRef<DirectoryCommand> directory,
+            ActorRef<GatewayCommand> code,
+            Runnable leave) {
+        return Behaviors.setup(context ->
+                new Gateway(context, catalogue, code, new NodeLeaving(context.getSystem(), directory, leave)));
     }
 
     @Override
@@ -51,6 +61,8 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
                 .onMessage(GatewayCommand.ListIds.class, this::onListIds)
                 .onMessage(GatewayCommand.ConnectBack.class, this::onConnectBack)
                 .onMessage(GatewayCommand.AskToLeave.class, this::onAskToLeave)
+                .onMessage(GatewayCommand.OfferCode.class, this::onCode)
+                .onMessage(GatewayCommand.StoreCode.class, this::onCode)
                 .build();
     }
 
@@ -64,6 +76,11 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
             return this;
         }
         supervisors.tell(id.value(), to.command());
+        return this;
+    }
+
+    private Behavior<GatewayCommand> onCode(GatewayCommand command) {
+        code.tell(command);
         return this;
     }
 

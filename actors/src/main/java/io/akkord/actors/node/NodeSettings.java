@@ -22,12 +22,21 @@ import java.util.Set;
  * @param allow what may run here: entries {@code package.*}, {@code Class}, or {@code Class#method(signature)}
  */
 public record NodeSettings(
-        Coordinator coordinator, Worker worker, Transfer transfer, Storage storage, List<String> allow) {
+        Coordinator coordinator, Worker worker, Transfer transfer, Storage storage, List<String> allow, Code code) {
 
     /** The roles of nodes, as members of the cluster have them. */
     public static final String COORDINATOR = "coordinator";
 
     public static final String WORKER = "worker";
+
+    /**
+     * What becomes of the code that programs send.
+     *
+     * @param stores whether a coordinator takes it
+     * @param runs whether a worker does
+     * @param kept directory of a worker's copies
+     */
+    public record Code(boolean stores, boolean runs, Path kept) {}
 
     /**
      * Settings of supervisors and the worker directory.

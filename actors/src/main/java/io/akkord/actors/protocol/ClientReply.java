@@ -14,6 +14,9 @@ public sealed interface ClientReply {
     /** The part with this index is wanted next; a very large one if the graph needs no more. */
     record PartTaken(int next) implements ClientReply {}
 
+    /** Those of a program's files that the cluster lacks. */
+    record CodeWanted(List<String> hashes) implements ClientReply {}
+
     /** The journal holds what was asked for. */
     record Accepted(GraphStatus status) implements ClientReply {}
 

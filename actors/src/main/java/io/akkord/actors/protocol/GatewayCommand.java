@@ -1,6 +1,8 @@
 package io.akkord.actors.protocol;
 
 import akka.actor.typed.ActorRef;
+import io.akkord.execution.code.CodeStore;
+import java.util.List;
 
 /** What the gateway of a node understands: the one door for clients. */
 public sealed interface GatewayCommand {
@@ -33,6 +35,12 @@ public sealed interface GatewayCommand {
      */
     record ListIds(String prefix, boolean ended, String behind, ActorRef<ClientReply> replyTo)
             implements GatewayCommand {}
+
+    /** A program has files with these hashes. Answer: {@link ClientReply.CodeWanted}, or Refused. */
+    record OfferCode(List<String> hashes, ActorRef<ClientReply> replyTo) implements GatewayCommand {}
+
+    /** May be repeated, also at another gateway. Answer: {@link ClientReply.PartTaken}, or Refused. */
+    record StoreCode(CodeStore.Part part, ActorRef<ClientReply> replyTo) implements GatewayCommand {}
 
     /** Messages that stay on the node. */
     non-sealed interface Local extends GatewayCommand {}

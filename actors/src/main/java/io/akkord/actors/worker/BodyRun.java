@@ -12,6 +12,7 @@ import io.akkord.execution.executing.ExecutingFile;
 import io.akkord.execution.result.Kept;
 import io.akkord.execution.result.ResultStore;
 import io.akkord.execution.task.SlotExecutor;
+import io.akkord.execution.task.TaskBodies;
 import io.akkord.execution.task.TaskBody;
 import io.akkord.execution.task.TaskRun;
 import io.akkord.execution.value.ValueCodec;
@@ -143,9 +144,9 @@ public final class BodyRun extends TaskRun {
 
     private Encoded compute(TaskRow task) throws Throwable {
         String graph = task.graphId();
-        TaskBody body = host.bodies(graph)
-                .orElseThrow(() -> new CancellationException("the graph has ended"))
-                .body(task.operation());
+        TaskBodies bodies = host.bodies(graph).orElseThrow(() -> new CancellationException("the graph has ended"));
+        bodies.code().enter();
+        TaskBody body = bodies.body(task.operation());
         Object value = calls.run(task, body);
         tidy();
         Encoded result = encode(task, value, body);
@@ -173,7 +174,7 @@ public final class BodyRun extends TaskRun {
     Object input(String graph, int task, boolean shares) throws InputGoneException {
         Object bundled = share == null ? Bundle.ABSENT : share.input(task);
         return bundled instanceof Kept kept
-                ? kept.read(host.codec(), shares)
+                ? kept.read(host.codec(graph), shares)
                 : host.results()
                         .get(graph, task, shares)
                         .orElseThrow(() -> new InputGoneException(task))
@@ -199,7 +200,7 @@ public final class BodyRun extends TaskRun {
     }
 
     private Encoded encode(TaskRow task, @Nullable Object value, TaskBody body) throws Exception {
-        ValueCodec codec = host.codec();
+        ValueCodec codec = host.codec(task.graphId());
         boolean isShared = body.sharesResult();
         int limit = body.grows() ? Integer.MAX_VALUE : host.settings().worker().inlineLimit();
         byte[] small = codec.encodeUpTo(value, limit).orElse(NOT_INLINE);
@@ -238,7 +239,7 @@ public final class BodyRun extends TaskRun {
         byte[] first = host.checkpoints().storeFirst(graph, task.task(), bytes, this::settle);
         Kept kept = first == bytes
                 ? kept(value, bytes, isShared)
-                : Kept.shared(host.codec().decode(first));
+                : Kept.shared(host.codec(task.graphId()).decode(first));
         return new Encoded(kept, first.length, ValueCodec.digest(first).crc32c(), Completions.CHECKPOINT, NOT_INLINE);
     }
 

@@ -134,7 +134,11 @@ final class HostEffects implements WorkerPort {
 
     @Override
     public long[] defineOperations(String graph, int first, List<OperationSpec> operations) {
-        return host.openBodies(graph).define(first, operations);
+        if (operations.isEmpty()) {
+            // The first row, which decides on the graph's classes, is still to come.
+            return new long[0];
+        }
+        return host.openBodies(graph, operations.get(0).program()).define(first, operations);
     }
 
     /** Has a task actor carry a run that a slot has; from any thread. */
@@ -193,7 +197,7 @@ final class HostEffects implements WorkerPort {
     /** What cannot be decoded here is kept as it came: the task that needs it fails with the reason. */
     private CompletionStage<WorkerMessage> fetched(WorkerAddress from, String graph, int task) {
         TransferClient client = host.transferClient();
-        return client.fetch(from.transferHost(), from.transferPort(), graph, task, Intake.value(host.codec()))
+        return client.fetch(from.transferHost(), from.transferPort(), graph, task, Intake.value(host.codec(graph)))
                 .thenApply(fetched -> keep(graph, task, fetched))
                 .exceptionallyCompose(error -> isUndecodable(error)
                         ? client.fetch(from.transferHost(), from.transferPort(), graph, task)

@@ -36,7 +36,7 @@ final class SlotCalls {
 
     Session session() {
         if (present == null) {
-            present = new CallingBody(run.row(), host.codec(), host.parked());
+            present = new CallingBody(run.row(), host.codec(run.row().graphId()), host.parked());
         }
         return present.session(run::leaveSlot);
     }
@@ -106,7 +106,7 @@ final class SlotCalls {
                 throw exception(failure);
             };
         }
-        ValueCodec codec = host.codec();
+        ValueCodec codec = host.codec(task.graphId());
         Kept value = Kept.shared(run.input(task.graphId(), answer.result(), true));
         return () -> value.read(codec, false);
     }

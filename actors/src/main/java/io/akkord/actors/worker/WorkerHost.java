@@ -7,15 +7,17 @@ import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.SpaceGauge;
 import io.akkord.actors.node.TransferChannel;
 import io.akkord.api.GraphId;
+import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
 import io.akkord.core.worker.WorkerCore;
 import io.akkord.core.worker.slots.WorkerSettings;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.call.ParkedBodies;
+import io.akkord.execution.code.CodeStore;
+import io.akkord.execution.code.WorkerCode;
 import io.akkord.execution.executing.ExecutingFile;
 import io.akkord.execution.executing.ExecutingFiles;
-import io.akkord.execution.operation.OperationResolver;
 import io.akkord.execution.result.ResultStore;
 import io.akkord.execution.task.SlotExecutor;
 import io.akkord.execution.task.TaskBodies;
@@ -46,7 +48,7 @@ public final class WorkerHost implements AutoCloseable {
     private final NodeSettings settings;
     private final String workerId = WorkerIdentity.ofThisProcess(SERIAL.getAndIncrement());
     private final ValueCodec codec;
-    private final OperationResolver resolver;
+    private final WorkerCode code;
     private final SlotExecutor slots;
     private final ParkedBodies parked;
     private final ResultStore results;
@@ -73,14 +75,17 @@ public final class WorkerHost implements AutoCloseable {
         this.settings = settings;
         NodeSettings.Worker worker = settings.worker();
         AllowList allowed = settings.allow().contains("*") ? AllowList.everything() : AllowList.of(settings.allow());
-        this.codec = new ValueCodec(allowed, userClasses);
-        this.resolver = new OperationResolver(allowed, userClasses, codec);
+        WorkerCode.Stores stores = new WorkerCode.Stores(
+                CodeStore.among(settings.storage().checkpoints()),
+                new CodeStore(settings.code().kept()));
+        this.code = new WorkerCode(allowed, userClasses, settings.code().runs() ? stores : null);
+        this.codec = code.of(ProgramCode.NONE).codec();
         this.foundDead = new ExecutingFiles(settings.storage().executing()).all();
         this.executing = ExecutingFile.open(settings.storage().executing(), workerId, worker.slots());
         this.slots = new SlotExecutor(worker.slots(), userClasses);
         this.parked = new ParkedBodies(worker.waitingLimit());
-        this.results =
-                new ResultStore(codec, worker.memoryLimit(), settings.storage().spill());
+        this.results = new ResultStore(
+                codec, this::codec, worker.memoryLimit(), settings.storage().spill());
         this.checkpoints = new CheckpointStore(settings.storage().checkpoints());
         this.space = SpaceGauge.of(
                 List.of(settings.storage().spill(), settings.storage().checkpoints()),
@@ -133,8 +138,10 @@ public final class WorkerHost implements AutoCloseable {
         return settings;
     }
 
-    ValueCodec codec() {
-        return codec;
+    /** Makes values of the graph's classes. */
+    ValueCodec codec(String graph) {
+        TaskBodies known = bodies.get(graph);
+        return known == null ? codec : known.code().codec();
     }
 
     ResultStore results() {
@@ -226,8 +233,8 @@ public final class WorkerHost implements AutoCloseable {
     }
 
     /** The bodies of a graph, made if this is the first that is heard of it. */
-    TaskBodies openBodies(String graph) {
-        return bodies.computeIfAbsent(graph, g -> new TaskBodies(resolver, codec));
+    TaskBodies openBodies(String graph, ProgramCode program) {
+        return bodies.computeIfAbsent(graph, g -> new TaskBodies(code.of(program)));
     }
 
     /** The bodies of a graph; empty once the graph is forgotten. */

@@ -15,6 +15,7 @@ import io.akkord.actors.protocol.GatewayCommand;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.actors.protocol.Understanding;
 import io.akkord.api.GraphStatus;
+import io.akkord.execution.code.CodeStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -51,7 +52,8 @@ class GatewayTest {
         client = kit.createTestProbe();
         catalogue = kit.createTestProbe();
         directory = kit.createTestProbe();
-        gateway = kit.spawn(Gateway.create(catalogue.ref(), directory.ref(), () -> leaves.incrementAndGet()));
+        gateway = kit.spawn(Gateway.create(
+                catalogue.ref(), directory.ref(), kit.system().ignoreRef(), () -> leaves.incrementAndGet()));
     }
 
     private CatalogueCommand.ListGraphs listing() {
@@ -152,6 +154,8 @@ class GatewayTest {
                         new GatewayCommand.ToGraph("good", new GraphCommand.GetStatus(client.ref())),
                         new GatewayCommand.ListAll(client.ref()),
                         new GatewayCommand.ListIds("", true, "", client.ref()),
+                        new GatewayCommand.OfferCode(List.of(), client.ref()),
+                        new GatewayCommand.StoreCode(new CodeStore.Part("", 1, 0, true, new byte[0]), client.ref()),
                         new GatewayCommand.ConnectBack("akka://outside@127.0.0.1:1", "127.0.0.1", 1),
                         new GatewayCommand.AskToLeave("host:1", client.ref())),
                 new Stranger());

@@ -6,6 +6,7 @@ import io.akkord.api.TaskOptions;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.growth.CallId;
 import io.akkord.core.message.CallFailure;
+import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.Failure;
 import io.akkord.core.message.ToPeer;
@@ -50,8 +51,9 @@ public final class LinkMessages {
                 .withExpectedRun(Duration.ofMillis(3))
                 .withExpectedBytes(1L << 40)
                 .asImpure();
-        OperationSpec operation =
-                new OperationSpec(OperationSpec.Kind.CALL, "a.B", "c", "(J)J", 6, bytes(1, 2), -7L, true, ints(1, 2));
+        OperationSpec operation = new OperationSpec(
+                        OperationSpec.Kind.CALL, "a.B", "c", "(J)J", 6, bytes(1, 2), -7L, true, ints(1, 2))
+                .withProgram(new ProgramCode("ab", "", List.of(new ProgramCode.ClassVersion("a.B", -7))));
         return List.of(
                 new ToWorker.OpenGraph(3, Ordering.FIFO, 5, true, 0),
                 new ToWorker.DefineOperations(4, List.of(operation, OperationSpec.GATHERING)),

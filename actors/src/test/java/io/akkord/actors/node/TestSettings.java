@@ -103,6 +103,7 @@ public final class TestSettings {
                         true),
                 new NodeSettings.Transfer("127.0.0.1", 0, SecretHandshake.ofThisProcess()),
                 TestNode.storage(directory, limits),
-                allow);
+                allow,
+                new NodeSettings.Code(false, false, directory.resolve("code")));
     }
 }

@@ -10,6 +10,7 @@ import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.Failure;
+import io.akkord.execution.code.CodeStore;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -93,6 +94,8 @@ public final class RemoteMessages {
                 new CatalogueReply.Listing(List.of("a", "b"), List.of("c"))));
         all.add(new GatewayCommand.ListAll(ref(refs, "client")));
         all.add(new GatewayCommand.ListIds("report-", true, "report-7", ref(refs, "client")));
+        all.add(new GatewayCommand.OfferCode(List.of("ab", "cd"), ref(refs, "client")));
+        all.add(new GatewayCommand.StoreCode(new CodeStore.Part("ab", -7, 2, true, bytes(9)), ref(refs, "client")));
         all.add(new GatewayCommand.ConnectBack("akka://outside@127.0.0.1:1", "127.0.0.1", 1));
         all.add(new GatewayCommand.AskToLeave("host:1", ref(refs, "client")));
         graphCommands(ref(refs, "client"), ref(refs, "catalogue"))
@@ -198,6 +201,7 @@ public final class RemoteMessages {
                 new ClientReply.ResultMissing("it was released"),
                 new ClientReply.Explained(explanation()),
                 new ClientReply.Damaged("at event 3"),
+                new ClientReply.CodeWanted(List.of("ab")),
                 new ClientReply.NodeLeaves("host:1"),
                 new ClientReply.NodeUnknown(List.of("host:1", "host:2")),
                 new ClientReply.Graphs(List.of(status(), status())));

@@ -33,7 +33,7 @@ final class UsersProjectTest {
         try (ProcessCluster cluster = ProcessCluster.start(ProcessCluster.Plan.of(directory, 0))) {
             try (NodeProcess without = worker(cluster, "without", List.of())) {
                 String refused = submit(cluster, jar, "2000");
-                assertThat(refused).contains("example.Primes").contains("--classpath");
+                assertThat(refused).contains("example.Primes").contains("--classpath", "akkord.allow-code = on");
                 without.stop();
             }
             try (NodeProcess with = worker(cluster, "with", List.of("--classpath", jar.toString()))) {

@@ -130,7 +130,7 @@ public final class AkkordNode implements AutoCloseable {
 
     /** Whether no operation may run here, as the setting {@code akkord.allow} is empty. */
     public boolean allowsNothing() {
-        return plan.settings().allow().isEmpty();
+        return plan.settings().allow().isEmpty() && !plan.settings().code().runs();
     }
 
     /** Completes when the node is closed, and exceptionally when it had to end by itself: the cause says why. */
@@ -166,6 +166,7 @@ public final class AkkordNode implements AutoCloseable {
                         all.executing(),
                         all.limits(),
                         all.bytesPerSecond()),
-                settings.allow());
+                settings.allow(),
+                settings.code());
     }
 }

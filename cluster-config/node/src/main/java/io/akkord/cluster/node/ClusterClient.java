@@ -3,6 +3,7 @@ package io.akkord.cluster.node;
 import akka.actor.Cancellable;
 import akka.actor.typed.ActorSystem;
 import com.typesafe.config.Config;
+import io.akkord.actors.client.ClusterSession;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
@@ -56,6 +57,12 @@ public final class ClusterClient implements ClusterAccess {
             ActorSystems.abandon(system);
             throw e;
         }
+    }
+
+    /** The session for a program: its graphs take its code with them, and closing it closes this client. */
+    public Session sessionOf(Class<?> program) {
+        ((ClusterSession) session()).sendCodeOf(program);
+        return new OwningSession(this::session, this::close);
     }
 
     @Override

@@ -55,7 +55,8 @@ public record NodePlan(
                 settings.worker(),
                 new NodeSettings.Transfer(open.host(), open.port(), SecretHandshake.ofThisProcess()),
                 settings.storage(),
-                settings.allow());
+                settings.allow(),
+                settings.code());
         return new NodePlan(
                 Seclusion.of(config), name, roles, host, port, join, directory, closed, minFreeSpace, database);
     }

@@ -36,6 +36,7 @@ public final class SettingTable {
     static final Text DIRECTORY = new Text("akkord.directory", "a path, relative to the working directory");
     static final Choice LOCAL_RESUME = new Choice("akkord.local.resume", List.of("off", "on", "forget"));
     static final Texts ALLOW = new Texts("akkord.allow", "a list of entries, or one text with commas");
+    static final Choice ALLOW_CODE = new Choice("akkord.allow-code", List.of("auto", "on", "off"));
 
     static final Time LEASE = time("coordinator.lease", Duration.ofSeconds(1), Duration.ofMinutes(5));
     static final Time ADOPTION_GRACE =
@@ -76,6 +77,7 @@ public final class SettingTable {
     static final Text STORAGE_JOURNAL = new Text("akkord.storage.journal", PATH);
     static final Text STORAGE_SNAPSHOTS = new Text("akkord.storage.snapshots", PATH);
     static final Text STORAGE_CHECKPOINTS = new Text("akkord.storage.checkpoints", PATH);
+    static final Text STORAGE_CODE = new Text("akkord.storage.code", "a path on a local disk");
     static final Text STORAGE_SPILL = new Text("akkord.storage.spill", "a path on a local disk");
     static final Text STORAGE_EXECUTING = new Text("akkord.storage.executing", "a path on a local disk");
 
@@ -120,6 +122,7 @@ public final class SettingTable {
             DIRECTORY,
             LOCAL_RESUME,
             ALLOW,
+            ALLOW_CODE,
             LEASE,
             ADOPTION_GRACE,
             WINDOW,
@@ -152,6 +155,7 @@ public final class SettingTable {
             STORAGE_JOURNAL,
             STORAGE_SNAPSHOTS,
             STORAGE_CHECKPOINTS,
+            STORAGE_CODE,
             STORAGE_SPILL,
             STORAGE_EXECUTING,
             ADMISSION_SPACE,

@@ -115,7 +115,12 @@ public final class SettingsReader {
         checkTransport(handshake.encrypts());
         checkBinding(handshake.encrypts());
         NodeSettings settings = new NodeSettings(
-                coordinator(), worker(), transfer(handshake), storage(backend), checked.texts(SettingTable.ALLOW));
+                coordinator(),
+                worker(),
+                transfer(handshake),
+                storage(backend),
+                checked.texts(SettingTable.ALLOW),
+                code(handshake));
         checkTogether(settings);
         return new NodePlan(
                 config,
@@ -128,6 +133,23 @@ public final class SettingsReader {
                 settings,
                 checked.size(SettingTable.MIN_FREE_SPACE),
                 backend.isShared() ? Optional.of(DatabaseSettings.read(checked)) : Optional.empty());
+    }
+
+    /** Unasked, code is taken only from who knows the secret, so on loopback, and never where somebody has said what may run. */
+    private NodeSettings.Code code(Handshake handshake) {
+        String choice = checked.choice(SettingTable.ALLOW_CODE);
+        List<String> allow = checked.texts(SettingTable.ALLOW);
+        boolean on = choice.equals("on");
+        boolean owner =
+                choice.equals("auto") && !handshake.encrypts() && transport().equals("tls-tcp");
+        return new NodeSettings.Code(
+                on || owner,
+                on || (owner && (allow.isEmpty() || allow.contains("*"))),
+                checked.path(SettingTable.STORAGE_CODE));
+    }
+
+    private String transport() {
+        return config.hasPath(TRANSPORT) ? config.getString(TRANSPORT) : "tls-tcp";
     }
 
     private String name() {
@@ -188,7 +210,7 @@ public final class SettingsReader {
      * kind.
      */
     private void checkTransport(boolean tls) {
-        String transport = config.hasPath(TRANSPORT) ? config.getString(TRANSPORT) : "tls-tcp";
+        String transport = transport();
         if (transport.equals("tls-tcp")
                 || config.getString("akka.actor.provider").equals("local")) {
             return;

@@ -10,6 +10,7 @@ import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.AppenderBase;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.akkord.actors.node.NodeSettings;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.SettingsException;
 import io.akkord.api.Task;
@@ -110,6 +111,11 @@ class SecureClusterTest {
                                 "coordinator"))
                         .host())
                 .isEqualTo("192.0.2.1");
+        NodeSettings.Code code = SettingsReader.read(ConfigLayers.forProfile(
+                        ConfigFactory.parseString(secure(certificates)).withFallback(ConfigFactory.load()), "worker"))
+                .settings()
+                .code();
+        assertThat(code.stores() || code.runs()).as("takes code unasked").isFalse();
     }
 
     @Test

@@ -39,6 +39,22 @@ class SettingsReaderTest {
     }
 
     @Test
+    void aWorkerRunsSentCodeUnaskedOnlyIfNobodyHasSaidWhatMayRun() {
+        assertThat(runsCode("")).isTrue();
+        assertThat(runsCode("allow = [\"*\"]")).isTrue();
+        assertThat(runsCode("allow = [example.Steps]")).isFalse();
+        assertThat(runsCode("allow = [example.Steps], allow-code = on")).isTrue();
+        assertThat(runsCode("allow-code = off")).isFalse();
+    }
+
+    private static boolean runsCode(String settings) {
+        return plan("akkord { profile = worker, " + settings + " }")
+                .settings()
+                .code()
+                .runs();
+    }
+
+    @Test
     void aWorkerJoinsTheClusterUnlessToldOtherwise() {
         assertThat(plan("akkord.profile = worker, akkord.cluster = \"127.0.0.1:7\"")
                         .join())

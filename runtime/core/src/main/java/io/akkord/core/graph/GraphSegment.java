@@ -1,6 +1,7 @@
 package io.akkord.core.graph;
 
 import io.akkord.api.TaskOptions;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -44,6 +45,13 @@ public record GraphSegment(
 
     public int taskCount() {
         return operations.length;
+    }
+
+    /** The first segment of a graph, with the code that was sent for it. */
+    public GraphSegment withProgram(ProgramCode program) {
+        List<OperationSpec> rows = new ArrayList<>(operationTable);
+        rows.set(0, rows.get(0).withProgram(program));
+        return withOperationTable(List.copyOf(rows));
     }
 
     /** The same with other rows of operations. */

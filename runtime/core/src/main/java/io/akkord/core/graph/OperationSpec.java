@@ -13,6 +13,7 @@ package io.akkord.core.graph;
  * @param lambda whether the name was made by the compiler, so that it may change on recompilation
  * @param steps for {@link Kind#FUSED}: the operations (table numbers) run one after the other, each on the result of
  *     the one before
+ * @param program in the first row of a graph, the code that was sent with it; else {@link ProgramCode#NONE}
  */
 public record OperationSpec(
         Kind kind,
@@ -23,7 +24,32 @@ public record OperationSpec(
         byte[] captured,
         long fingerprint,
         boolean lambda,
-        int[] steps) {
+        int[] steps,
+        ProgramCode program) {
+
+    /** A row that says nothing of its program. */
+    public OperationSpec(
+            Kind kind,
+            String className,
+            String methodName,
+            String signature,
+            int methodKind,
+            byte[] captured,
+            long fingerprint,
+            boolean lambda,
+            int[] steps) {
+        this(
+                kind,
+                className,
+                methodName,
+                signature,
+                methodKind,
+                captured,
+                fingerprint,
+                lambda,
+                steps,
+                ProgramCode.NONE);
+    }
 
     /** How inputs reach the operation. Journals hold the position of a constant: new ones go to the end. */
     public enum Kind {
@@ -54,7 +80,17 @@ public record OperationSpec(
 
     /** The same operation with code that its user has accepted in place of what was submitted. */
     public OperationSpec withFingerprint(long accepted) {
-        return new OperationSpec(kind, className, methodName, signature, methodKind, captured, accepted, lambda, steps);
+        return new OperationSpec(
+                kind, className, methodName, signature, methodKind, captured, accepted, lambda, steps, program);
+    }
+
+    public OperationSpec withProgram(ProgramCode code) {
+        return new OperationSpec(
+                kind, className, methodName, signature, methodKind, captured, fingerprint, lambda, steps, code);
+    }
+
+    boolean namesProgram() {
+        return !program.equals(ProgramCode.NONE);
     }
 
     private static OperationSpec ofRuntime(Kind kind, int[] steps) {

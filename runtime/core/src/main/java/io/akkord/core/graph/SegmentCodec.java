@@ -49,7 +49,8 @@ public final class SegmentCodec {
     }
 
     private static int versionOf(GraphSegment segment) {
-        if (segment.optionsTable().stream().anyMatch(TableCodec::retriesByType)) {
+        if (segment.optionsTable().stream().anyMatch(TableCodec::retriesByType)
+                || segment.operationTable().stream().anyMatch(OperationSpec::namesProgram)) {
             return VERSION;
         }
         if (segment.operationTable().stream().anyMatch(row -> row.kind() == OperationSpec.Kind.GROW)) {

@@ -15,6 +15,9 @@ import java.util.TreeMap;
 public final class TableCodec {
 
     private static final OperationSpec.Kind[] KINDS = OperationSpec.Kind.values();
+    /** Added to the kind of an operation that is followed by its program. */
+    private static final int WITH_PROGRAM = 64;
+
     private static final int IMPURE = 1;
     private static final int EFFECT = 2;
 
@@ -27,7 +30,7 @@ public final class TableCodec {
     private TableCodec() {}
 
     public static void write(PackedWriter out, OperationSpec spec) {
-        out.unsigned(spec.kind().ordinal())
+        out.unsigned(spec.kind().ordinal() | (spec.namesProgram() ? WITH_PROGRAM : 0))
                 .text(spec.className())
                 .text(spec.methodName())
                 .text(spec.signature())
@@ -36,12 +39,16 @@ public final class TableCodec {
                 .fixedLong(spec.fingerprint())
                 .unsigned(spec.lambda() ? 1 : 0)
                 .ints(spec.steps());
+        if (spec.namesProgram()) {
+            spec.program().writeTo(out);
+        }
     }
 
     static OperationSpec readOperation(PackedReader in) {
-        int kind = in.unsignedInt();
+        int number = in.unsignedInt();
+        int kind = number & ~WITH_PROGRAM;
         if (kind >= KINDS.length) {
-            throw new IllegalArgumentException("no kind of operation has the number " + kind);
+            throw new IllegalArgumentException("no kind of operation has the number " + number);
         }
         return new OperationSpec(
                 KINDS[kind],
@@ -52,7 +59,8 @@ public final class TableCodec {
                 in.bytes(),
                 in.fixedLong(),
                 readFlag(in),
-                in.ints());
+                in.ints(),
+                kind == number ? ProgramCode.NONE : ProgramCode.read(in));
     }
 
     public static void write(PackedWriter out, TaskOptions options) {

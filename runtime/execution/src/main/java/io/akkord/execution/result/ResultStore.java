@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +32,7 @@ public final class ResultStore implements AutoCloseable {
     private static final int STRIPES = 64;
 
     private final ValueCodec codec;
+    private final Function<String, ValueCodec> decoders;
     private final SpillDirectory directory;
     private final Spiller spiller;
     private final long memoryLimit;
@@ -45,6 +47,12 @@ public final class ResultStore implements AutoCloseable {
      * @throws io.akkord.api.SettingsException if the directory cannot be written or is used by another store
      */
     public ResultStore(ValueCodec codec, long memoryLimit, Path spillDirectory) {
+        this(codec, graph -> codec, memoryLimit, spillDirectory);
+    }
+
+    /** As above, for graphs with classes of their own; {@code decoders} gives the codec of each. */
+    public ResultStore(ValueCodec codec, Function<String, ValueCodec> decoders, long memoryLimit, Path spillDirectory) {
+        this.decoders = decoders;
         this.codec = codec;
         this.memoryLimit = memoryLimit;
         this.directory = SpillDirectory.open(spillDirectory);
@@ -117,7 +125,7 @@ public final class ResultStore implements AutoCloseable {
         }
         boolean isWantedAgain = held.touch();
         if (held.view().value() instanceof Kept.Shared shared) {
-            return Optional.of(new Stored(shared.read(codec, shares)));
+            return Optional.of(new Stored(shared.read(decoders.apply(graph), shares)));
         }
         return shares
                 ? share(graph, task, held).map(shared -> new Stored(shared.value()))
@@ -152,8 +160,9 @@ public final class ResultStore implements AutoCloseable {
     private Optional<Kept.Shared> decode(String graph, int task, Held held) {
         Held.View view = held.view();
         return view.value() instanceof Kept.Encoded own
-                ? Optional.of(Kept.shared(own.read(codec, true)))
-                : encodedOf(graph, task, held, view).map(bytes -> Kept.shared(codec.decode(bytes)));
+                ? Optional.of(Kept.shared(own.read(decoders.apply(graph), true)))
+                : encodedOf(graph, task, held, view)
+                        .map(bytes -> Kept.shared(decoders.apply(graph).decode(bytes)));
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.akkord.execution.task;
 
 import io.akkord.core.graph.OperationSpec;
+import io.akkord.execution.code.GraphCode;
 import io.akkord.execution.operation.OperationResolver;
 import io.akkord.execution.operation.ResolvedOperation;
 import io.akkord.execution.value.ValueCodec;
@@ -24,7 +25,7 @@ public final class TaskBodies {
         }
     }
 
-    private final OperationResolver resolver;
+    private final GraphCode code;
     private final ValueCodec codec;
     private volatile @Nullable Row[] rows = new Row[0];
 
@@ -34,8 +35,17 @@ public final class TaskBodies {
      * @param codec decodes literals
      */
     public TaskBodies(OperationResolver resolver, ValueCodec codec) {
-        this.resolver = resolver;
-        this.codec = codec;
+        this(GraphCode.installed(resolver, codec));
+    }
+
+    /** An empty table of a graph with these classes. */
+    public TaskBodies(GraphCode code) {
+        this.code = code;
+        this.codec = code.codec();
+    }
+
+    public GraphCode code() {
+        return code;
     }
 
     /**
@@ -51,7 +61,7 @@ public final class TaskBodies {
         for (int i = 0; i < present.length; i++) {
             OperationSpec spec = specs.get(i);
             Row before = grown[first + i];
-            present[i] = resolver.presentFingerprint(spec);
+            present[i] = code.presentFingerprint(spec);
             if (before == null
                     || before.spec.fingerprint() != spec.fingerprint()
                     || Arrays.stream(spec.steps()).anyMatch(fresh::get)) {
@@ -96,12 +106,12 @@ public final class TaskBodies {
 
     private TaskBody make(OperationSpec spec) {
         return switch (spec.kind()) {
-            case CALL -> new Bodies.Call(resolver.resolve(spec), codec);
-            case FOLD -> new Bodies.Fold(requireTwo(resolver.resolve(spec)), codec);
+            case CALL -> new Bodies.Call(code.resolve(spec), codec);
+            case FOLD -> new Bodies.Fold(requireTwo(code.resolve(spec)), codec);
             case GATHER -> new Bodies.Gather(codec);
             case CONSTANT -> new Bodies.Constant(codec);
             case FUSED -> new Bodies.Fused(steps(spec), codec);
-            case GROW -> new GrowingBody(new Bodies.Call(resolver.resolve(spec), codec), codec);
+            case GROW -> new GrowingBody(new Bodies.Call(code.resolve(spec), codec), codec);
         };
     }
 
@@ -112,8 +122,8 @@ public final class TaskBodies {
     private FusedStep step(int row) {
         OperationSpec spec = row(row).spec;
         return switch (spec.kind()) {
-            case CALL -> new FusedStep(spec.kind(), resolver.resolve(spec), codec);
-            case FOLD -> new FusedStep(spec.kind(), requireTwo(resolver.resolve(spec)), codec);
+            case CALL -> new FusedStep(spec.kind(), code.resolve(spec), codec);
+            case FOLD -> new FusedStep(spec.kind(), requireTwo(code.resolve(spec)), codec);
             default -> new FusedStep(spec.kind(), null, codec);
         };
     }

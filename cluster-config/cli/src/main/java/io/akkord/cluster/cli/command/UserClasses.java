@@ -1,6 +1,7 @@
 package io.akkord.cluster.cli.command;
 
 import io.akkord.api.SettingsException;
+import io.akkord.execution.code.ProgramFiles;
 import java.io.IOException;
 import java.net.MalformedURLException;
 import java.net.URL;
@@ -27,7 +28,7 @@ public final class UserClasses {
             return UserClasses.class.getClassLoader();
         }
         URL[] urls = entries.stream().map(UserClasses::url).toArray(URL[]::new);
-        return new URLClassLoader(urls, UserClasses.class.getClassLoader());
+        return new URLClassLoader(ProgramFiles.OVER_AKKORD, urls, UserClasses.class.getClassLoader());
     }
 
     /** Entries of the allow-list for every class in the given places: who names a jar to a node wants it to run. */

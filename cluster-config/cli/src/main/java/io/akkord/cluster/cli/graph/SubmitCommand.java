@@ -38,7 +38,7 @@ import picocli.CommandLine.Parameters;
         name = "submit",
         description = {
             "Run the main method of a jar in this JVM, with Akkord.connect() leading to the cluster.",
-            "The workers need the jar too: akkord node --classpath JAR."
+            "The jars are sent to workers that lack them, where akkord.allow-code lets them in."
         })
 public final class SubmitCommand implements Callable<Integer> {
 

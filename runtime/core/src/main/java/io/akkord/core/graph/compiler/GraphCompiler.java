@@ -5,6 +5,7 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Task;
 import io.akkord.core.graph.GraphSegment;
+import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.SegmentCodec;
 import java.util.BitSet;
 import java.util.List;
@@ -79,6 +80,7 @@ public final class GraphCompiler {
             throw new GraphRejectedException("the graph is empty: no output is asked for");
         }
         Drafts drafts = draft(outputs);
+        ProgramCode program = firstOperation == 0 ? encoder.program() : ProgramCode.NONE;
         BitSet pinned = pinned(drafts, outputs);
         BitSet inlined = LiteralInlining.apply(drafts, operations, pinned);
         int[] before = options.fuse()
@@ -91,7 +93,7 @@ public final class GraphCompiler {
                 emission.toSegment(firstOperation, taskOptions, firstOptions, numbers, List.copyOf(outputs.keySet()));
         firstOperation = operations.size();
         firstOptions = taskOptions.size();
-        return segment;
+        return program.equals(ProgramCode.NONE) ? segment : segment.withProgram(program);
     }
 
     /** The task's number; -1 if it never was compiled, or was absorbed by a task that uses it. */

@@ -3,6 +3,7 @@ package io.akkord.core.graph.compiler;
 import io.akkord.api.Operation;
 import io.akkord.api.Task;
 import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.ProgramCode;
 import java.util.function.Supplier;
 
 /**
@@ -24,4 +25,9 @@ public interface ValueEncoder {
      * @throws io.akkord.api.OperationRefusedException if it cannot travel; the message has the path of the field
      */
     byte[] value(Object value, Supplier<String> path);
+
+    /** The code that goes with what was encoded so far; asked for the first segment of a graph. */
+    default ProgramCode program() {
+        return ProgramCode.NONE;
+    }
 }

@@ -2,6 +2,7 @@ package io.akkord.core.graph.growth;
 
 import io.akkord.api.TaskOptions;
 import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.TableCodec;
 import io.akkord.core.packed.PackedWriter;
 import java.nio.ByteBuffer;
@@ -17,7 +18,7 @@ final class TableRows {
     /** The row of an operation; {@code next} if it is new, and has that one from now on. */
     int operation(OperationSpec spec, int next) {
         PackedWriter content = new PackedWriter();
-        TableCodec.write(content, spec);
+        TableCodec.write(content, spec.withProgram(ProgramCode.NONE));
         return operations.computeIfAbsent(ByteBuffer.wrap(content.toBytes()), isNew -> next);
     }
 

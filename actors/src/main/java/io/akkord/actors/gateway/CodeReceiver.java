@@ -1,0 +1,67 @@
+package io.akkord.actors.gateway;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.Behaviors;
+import io.akkord.actors.line.Lines;
+import io.akkord.actors.node.NodeSettings;
+import io.akkord.actors.node.SpaceGauge;
+import io.akkord.actors.protocol.ClientReply;
+import io.akkord.actors.protocol.GatewayCommand;
+import io.akkord.core.space.SpaceLevel;
+import io.akkord.execution.code.CodeStore;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.Callable;
+
+/** Stores the code that clients send. It waits for the disk, so that the gateway does not. */
+public final class CodeReceiver {
+
+    private final boolean allowed;
+    private final CodeStore store;
+    private final SpaceGauge space;
+    private final Lines lines;
+
+    private CodeReceiver(NodeSettings settings, Lines lines) {
+        this.lines = lines;
+        this.allowed = settings.code().stores();
+        this.store = CodeStore.among(settings.storage().checkpoints());
+        this.space = SpaceGauge.of(
+                List.of(settings.storage().checkpoints()), settings.storage().limits());
+    }
+
+    /** The behavior, for a dispatcher that may block. */
+    public static Behavior<GatewayCommand> create(NodeSettings settings) {
+        return Behaviors.setup(context -> new CodeReceiver(settings, Lines.get(context.getSystem())).receive());
+    }
+
+    private Behavior<GatewayCommand> receive() {
+        return Behaviors.receive(GatewayCommand.class)
+                .onMessage(
+                        GatewayCommand.OfferCode.class,
+                        offer -> answer(
+                                offer.replyTo(), () -> new ClientReply.CodeWanted(store.lacking(offer.hashes()))))
+                .onMessage(GatewayCommand.StoreCode.class, sent -> answer(sent.replyTo(), () -> take(sent.part())))
+                .build();
+    }
+
+    private ClientReply take(CodeStore.Part part) throws IOException {
+        return space.isAtLeast(SpaceLevel.NO_ADMISSION)
+                ? new ClientReply.Refused(space.refusal())
+                : new ClientReply.PartTaken(store.take(part));
+    }
+
+    private Behavior<GatewayCommand> answer(ActorRef<ClientReply> client, Callable<ClientReply> reply) {
+        try {
+            lines.send(
+                    client,
+                    allowed
+                            ? reply.call()
+                            : new ClientReply.Refused(
+                                    "the coordinator takes none; set akkord.allow-code = on for coordinators and workers"));
+        } catch (Exception e) {
+            lines.send(client, new ClientReply.Refused("it cannot be stored in " + store + ": " + e));
+        }
+        return Behaviors.same();
+    }
+}

@@ -1,0 +1,51 @@
+package io.akkord.core.graph;
+
+import io.akkord.core.packed.PackedReader;
+import io.akkord.core.packed.PackedWriter;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * What a graph says of the code of the program that submitted it. It stands in the first row of the operation table, which every
+ * worker gets before any task. Like a fingerprint it is a version, and no part of the graph's content.
+ *
+ * @param hash SHA-256 of the list of its jars, by which workers find them; empty if they were not sent
+ * @param hindrance why they were not sent, and what to do; else empty
+ * @param classes those of the submitted operations: a worker that has all of them needs nothing else
+ */
+public record ProgramCode(String hash, String hindrance, List<ClassVersion> classes) {
+
+    /** Of a program that sends no code. */
+    public static final ProgramCode NONE = new ProgramCode("", "", List.of());
+
+    /** A class as the program has it; the fingerprint is 0 if it holds no operation. */
+    public record ClassVersion(String name, long fingerprint) {}
+
+    public ProgramCode {
+        classes = List.copyOf(classes);
+    }
+
+    /** The fingerprint of a class in the jars; 0 if it is not known without looking into them. */
+    public long fingerprintOf(String className) {
+        return classes.stream()
+                .filter(each -> each.name().equals(className))
+                .mapToLong(ClassVersion::fingerprint)
+                .findFirst()
+                .orElse(0);
+    }
+
+    void writeTo(PackedWriter out) {
+        out.text(hash).text(hindrance).unsigned(classes.size());
+        classes.forEach(each -> out.text(each.name()).fixedLong(each.fingerprint()));
+    }
+
+    static ProgramCode read(PackedReader in) {
+        String hash = in.text();
+        String hindrance = in.text();
+        List<ClassVersion> classes = new ArrayList<>();
+        for (int left = in.unsignedInt(); left > 0; left--) {
+            classes.add(new ClassVersion(in.text(), in.fixedLong()));
+        }
+        return new ProgramCode(hash, hindrance, classes);
+    }
+}

@@ -1,0 +1,159 @@
+package io.akkord.execution.code;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.regex.Pattern;
+
+/**
+ * A directory of {@link CodeFile}s. A file gets its name only when it is whole, durable, and has the hash that the name says. Safe
+ * for use by several threads and processes.
+ */
+public final class CodeStore {
+
+    /** Bytes of each part of a file but the last. */
+    public static final int PART_BYTES = 128 * 1024;
+
+    /** The answer to a part of a file that is there. */
+    public static final int WHOLE = Integer.MAX_VALUE;
+
+    private static final Pattern HASH = Pattern.compile("[0-9a-f]{64}");
+    private static final Duration ABANDONED = Duration.ofDays(1);
+
+    /**
+     * A piece of a file on its way.
+     *
+     * @param upload tells apart those who send the same file at the same time
+     */
+    public record Part(String hash, long upload, int index, boolean last, byte[] bytes) {}
+
+    private final Path directory;
+
+    /** The directory is made with the first file. */
+    public CodeStore(Path directory) {
+        this.directory = directory.toAbsolutePath().normalize();
+    }
+
+    /** The one of a cluster, among its stored results: no graph has a name that begins with a dot. */
+    public static CodeStore among(Path checkpoints) {
+        return new CodeStore(checkpoints.resolve(".code"));
+    }
+
+    boolean has(String hash) {
+        return HASH.matcher(hash).matches() && Files.isRegularFile(directory.resolve(hash));
+    }
+
+    /** Those of the files that are not here. The others get the present time, which tells people what is in use. */
+    public List<String> lacking(List<String> hashes) {
+        hashes.stream()
+                .filter(this::has)
+                .forEach(hash -> directory.resolve(hash).toFile().setLastModified(System.currentTimeMillis()));
+        return hashes.stream().filter(hash -> !has(hash)).toList();
+    }
+
+    /** Takes a part, also a second time; the index of the one that is wanted next, or {@link #WHOLE}. */
+    public int take(Part part) throws IOException {
+        Path growing = unfinished(part.hash(), Long.toHexString(part.upload()));
+        if (has(part.hash())) {
+            Files.deleteIfExists(growing);
+            return WHOLE;
+        }
+        int there = (int) (growing.toFile().length() / PART_BYTES);
+        if (part.index() < 0 || part.index() > there) {
+            return there;
+        }
+        if (part.index() == 0) {
+            prepare();
+        }
+        try (RandomAccessFile file = new RandomAccessFile(growing.toFile(), "rw")) {
+            file.seek((long) part.index() * PART_BYTES);
+            file.write(part.bytes());
+        }
+        if (part.last() && !finish(growing, part.hash())) {
+            throw new IOException("what arrived does not have the hash " + part.hash()
+                    + "; if the file has changed since the program began, start the program again");
+        }
+        return part.last() ? WHOLE : part.index() + 1;
+    }
+
+    /** The file with this hash, checked; copied from another store if it is missing here, or damaged. */
+    Path obtain(String hash, CodeStore from) throws IOException {
+        Path file = file(hash);
+        if (has(hash) && CodeFile.of(file).hash().equals(hash)) {
+            return file;
+        }
+        if (!from.has(hash)) {
+            throw new IOException(from.file(hash) + " is missing; start the program again, which sends it");
+        }
+        prepare();
+        if (!finish(
+                Files.copy(from.file(hash), unfinished(hash, UUID.randomUUID().toString())), hash)) {
+            throw new IOException(
+                    from.file(hash) + " is damaged; delete it and start the program again, which sends it");
+        }
+        return file;
+    }
+
+    /** Makes the directory, and deletes what writers that died have left. */
+    private void prepare() throws IOException {
+        make(directory);
+        long before = System.currentTimeMillis() - ABANDONED.toMillis();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "[0-9a-f]".repeat(64) + ".*.part")) {
+            for (Path file : files) {
+                if (file.toFile().lastModified() < before) {
+                    Files.deleteIfExists(file);
+                }
+            }
+        }
+    }
+
+    private static void make(Path folder) throws IOException {
+        Path above = folder.getParent();
+        if (above != null && !Files.isDirectory(folder)) {
+            make(above);
+            Files.createDirectories(folder);
+            sync(above);
+        }
+    }
+
+    /** Gives a file its name; deletes it and answers false if it has another hash. */
+    private boolean finish(Path written, String hash) throws IOException {
+        if (!CodeFile.of(written).hash().equals(hash)) {
+            Files.delete(written);
+            return false;
+        }
+        sync(written);
+        Files.move(written, file(hash), StandardCopyOption.ATOMIC_MOVE);
+        sync(directory);
+        return true;
+    }
+
+    private static void sync(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path)) {
+            channel.force(true);
+        }
+    }
+
+    private Path unfinished(String hash, String writer) throws IOException {
+        return file(hash).resolveSibling(hash + "." + writer + ".part");
+    }
+
+    private Path file(String hash) throws IOException {
+        if (!HASH.matcher(hash).matches()) {
+            throw new IOException("\"" + hash + "\" is no SHA-256 of 64 hexadecimal digits");
+        }
+        return directory.resolve(hash);
+    }
+
+    @Override
+    public String toString() {
+        return directory.toString();
+    }
+}

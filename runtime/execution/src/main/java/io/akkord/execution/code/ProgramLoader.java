@@ -1,0 +1,104 @@
+package io.akkord.execution.code;
+
+import io.akkord.execution.allow.AllowList;
+import io.akkord.execution.operation.OperationMissingException;
+import io.akkord.execution.operation.OperationResolver;
+import io.akkord.execution.value.ValueCodec;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Enumeration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The classes of one program on a worker. Its jars come before the worker's own, but for the JDK and what is {@link Provided}. They
+ * are fetched by the first thread that needs them: making a loader waits for no disk. Safe for use by several threads.
+ */
+final class ProgramLoader extends URLClassLoader {
+
+    static {
+        registerAsParallelCapable();
+    }
+
+    private final String hash;
+    private final CodeStore shared;
+    private final CodeStore kept;
+    private final Object fetching = new Object();
+    private volatile boolean fetched;
+
+    /** Code that runs can call anything: a list would forbid it nothing. */
+    final ValueCodec codec = new ValueCodec(AllowList.everything(), this);
+
+    final OperationResolver resolver = new OperationResolver(AllowList.everything(), this, codec);
+
+    ProgramLoader(String hash, CodeStore shared, CodeStore kept, ClassLoader worker) {
+        super(new URL[0], worker);
+        this.hash = hash;
+        this.shared = shared;
+        this.kept = kept;
+    }
+
+    /** All jars or none: a class of one that is missing would be taken from the next. Tried again after a failure. */
+    void fetch() {
+        if (fetched) {
+            return;
+        }
+        synchronized (fetching) {
+            if (!fetched) {
+                jars().forEach(this::addURL);
+                fetched = true;
+            }
+        }
+    }
+
+    private List<URL> jars() {
+        try {
+            List<URL> jars = new ArrayList<>();
+            for (String jar : Files.readAllLines(kept.obtain(hash, shared))) {
+                jars.add(kept.obtain(jar, shared).toUri().toURL());
+            }
+            return jars;
+        } catch (IOException e) {
+            throw new OperationMissingException("the program's code cannot be brought to " + kept + ": " + e, e);
+        }
+    }
+
+    @Override
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+        fetch();
+        synchronized (getClassLoadingLock(name)) {
+            Class<?> loaded = findLoadedClass(name);
+            if (loaded != null) {
+                return loaded;
+            }
+            try {
+                return (Provided.isClass(name) ? getParent() : getPlatformClassLoader()).loadClass(name);
+            } catch (ClassNotFoundException notProvided) {
+                return findResource(name.replace('.', '/') + ".class") == null
+                        ? getParent().loadClass(name)
+                        : findClass(name);
+            }
+        }
+    }
+
+    @Override
+    public @Nullable URL getResource(String name) {
+        fetch();
+        URL own = Provided.isResource(name) ? null : findResource(name);
+        return own == null ? super.getResource(name) : own;
+    }
+
+    @Override
+    public Enumeration<URL> getResources(String name) throws IOException {
+        fetch();
+        List<URL> all = Collections.list(findResources(name));
+        all.addAll(
+                Provided.isResource(name) ? 0 : all.size(),
+                Collections.list(getParent().getResources(name)));
+        return Collections.enumeration(all);
+    }
+}

@@ -1,0 +1,39 @@
+package io.akkord.execution.code;
+
+import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.ProgramCode;
+import io.akkord.execution.operation.OperationMissingException;
+import io.akkord.execution.operation.ResolvedOperation;
+import io.akkord.execution.value.ValueCodec;
+
+/** The classes that were sent with a graph. */
+record SentCode(ProgramCode program, ProgramLoader loader) implements GraphCode {
+
+    @Override
+    public ValueCodec codec() {
+        return loader.codec;
+    }
+
+    /** Here is compared what {@link #presentFingerprint} does not know. */
+    @Override
+    public ResolvedOperation resolve(OperationSpec spec) {
+        loader.fetch();
+        loader.resolver.verify(spec).ifPresent(difference -> {
+            throw new OperationMissingException(
+                    difference
+                            + ". A graph keeps the code that was sent with its first tasks; submit other code as another graph");
+        });
+        return loader.resolver.resolve(spec);
+    }
+
+    /** Asked under the worker's lock, where nobody waits for jars. */
+    @Override
+    public long presentFingerprint(OperationSpec spec) {
+        return program.fingerprintOf(spec.className());
+    }
+
+    @Override
+    public void enter() {
+        Thread.currentThread().setContextClassLoader(loader);
+    }
+}

@@ -1,0 +1,100 @@
+package io.akkord.execution.code;
+
+import io.akkord.core.graph.ProgramCode;
+import io.akkord.execution.allow.AllowList;
+import io.akkord.execution.operation.OperationResolver;
+import io.akkord.execution.value.ValueCodec;
+import java.lang.ref.WeakReference;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the classes for each graph of a worker: its own if it has those of the submitted operations, else those that were sent.
+ * Graphs of one program share a class loader. Safe for use by several threads.
+ */
+public final class WorkerCode {
+
+    /** So many programs stay loaded and compiled when they have no graph here. */
+    private static final int WARM = 8;
+
+    /**
+     * Where a worker gets code from.
+     *
+     * @param shared that of the cluster
+     * @param kept its own copies
+     */
+    public record Stores(CodeStore shared, CodeStore kept) {}
+
+    private final AllowList allowed;
+    private final ClassLoader classPath;
+    private final @Nullable Stores stores;
+    private final InstalledCode installed;
+
+    /** Weak, so that a program keeps its loader for as long as there is any object of it, and no longer. */
+    private final Map<String, WeakReference<ProgramLoader>> loaders = new HashMap<>();
+
+    private final Deque<ProgramLoader> warm = new ArrayDeque<>();
+    private final Set<String> found = new HashSet<>();
+
+    /** @param stores null for a worker that takes no code */
+    public WorkerCode(AllowList allowed, ClassLoader classPath, @Nullable Stores stores) {
+        this.allowed = allowed;
+        this.classPath = classPath;
+        this.stores = stores;
+        ValueCodec codec = new ValueCodec(allowed, classPath);
+        this.installed = new InstalledCode(new OperationResolver(allowed, classPath, codec), codec, "");
+    }
+
+    /** The classes for a graph of this program; reads no jar that was sent. */
+    public synchronized GraphCode of(ProgramCode program) {
+        if (program.classes().stream().allMatch(each -> isInstalled(each.name()))) {
+            return installed;
+        }
+        if (program.hash().isEmpty()) {
+            return installed.because("The program's code was not sent: " + program.hindrance());
+        }
+        if (stores == null) {
+            return installed.because(
+                    "The program has sent its code, which this worker takes with akkord.allow-code = on");
+        }
+        ProgramLoader loader = loader(program.hash(), stores);
+        return loader != null
+                ? new SentCode(program, loader)
+                : installed.because(
+                        "The program has sent its code, but " + program.hash() + " is not in " + stores.shared()
+                                + "; give all nodes the same akkord.storage.checkpoints (on one machine: the same --directory)");
+    }
+
+    private boolean isInstalled(String name) {
+        if (!found.contains(name)
+                && allowed.mayLoad(name)
+                && classPath.getResource(name.replace('.', '/') + ".class") != null) {
+            found.add(name);
+        }
+        return found.contains(name);
+    }
+
+    private @Nullable ProgramLoader loader(String hash, Stores from) {
+        WeakReference<ProgramLoader> known = loaders.get(hash);
+        ProgramLoader loader = known == null ? null : known.get();
+        if (loader == null) {
+            if (!from.kept().has(hash) && !from.shared().has(hash)) {
+                return null;
+            }
+            loader = new ProgramLoader(hash, from.shared(), from.kept(), classPath);
+            loaders.values().removeIf(each -> each.get() == null);
+            loaders.put(hash, new WeakReference<>(loader));
+        }
+        warm.remove(loader);
+        warm.addFirst(loader);
+        if (warm.size() > WARM) {
+            warm.removeLast();
+        }
+        return loader;
+    }
+}

@@ -1,0 +1,151 @@
+package io.akkord.execution.code;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.akkord.api.Task;
+import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.ProgramCode;
+import io.akkord.execution.allow.AllowList;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.Set;
+import java.util.jar.Attributes;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** From a program's class loader to a worker's. */
+class WorkerCodeTest {
+    @TempDir
+    Path directory;
+
+    private static final OperationSpec ANSWER =
+            new OperationSpec(OperationSpec.Kind.CALL, "Steps", "answer", "()I", 6, new byte[0], 0, false, new int[0]);
+
+    @Test
+    void aProgramsLibraryComesBeforeTheWorkersAndAkkordDoesNot() throws Throwable {
+        Path old = compiled(1);
+        Files.delete(old.resolve("Steps.class"));
+        WorkerCode worker = worker(old);
+        ProgramCode program = sent(compiled(2));
+        ClassLoader loader = ((SentCode) worker.of(program)).loader();
+
+        assertThat(loader.loadClass("Steps").getMethod("answer").invoke(null)).isEqualTo(2);
+        assertThat(loader.getResourceAsStream("version.txt")).hasContent("2");
+        assertThat(loader.loadClass(Task.class.getName())).isSameAs(Task.class);
+        assertThat(((SentCode) worker.of(program)).loader()).isSameAs(loader);
+    }
+
+    @Test
+    void aWorkerThatHasTheOperationsUsesNothingThatWasSent() throws IOException {
+        WorkerCode worker = worker(compiled(1));
+        assertThat(worker.of(sent(compiled(2)))).isSameAs(worker.of(ProgramCode.NONE));
+    }
+
+    @Test
+    void anOperationOfOtherCodeThanWasSentDoesNotRun() throws IOException {
+        GraphCode code = worker().of(sent(compiled(1)));
+        assertThatThrownBy(() -> code.resolve(ANSWER.withFingerprint(5)))
+                .hasMessageContaining("submit other code as another graph");
+    }
+
+    @Test
+    void aTaskWhoseCodeDidNotComeSaysWhy() throws IOException {
+        ProgramCode program = sent(compiled(1));
+        WorkerCode closed = new WorkerCode(AllowList.of(List.of()), loader(), null);
+        assertThatThrownBy(() -> closed.of(program).resolve(ANSWER)).hasMessageContaining("akkord.allow-code = on");
+        assertThatThrownBy(() -> worker().of(new ProgramCode("", "too large", program.classes()))
+                        .resolve(ANSWER))
+                .hasMessageContaining("was not sent: too large");
+        Files.delete(directory.resolve(".code").resolve(program.hash()));
+        assertThatThrownBy(() -> worker().of(program).resolve(ANSWER))
+                .hasMessageContaining("the same akkord.storage.checkpoints");
+    }
+
+    @Test
+    void aFolderThatIsCompiledAgainHasTheSameHash() throws IOException {
+        ProgramCode first = sent(compiled(1));
+        Path again = compiled(1);
+        Files.setLastModifiedTime(again.resolve("Steps.class"), FileTime.fromMillis(0));
+        Files.writeString(again.resolve(".hidden"), "stays here");
+        assertThat(sent(again)).isEqualTo(first);
+    }
+
+    @Test
+    void ofTheWorkingDirectoryOnlyClassesTravel() throws IOException {
+        Path folder = compiled(1);
+        Path jar = directory.resolve("packed.jar");
+        Files.copy(ClassFolder.pack(folder, folder).orElseThrow().content().open(), jar);
+        try (JarFile packed = new JarFile(jar.toFile())) {
+            assertThat(packed.stream().map(JarEntry::getName)).containsExactly("Library.class", "Steps.class");
+        }
+    }
+
+    @Test
+    void whatAManifestNamesTravelsAndIsNotLookedForOnTheWorker() throws IOException {
+        Path folder = compiled(1);
+        Manifest manifest = new Manifest();
+        manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+        manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, "missing.jar " + folder.toUri());
+        Path jar = directory.resolve("start.jar");
+        new JarOutputStream(Files.newOutputStream(jar), manifest).close();
+        ProgramCode program = sent(jar);
+        Files.writeString(folder.resolve("version.txt"), "changed");
+
+        assertThat(((SentCode) worker().of(program)).loader().getResourceAsStream("version.txt"))
+                .hasContent("1");
+    }
+
+    @Test
+    void aLoaderThatDoesNotListItsJarsIsNamed() {
+        assertThatThrownBy(() -> ProgramFiles.of(new ProgramOrigin(new ClassLoader(null) {}, Set.of())))
+                .hasMessageContaining("WorkerCodeTest$1 does not say where its classes are");
+    }
+
+    private WorkerCode worker(Path... classPath) throws IOException {
+        return new WorkerCode(
+                AllowList.everything(),
+                loader(classPath),
+                new WorkerCode.Stores(CodeStore.among(directory), new CodeStore(directory.resolve("kept"))));
+    }
+
+    private ProgramCode sent(Path entry) throws IOException {
+        List<CodeFile> files = ProgramFiles.of(new ProgramOrigin(loader(entry), Set.of()));
+        for (CodeFile file : files) {
+            CodeStoreTest.send(file, CodeStore.among(directory));
+        }
+        return new ProgramCode(
+                files.get(files.size() - 1).hash(), "", List.of(new ProgramCode.ClassVersion("Steps", 0)));
+    }
+
+    private static ClassLoader loader(Path... entries) throws IOException {
+        URL[] urls = new URL[entries.length];
+        for (int i = 0; i < urls.length; i++) {
+            urls[i] = entries[i].toUri().toURL();
+        }
+        return new URLClassLoader(ProgramFiles.OVER_AKKORD, urls, Task.class.getClassLoader());
+    }
+
+    private Path compiled(int version) throws IOException {
+        Path folder = Files.createDirectories(directory.resolve("version " + version));
+        Files.writeString(folder.resolve("version.txt"), Integer.toString(version));
+        Path source = Files.writeString(
+                folder.resolve("Steps.java"),
+                "public class Steps { public static int answer() { return Library.version(); } }"
+                        + " class Library { static int version() { return " + version + "; } }");
+        assertThat(ToolProvider.getSystemJavaCompiler()
+                        .run(null, null, null, "-cp", folder.toString(), source.toString()))
+                .isZero();
+        return folder;
+    }
+}
