@@ -27,6 +27,7 @@
     <module>cluster-config/cli</module>
     <module>cluster-config/testkit</module>
     <module>cluster-config</module>
+    <module>cluster-config/client</module>
     <module>samples/examples</module>
     <module>samples/benchmarks</module>
     <module>samples/chaos</module>

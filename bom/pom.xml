@@ -92,6 +92,11 @@
       </dependency>
       <dependency>
         <groupId>io.akkord</groupId>
+        <artifactId>akkord-client</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.akkord</groupId>
         <artifactId>akkord-cluster-config</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -9,6 +9,7 @@ import io.akkord.cluster.node.AkkordExtension;
 import io.akkord.cluster.node.AkkordNode;
 import io.akkord.cluster.node.ClusterClient;
 import io.akkord.cluster.node.OwningSession;
+import io.akkord.cluster.settings.ClientArtifact;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.cluster.settings.JacksonVersion;
 import io.akkord.execution.inline.InlineSession;
@@ -64,6 +65,7 @@ public final class Akkord {
     }
 
     private static Session local(Config config) {
+        ClientArtifact.refuse("Akkord.local()");
         AkkordNode node = AkkordNode.startLocal(config);
         return new OwningSession(node::akkord, node::close);
     }
@@ -79,6 +81,7 @@ public final class Akkord {
      */
     public static Session get(ActorSystem<?> system) {
         begin(CALLERS.getCallerClass());
+        ClientArtifact.refuse("Akkord.get(system)");
         AkkordExtension extension = AkkordExtension.get(system);
         return new OwningSession(() -> extension.access().session(), () -> {});
     }

@@ -84,6 +84,22 @@ final class UserProject {
                 .toList();
     }
 
+    /** Bytes of all libraries, with the modules of this build packed as jars. */
+    long bytes() throws IOException {
+        long sum = 0;
+        for (String entry : classPath.split(":")) {
+            Path jar = Path.of(entry);
+            if (Files.isDirectory(jar)) {
+                jar = directory.resolve("module.jar");
+                java.util.spi.ToolProvider.findFirst("jar")
+                        .orElseThrow()
+                        .run(System.out, System.err, "cf", jar.toString(), "-C", entry, ".");
+            }
+            sum += Files.size(jar);
+        }
+        return sum;
+    }
+
     /** Compiles the project and runs its class {@code example.Program}. */
     Run run(String... arguments) throws Exception {
         Path classes = Files.createDirectories(directory.resolve("classes"));

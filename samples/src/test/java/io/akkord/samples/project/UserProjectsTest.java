@@ -2,9 +2,12 @@ package io.akkord.samples.project;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.akkord.cluster.process.JvmFlags;
+import io.akkord.cluster.process.NodeProcess;
 import io.akkord.samples.project.UserProject.Run;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +32,23 @@ final class UserProjectsTest {
         Run run = UserProject.resolve("plain", directory)
                 .runFromSource("-Dakkord.array.native=false", "-Dakkord.image.kernel=java");
         assertThat(run.out()).as(run.err()).isEqualTo("Word[text=hello, length=5]\n");
+    }
+
+    @Test
+    void aSmallClientRunsCodeThatNoWorkerHas() throws Exception {
+        UserProject project = UserProject.resolve("client", directory);
+        assertThat(project.bytes()).isLessThan(25L << 20);
+        List<String> arguments =
+                List.of("--role=coordinator,worker", "--port=0", "--directory=" + directory.resolve("node"));
+
+        try (NodeProcess node = NodeProcess.start("node", directory.resolve("node.log"), JvmFlags.QUICK, arguments)) {
+            Run run = project.run(node.awaitReady().address().toString());
+
+            assertThat(run.out())
+                    .as(run.err())
+                    .startsWith("500000\nWord[text=hello]\nas planned\nAkkord.local() starts a node");
+            assertThat(run.err().lines()).allMatch(line -> line.startsWith(NO_LOGGING));
+        }
     }
 
     @Test

@@ -132,6 +132,7 @@ public final class ConfigLayers {
         return user.withFallback(set(SettingTable.ROLES.path(), new ArrayList<>(roles)))
                 .withFallback(forThisProcessor())
                 .withFallback(withoutJacksonModules())
+                .withFallback(ClientArtifact.settings())
                 .withFallback(below)
                 .withFallback(ConfigFactory.defaultReferenceUnresolved())
                 .resolve();

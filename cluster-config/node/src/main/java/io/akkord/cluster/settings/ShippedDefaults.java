@@ -19,6 +19,8 @@ final class ShippedDefaults {
             "akka.actor.serializers.akkord-journal",
             "jdbc-journal");
 
+    private static final List<String> OF_NODES = List.of("akka.cluster", "akka.persistence", "jdbc-journal");
+
     private ShippedDefaults() {}
 
     /**
@@ -28,7 +30,7 @@ final class ShippedDefaults {
      */
     static void requireComplete(Config reference) {
         for (String part : PARTS) {
-            if (!reference.hasPathOrNull(part)) {
+            if (!reference.hasPathOrNull(part) && !(ClientArtifact.IS_ALONE && OF_NODES.contains(part))) {
                 throw new SettingsException(
                         "the defaults of " + part + " are not on the class path. Probably this program's"
                                 + " jar was put together from others and kept only one reference.conf: it needs all of them, one"
