@@ -66,8 +66,7 @@ class WaitingTasksTest {
             }
         }
         BLOCKED.drainPermits();
-        RUNS.set(0);
-        TRIES.set(0);
+RUNS.set(0);
     }
 
     private static void everywhere(Consumer<Session> check) {
@@ -234,9 +233,8 @@ class WaitingTasksTest {
 
     @Test
     void tasksThatWereCalledForAndReturnedAreExplainedLikeOthers() {
-        ClusterSession session = (ClusterSession) node.akkord();
-        session.compute("explained", Task.call(() -> inside(Task.literal(1).flatMap(GrowingGraphsTest::taken))));
-        assertThat(Results.await(session.explain(new GraphId("explained"), "one"))
+        node.akkord().compute("explained", Task.call(() -> inside(Task.literal(1).flatMap(GrowingGraphsTest::taken))));
+        assertThat(Results.await(node.access().explain(new GraphId("explained"), "one"))
                         .task())
                 .isEqualTo(2);
     }

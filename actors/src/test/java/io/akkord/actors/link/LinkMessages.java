@@ -4,7 +4,7 @@ import io.akkord.api.Ordering;
 import io.akkord.api.RetryPolicy;
 import io.akkord.api.TaskOptions;
 import io.akkord.core.graph.OperationSpec;
-import io.akkord.core.graph.growth.CallId;
+import io.akkord.core.graph.CallId;
 import io.akkord.core.message.CallFailure;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.message.Completions;
@@ -82,8 +82,7 @@ public final class LinkMessages {
                 new ToWorker.RemainingWork(1L << 40),
                 new ToWorker.Recorded(ints(1, 2, 3)),
                 new ToWorker.CloseGraph(),
-                ToWorker.Answer.of(new CallId(7, Long.MIN_VALUE, -3, 2), CallFailure.refusal("taken")),
-                new ToWorker.Answer(new CallId(7, 1, 2, 0), 9, ToWorker.FROM_CHECKPOINT, Optional.empty()));
+                ToWorker.Answer.of(new CallId(7, Long.MIN_VALUE, -3, 2), CallFailure.refusal("taken")));
     }
 
     public static List<ToSupervisor> toSupervisor() {

@@ -1,6 +1,6 @@
 package io.akkord.persistence.schema;
 
-import io.akkord.core.graph.growth.CallId;
+import io.akkord.core.graph.CallId;
 import io.akkord.core.supervisor.event.GraphEvent;
 
 /** Version 1 of the facts about what bodies call for. Never change a field here: add a version beside it. */

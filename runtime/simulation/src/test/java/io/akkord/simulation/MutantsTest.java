@@ -58,7 +58,7 @@ class MutantsTest {
     }
 
     @Test
-    void thereAreFortySixBugsWithNamesOfTheirOwn() {
-        assertThat(MutantCatalogue.all()).extracting(Mutant::name).hasSize(46).doesNotHaveDuplicates();
+    void thereAreFortySevenBugsWithNamesOfTheirOwn() {
+        assertThat(MutantCatalogue.all()).extracting(Mutant::name).hasSize(47).doesNotHaveDuplicates();
     }
 }

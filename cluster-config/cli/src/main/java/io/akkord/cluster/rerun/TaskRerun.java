@@ -5,7 +5,7 @@ import io.akkord.api.GraphId;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.GraphLife;
 import io.akkord.core.graph.OperationSpec;
-import io.akkord.core.graph.growth.CallId;
+import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.call.BodySession;

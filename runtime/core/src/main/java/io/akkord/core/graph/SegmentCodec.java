@@ -21,7 +21,7 @@ public final class SegmentCodec {
     private static final int VERSION = 5;
 
     /** A segment is written in the oldest version that knows all that it uses: its digest is still the same. */
-    static final int WITHOUT_RETRY_TYPES = 4;
+    static final int WITHOUT_PROGRAM_AND_TYPES = 4;
 
     private static final int WITHOUT_GROWTH = 3;
 
@@ -54,7 +54,7 @@ public final class SegmentCodec {
             return VERSION;
         }
         if (segment.operationTable().stream().anyMatch(row -> row.kind() == OperationSpec.Kind.GROW)) {
-            return WITHOUT_RETRY_TYPES;
+            return WITHOUT_PROGRAM_AND_TYPES;
         }
         return segment.optionsTable().stream().anyMatch(TaskOptions::effect) ? WITHOUT_GROWTH : WITHOUT_EFFECTS;
     }

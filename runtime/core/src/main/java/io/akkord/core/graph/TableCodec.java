@@ -120,7 +120,7 @@ public final class TableCodec {
 
     private static RetryPolicy readRetry(PackedReader in, int version) {
         int first = in.unsignedInt();
-        boolean byType = first == BY_TYPE && version > SegmentCodec.WITHOUT_RETRY_TYPES;
+        boolean byType = first == BY_TYPE && version > SegmentCodec.WITHOUT_PROGRAM_AND_TYPES;
         List<String> only = byType ? SegmentCodec.readList(in, PackedReader::text) : List.of();
         List<String> except = byType ? SegmentCodec.readList(in, PackedReader::text) : List.of();
         return new RetryPolicy(

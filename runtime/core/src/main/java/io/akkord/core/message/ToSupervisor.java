@@ -1,6 +1,6 @@
 package io.akkord.core.message;
 
-import io.akkord.core.graph.growth.CallId;
+import io.akkord.core.graph.CallId;
 import java.util.List;
 
 /**

@@ -3,8 +3,8 @@ package io.akkord.core.message;
 import io.akkord.api.Ordering;
 import io.akkord.api.TaskOptions;
 import io.akkord.core.graph.OperationSpec;
-import io.akkord.core.graph.growth.CallId;
-import io.akkord.core.graph.growth.CallTable;
+import io.akkord.core.graph.CallId;
+
 import java.util.List;
 import java.util.Optional;
 
@@ -142,7 +142,7 @@ public sealed interface ToWorker
     record Answer(CallId call, int result, int source, Optional<CallFailure> failure) implements ToWorker {
 
         public static Answer of(CallId call, CallFailure failure) {
-            return new Answer(call, CallTable.NONE, FROM_JOURNAL, Optional.of(failure));
+            return new Answer(call, -1, FROM_JOURNAL, Optional.of(failure));
         }
     }
 }

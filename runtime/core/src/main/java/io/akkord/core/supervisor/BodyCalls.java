@@ -1,6 +1,6 @@
 package io.akkord.core.supervisor;
 
-import io.akkord.core.graph.growth.CallId;
+import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.message.CallFailure;
 import io.akkord.core.message.ToSupervisor;

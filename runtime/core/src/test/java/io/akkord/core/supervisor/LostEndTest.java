@@ -1,5 +1,7 @@
 package io.akkord.core.supervisor;
 
+import io.akkord.core.graph.CallId;
+import io.akkord.core.message.ToSupervisor;
 import static io.akkord.core.message.Completions.INLINE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -69,5 +71,18 @@ class LostEndTest {
             assertThat(status.message().orElse("")).contains("submit it again under another name");
         });
         assertThat(bench.sent("a", ToWorker.CloseGraph.class)).hasSize(1);
+    }
+
+    @Test
+    void aGraphEndsIfABodyCallsForTasksWhoseNumbersOthersMayHaveHad() {
+        bench.submit(NONE, NONE);
+        bench.join("a");
+        int kept = bench.journal.size();
+        bench.crash();
+        bench.crash(kept);
+        assertThat(bench.view().isEnded()).as("nobody has called").isFalse();
+        bench.scheduler.received(bench.number("a"), new ToSupervisor.Called(new CallId(0, 1, 2, 0), 1, new byte[0]));
+        bench.scheduler.decide(0, 0);
+        assertThat(bench.view().outcome()).isEqualTo(GraphStatus.State.CANCELLED);
     }
 }

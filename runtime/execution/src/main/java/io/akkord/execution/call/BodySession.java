@@ -17,7 +17,7 @@ import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.compiler.GraphCompiler;
-import io.akkord.core.graph.growth.CallId;
+import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.growth.Growth;
 import io.akkord.execution.operation.OperationEncoder;
 import io.akkord.execution.value.ValueCodec;

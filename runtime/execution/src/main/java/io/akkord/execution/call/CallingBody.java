@@ -2,7 +2,7 @@ package io.akkord.execution.call;
 
 import io.akkord.api.AkkordException;
 import io.akkord.api.Session;
-import io.akkord.core.graph.growth.CallId;
+import io.akkord.core.graph.CallId;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.worker.state.BodyWait;
 import io.akkord.core.worker.state.TaskRow;

@@ -3,7 +3,7 @@ package io.akkord.simulation.check;
 import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.api.GraphStatus;
-import io.akkord.core.graph.growth.CallId;
+import io.akkord.core.graph.CallId;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.event.GraphEvent;

@@ -1,6 +1,6 @@
 package io.akkord.simulation.cluster;
 
-import io.akkord.core.graph.growth.CallId;
+import io.akkord.core.graph.CallId;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.worker.state.BodyWait;
 import io.akkord.core.worker.state.TaskRow;

@@ -39,7 +39,8 @@ final class ReportMutants {
                         message -> message instanceof Inventory all && all.held().length == 0
                                 ? new Inventory(new int[] {0}, new long[] {8}, all.active(), all.attempts())
                                 : message),
-                reports("lost-failure", "failures are not reported", without(ToSupervisor.Failed.class)),
+                reports("lost-call", "the supervisor is not told who waits", without(ToSupervisor.Called.class)),
+reports("lost-failure", "failures are not reported", without(ToSupervisor.Failed.class)),
                 reports(
                         "lost-unavailable",
                         "inputs that cannot be had are not reported",

@@ -1,5 +1,6 @@
 package io.akkord.core.graph.growth;
 
+import io.akkord.core.graph.CallId;
 import io.akkord.core.collection.IntColumn;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,5 +1,6 @@
 package io.akkord.core.graph.growth;
 
+import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.OperationSpec;

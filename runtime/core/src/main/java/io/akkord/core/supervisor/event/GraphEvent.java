@@ -2,7 +2,7 @@ package io.akkord.core.supervisor.event;
 
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
-import io.akkord.core.graph.growth.CallId;
+import io.akkord.core.graph.CallId;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.Failure;
 import java.util.List;

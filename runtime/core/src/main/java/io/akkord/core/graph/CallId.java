@@ -1,4 +1,4 @@
-package io.akkord.core.graph.growth;
+package io.akkord.core.graph;
 
 /**
  * Names what a body has asked its own graph to compute. It is the same in every try that asks for the same, on whatever worker.
