@@ -44,11 +44,10 @@
       <groupId>org.iq80.leveldb</groupId>
       <artifactId>leveldb</artifactId>
     </dependency>
-    <!-- Looked for by the one before: the native LevelDB compresses what it writes. -->
+    <!-- Also looked for by the one before: the native LevelDB compresses what it writes. -->
     <dependency>
       <groupId>org.iq80.snappy</groupId>
       <artifactId>snappy</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>com.lightbend.akka</groupId>

@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.iq80.snappy.CorruptionException;
+import org.iq80.snappy.Snappy;
 
 /**
  * A sorted table of LevelDB: blocks of entries, a block that indexes them by their last keys, and a footer of 48 bytes
@@ -41,7 +43,7 @@ final class TableFile {
         TableFile table = new TableFile(file.getFileName().toString(), bytes);
         try {
             table.readIndex();
-        } catch (BufferUnderflowException | IllegalArgumentException e) {
+        } catch (BufferUnderflowException | IllegalArgumentException | CorruptionException e) {
             table.damage(Math.max(0, bytes.limit() - FOOTER), "the index cannot be read");
         }
         table.checkBlocks();
@@ -92,8 +94,7 @@ final class TableFile {
         if (bytes.getInt(at + length + 1) != MaskedCrc.of(bytes, at, length + 1)) {
             return Optional.empty();
         }
-        ByteBuffer packed = bytes.duplicate().position(at).limit(at + length);
-        ByteBuffer plain = bytes.get(at + length) == SNAPPY ? Snappy.unpack(packed) : packed.slice();
+        ByteBuffer plain = bytes.get(at + length) == SNAPPY ? ByteBuffer.wrap(Snappy.uncompress(bytes.array(), at, length)) : bytes.slice(at, length);
         return Optional.of(plain.order(ByteOrder.LITTLE_ENDIAN));
     }
 

@@ -3,7 +3,7 @@ package io.akkord.persistence.leveldb.file;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 
-/** LEB128 numbers, as LevelDB and Snappy write lengths. */
+/** LEB128 numbers, as LevelDB writes lengths. */
 final class Varints {
 
     private Varints() {}
