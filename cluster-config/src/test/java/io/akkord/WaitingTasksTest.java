@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.typesafe.config.ConfigFactory;
-import io.akkord.actors.client.ClusterSession;
 import io.akkord.api.EffectToken;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
@@ -66,7 +65,7 @@ class WaitingTasksTest {
             }
         }
         BLOCKED.drainPermits();
-RUNS.set(0);
+        RUNS.set(0);
     }
 
     private static void everywhere(Consumer<Session> check) {
@@ -233,7 +232,8 @@ RUNS.set(0);
 
     @Test
     void tasksThatWereCalledForAndReturnedAreExplainedLikeOthers() {
-        node.akkord().compute("explained", Task.call(() -> inside(Task.literal(1).flatMap(GrowingGraphsTest::taken))));
+        node.akkord()
+                .compute("explained", Task.call(() -> inside(Task.literal(1).flatMap(GrowingGraphsTest::taken))));
         assertThat(Results.await(node.access().explain(new GraphId("explained"), "one"))
                         .task())
                 .isEqualTo(2);

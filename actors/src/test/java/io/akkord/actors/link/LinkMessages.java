@@ -3,10 +3,10 @@ package io.akkord.actors.link;
 import io.akkord.api.Ordering;
 import io.akkord.api.RetryPolicy;
 import io.akkord.api.TaskOptions;
-import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.CallId;
-import io.akkord.core.message.CallFailure;
+import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
+import io.akkord.core.message.CallFailure;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.Failure;
 import io.akkord.core.message.ToPeer;
@@ -17,7 +17,6 @@ import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /** One sample of every message that travels on a link. */
 public final class LinkMessages {

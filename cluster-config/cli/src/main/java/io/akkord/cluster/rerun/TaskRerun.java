@@ -2,10 +2,10 @@ package io.akkord.cluster.rerun;
 
 import io.akkord.api.EffectToken;
 import io.akkord.api.GraphId;
+import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.GraphLife;
 import io.akkord.core.graph.OperationSpec;
-import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.call.BodySession;

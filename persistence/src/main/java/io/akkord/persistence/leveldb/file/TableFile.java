@@ -94,7 +94,9 @@ final class TableFile {
         if (bytes.getInt(at + length + 1) != MaskedCrc.of(bytes, at, length + 1)) {
             return Optional.empty();
         }
-        ByteBuffer plain = bytes.get(at + length) == SNAPPY ? ByteBuffer.wrap(Snappy.uncompress(bytes.array(), at, length)) : bytes.slice(at, length);
+        ByteBuffer plain = bytes.get(at + length) == SNAPPY
+                ? ByteBuffer.wrap(Snappy.uncompress(bytes.array(), at, length))
+                : bytes.slice(at, length);
         return Optional.of(plain.order(ByteOrder.LITTLE_ENDIAN));
     }
 

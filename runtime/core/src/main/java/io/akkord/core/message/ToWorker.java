@@ -2,9 +2,8 @@ package io.akkord.core.message;
 
 import io.akkord.api.Ordering;
 import io.akkord.api.TaskOptions;
-import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.CallId;
-
+import io.akkord.core.graph.OperationSpec;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,5 @@
 package io.akkord.core.supervisor;
 
-import io.akkord.core.graph.CallId;
-import io.akkord.core.message.ToSupervisor;
 import static io.akkord.core.message.Completions.INLINE;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -9,6 +7,8 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.TaskOptions;
+import io.akkord.core.graph.CallId;
+import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.event.GraphEvent;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package io.akkord.core.graph.growth;
 
-import io.akkord.core.graph.CallId;
 import io.akkord.core.collection.IntColumn;
+import io.akkord.core.graph.CallId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.akkord.core.supervisor.state;
 
-import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.CallId;
+import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
 import java.util.List;

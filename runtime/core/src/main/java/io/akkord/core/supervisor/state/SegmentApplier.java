@@ -1,9 +1,9 @@
 package io.akkord.core.supervisor.state;
 
+import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
-import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.growth.NextSegment;
 import io.akkord.core.supervisor.event.GraphEvent;
 

@@ -1,7 +1,7 @@
 package io.akkord.core.supervisor.state;
 
-import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.CallId;
+import io.akkord.core.graph.GraphSegment;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
