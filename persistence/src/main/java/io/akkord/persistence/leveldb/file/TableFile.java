@@ -94,10 +94,10 @@ final class TableFile {
         if (bytes.getInt(at + length + 1) != MaskedCrc.of(bytes, at, length + 1)) {
             return Optional.empty();
         }
-        ByteBuffer plain = bytes.get(at + length) == SNAPPY
-                ? ByteBuffer.wrap(Snappy.uncompress(bytes.array(), at, length))
-                : bytes.slice(at, length);
-        return Optional.of(plain.order(ByteOrder.LITTLE_ENDIAN));
+        byte[] stored = new byte[length];
+        bytes.get(at, stored);
+        byte[] plain = bytes.get(at + length) == SNAPPY ? Snappy.uncompress(stored, 0, length) : stored;
+        return Optional.of(ByteBuffer.wrap(plain).order(ByteOrder.LITTLE_ENDIAN));
     }
 
     private interface Step {
