@@ -236,6 +236,8 @@ public final class WorkerCore {
         settle();
         if (bodyEnds.ended(row, graphs.get(row.graph.id))) {
             row.state = TaskRow.State.WAITING;
+            // The loss of a result that the supervisor has not heard of would mean nothing to it.
+            unrecorded.report(row.graph);
             inputs.gone(row.graph, row, input);
             row.graph.dirty = true;
         }

@@ -75,7 +75,8 @@ public final class UnrecordedCompletions {
         }
     }
 
-    private void report(WorkerGraph graph) {
+    /** Reports what gathered, now. */
+    public void report(WorkerGraph graph) {
         graph.reportDue = false;
         for (Completions frame : graph.outbox.drain()) {
             port.toSupervisor(graph.id, new ToSupervisor.Completed(frame));
