@@ -19,7 +19,16 @@ class ContributionsTest {
         assertThat(line.getSubcommands()).containsKeys("demo", "run", "bench", "run-workflow", "chaos");
         assertThat(line.getSubcommands().get("run").getSubcommands())
                 .containsOnlyKeys(
-                        "large-image", "matmul", "words", "crawl", "search", "drill", "failover", "svd", "stats");
+                        "large-image",
+                        "matmul",
+                        "words",
+                        "crawl",
+                        "search",
+                        "nested",
+                        "drill",
+                        "failover",
+                        "svd",
+                        "stats");
         assertThat(line.getSubcommands().get("bench").getSubcommands())
                 .containsKeys(
                         "merge",

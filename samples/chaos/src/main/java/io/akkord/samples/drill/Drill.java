@@ -69,6 +69,7 @@ final class Drill {
     private final Tally tally = new Tally();
     private final SplittableRandom random;
     private final Deadline deadline;
+    private boolean submitted;
 
     /** @param work is given what its tasks do besides computing */
     Drill(Orders orders, Function<Trace, DrillWork> work, RunDirectory directory, Terminal terminal) {
@@ -89,9 +90,6 @@ final class Drill {
         Map<String, Object> outputs;
         try (ProcessCluster cluster = ProcessCluster.start(plan);
                 Progress progress = new Progress(terminal, "drill")) {
-            try (Session akkord = cluster.connect()) {
-                akkord.submit(graph.graph(), GraphOptions.DEFAULT.withId(directory.name()));
-            }
             boolean running = true;
             for (Iterator<Double> moments = moments().iterator(); running && moments.hasNext(); ) {
                 running = killAt(moments.next(), cluster, progress);
@@ -118,7 +116,12 @@ final class Drill {
         return random.doubles(orders.kills(), EARLIEST, LATEST).sorted().boxed().toList();
     }
 
+    /** The first session submits the graph, and watches it too: a short one could end while that is closed and another begins. */
     private GraphHandle<Map<String, Object>> attach(Session akkord) {
+        if (!submitted) {
+            submitted = true;
+            akkord.submit(graph.graph(), GraphOptions.DEFAULT.withId(directory.name()));
+        }
         return akkord.attach(new GraphId(directory.name()));
     }
 
