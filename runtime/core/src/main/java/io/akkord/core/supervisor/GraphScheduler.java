@@ -93,7 +93,8 @@ public final class GraphScheduler {
         this.quarantine = new Quarantine(state, recorder, reports, settings);
         this.leaving = new WorkerDrain(state, sessions, recorder);
         this.changedCode = new ChangedCode(state, sessions, recorder);
-        this.dispatcher = new Dispatcher(state, sessions, recorder, reports, stealing, changedCode, links, settings);
+        this.dispatcher =
+                new Dispatcher(state, sessions, recorder, reports, stealing, changedCode, links, List.of(), settings);
         this.speculation = new Speculation(state, sessions, dispatcher);
         this.calls = new BodyCalls(state, sessions, recorder, dispatcher);
         this.inbox = new Inbox(

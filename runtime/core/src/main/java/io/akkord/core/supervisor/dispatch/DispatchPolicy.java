@@ -15,6 +15,7 @@ import io.akkord.core.supervisor.state.TaskTable;
 final class DispatchPolicy implements StateWatcher {
 
     private final GraphView state;
+    private final Gate gate;
     final ExpectedCosts costs;
     final WorkLedger ledger;
     final MemoryPressure pressure;
@@ -32,7 +33,8 @@ final class DispatchPolicy implements StateWatcher {
 
     private boolean someUnqueued;
 
-    DispatchPolicy(GraphView state, SchedulerSettings settings) {
+    DispatchPolicy(GraphView state, SchedulerSettings settings, Gate gate) {
+        this.gate = gate;
         this.state = state;
         this.costs = new ExpectedCosts(state, settings);
         this.ledger = new WorkLedger(state, costs);
@@ -43,7 +45,9 @@ final class DispatchPolicy implements StateWatcher {
                 state,
                 ranks,
                 pressure,
-                task -> EffectInputs.is(state, task) || costs.runMicros(task) > settings.horizonMicros());
+                task -> EffectInputs.is(state, task)
+                        || gate.guards(task)
+                        || costs.runMicros(task) > settings.horizonMicros());
         this.byWorker = new WaitingTasks(state, order, ranks);
         this.bySet = new WaitingTasks(state, order, ranks);
         this.candidates = new LiveCandidates(state, settings, costs, ledger, byWorker);
@@ -90,6 +94,7 @@ final class DispatchPolicy implements StateWatcher {
             someUnqueued = false;
             order.unblock();
         }
+        order.putBack(gate.drainOpened());
         return changed;
     }
 
@@ -119,6 +124,7 @@ final class DispatchPolicy implements StateWatcher {
             bySet.reorder();
         }
         order.grow(first);
+        gate.appended(first);
     }
 
     @Override
@@ -142,6 +148,7 @@ final class DispatchPolicy implements StateWatcher {
     public void attemptEnded(int task, int worker) {
         ledger.ended(task, worker);
         pressure.ended(task);
+        gate.attemptEnded(task, worker);
         candidates.touch(worker);
         someUnqueued |= state.tasks().has(task, TaskTable.FIRM);
     }
@@ -154,6 +161,7 @@ final class DispatchPolicy implements StateWatcher {
             candidates.touch(worker);
         } else {
             order.becameReady(task);
+            gate.ready(task);
         }
     }
 
@@ -179,6 +187,7 @@ final class DispatchPolicy implements StateWatcher {
 
     @Override
     public void revived(int task) {
+        gate.revived(task);
         if (order.neverDispatched(task) == 0) {
             order.putBack(new int[] {task});
         }

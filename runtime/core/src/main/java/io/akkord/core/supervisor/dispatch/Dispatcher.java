@@ -36,6 +36,7 @@ public final class Dispatcher {
     private final ChangedCode changedCode;
     private final Stealing stealing;
     private final BrokenLinks links;
+    private final Gate gate;
     private final RemainingWork remaining;
     private final Placement.Choice choice = new Placement.Choice();
     private @Nullable DispatchPolicy policy;
@@ -50,8 +51,10 @@ public final class Dispatcher {
             Stealing stealing,
             ChangedCode changedCode,
             BrokenLinks links,
+            List<Gate> gates,
             SchedulerSettings settings) {
         this.links = links;
+        this.gate = new AllGates(gates);
         this.changedCode = changedCode;
         this.stealing = stealing;
         this.state = state;
@@ -124,12 +127,12 @@ public final class Dispatcher {
 
     /** Why some task waits although there are workers, if one does. */
     public Optional<String> waitsFor() {
-        return changedCode.message().or(unplaceable::message);
+        return changedCode.message().or(unplaceable::message).or(gate::waitsFor);
     }
 
     private DispatchPolicy policy() {
         if (policy == null) {
-            policy = new DispatchPolicy(state, settings);
+            policy = new DispatchPolicy(state, settings, gate);
             state.watch(policy);
             placement =
                     Placements.of(state.options().sharding(), state.options().seed());
@@ -146,7 +149,7 @@ public final class Dispatcher {
             if (!state.tasks().has(task, TaskTable.QUEUED)) {
                 continue;
             }
-            if (!reports.holds(task) && mayGo(task) && chooseForQueued(plan, task)) {
+            if (!reports.holds(task) && mayGo(task) && gate.lets(task) && chooseForQueued(plan, task)) {
                 add(plan, task, reason(task));
             } else {
                 waiting[count++] = task;
@@ -236,7 +239,13 @@ public final class Dispatcher {
     private void place(DispatchPolicy plan, int task) {
         if (!mayGo(task)) {
             plan.order.block(task);
-        } else if (rule().place(task, plan.candidates, choice)) {
+        } else if (gate.lets(task)) {
+            choose(plan, task);
+        }
+    }
+
+    private void choose(DispatchPolicy plan, int task) {
+        if (rule().place(task, plan.candidates, choice)) {
             add(plan, task, GraphEvent.TasksDispatched.REASON_FIRST);
         } else if (choice.candidate >= 0) {
             plan.byWorker.put(choice.candidate, task);
