@@ -116,12 +116,14 @@ public final class NodeRuntime implements AutoCloseable {
                         SpaceGauge.of(
                                 written(settings.storage()), settings.storage().limits())));
         ActorRef<GatewayCommand> gateway = startGateway(directory);
-        host.ifPresent(this::startWorker);
+
         before.ifPresent(earlier -> earlier.session.moveTo(system, gateway));
         this.session = before.map(earlier -> earlier.session)
                 .orElseGet(() -> GatewaySession.inside(
                         system, gateway, settings.transfer().handshake(), () -> host.filter(WorkerHost::runsThisThread)
                                 .isPresent()));
+        host.ifPresent(worker -> worker.sessions().comeFrom(session::forTask));
+        host.ifPresent(this::startWorker);
     }
 
     /** Where coordinators write on this machine. */

@@ -23,6 +23,7 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.core.explain.Explanation;
 import io.akkord.core.graph.GraphSegment;
+import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.execution.allow.AllowList;
@@ -68,20 +69,26 @@ public final class GatewaySession implements ClusterSession {
     private final GraphNames names = new GraphNames();
     private final PendingCalls calls = new PendingCalls();
 
+    private GatewaySession(GatewayClient gateway, TransferClient transfer, ValueCodec codec, BooleanSupplier isInTask) {
+        this.gateway = gateway;
+        this.transfer = transfer;
+        this.encoder = new OperationEncoder(codec);
+        this.encoders = () -> encoder;
+        this.fetcher = new ResultFetcher(gateway, transfer, codec, ProgramClasses.ofThisThread());
+        this.submitter = new Submitter(gateway);
+        this.isInTask = isInTask;
+    }
+
     private GatewaySession(
             ActorSystem<?> system,
             List<ActorRef<GatewayCommand>> gateways,
             Handshake handshake,
             BooleanSupplier isInTask) {
-        ClassLoader loader = ProgramClasses.ofThisThread();
-        ValueCodec codec = new ValueCodec(AllowList.everything(), loader);
-        this.gateway = new GatewayClient(system, gateways, PATIENCE);
-        this.transfer = TransferChannel.client(handshake);
-        this.encoder = new OperationEncoder(codec);
-        this.encoders = () -> encoder;
-        this.fetcher = new ResultFetcher(gateway, transfer, codec, loader);
-        this.submitter = new Submitter(gateway);
-        this.isInTask = isInTask;
+        this(
+                new GatewayClient(system, gateways, PATIENCE),
+                TransferChannel.client(handshake),
+                new ValueCodec(AllowList.everything(), ProgramClasses.ofThisThread()),
+                isInTask);
     }
 
     /**
@@ -106,6 +113,13 @@ public final class GatewaySession implements ClusterSession {
         Lines.get(system).listen(handshake);
         GatewaySession session = new GatewaySession(system, gateways, handshake, () -> false);
         session.gateway.endWithSystem();
+        return session;
+    }
+
+    /** For a task of this node, in its thread: values and graphs have the classes of its own graph. Not to be closed. */
+    public Session forTask(ValueCodec codec, ProgramCode program) {
+        GatewaySession session = new GatewaySession(gateway, transfer, codec, () -> false);
+        session.encoders = () -> new OperationEncoder(codec, program);
         return session;
     }
 

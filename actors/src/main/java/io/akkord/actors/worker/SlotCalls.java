@@ -36,7 +36,9 @@ final class SlotCalls {
 
     Session session() {
         if (present == null) {
-            present = new CallingBody(run.row(), host.codec(run.row().graphId()), host.parked());
+            String graph = run.row().graphId();
+            present = new CallingBody(run.row(), host.codec(graph), host.parked(), () -> host.sessions()
+                    .of(host.bodies(graph)));
         }
         return present.session(run::leaveSlot);
     }

@@ -51,6 +51,7 @@ public final class WorkerHost implements AutoCloseable {
     private final WorkerCode code;
     private final SlotExecutor slots;
     private final ParkedBodies parked;
+    private final OuterSessions sessions = new OuterSessions();
     private final ResultStore results;
     private final CheckpointStore checkpoints;
     private final SpaceGauge space;
@@ -168,6 +169,10 @@ public final class WorkerHost implements AutoCloseable {
 
     SlotExecutor slots() {
         return slots;
+    }
+
+    public OuterSessions sessions() {
+        return sessions;
     }
 
     ParkedBodies parked() {

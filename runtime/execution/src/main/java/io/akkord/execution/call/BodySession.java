@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** {@link Session#current()} for one run of a body, from its first line to its last; for the thread that made it. */
@@ -52,15 +53,35 @@ public final class BodySession implements Session {
     private final int caller;
     private final ValueCodec codec;
     private final Callee graph;
+    private final Supplier<Session> outerSessions;
     private final Map<CallId, Integer> asked = new HashMap<>();
     private @Nullable TaskFailedException lastFailure;
+    private @Nullable Session outer;
     private boolean ended;
 
-    /** @param caller number of the body's task */
+    /** For a body that reaches nothing but its own graph. */
     public BodySession(int caller, ValueCodec codec, Callee graph) {
+        this(caller, codec, graph, () -> {
+            throw noOtherGraph();
+        });
+    }
+
+    /**
+     * @param caller number of the body's task
+     * @param outer gives the session for all that lies outside its graph; asked once at most
+     */
+    public BodySession(int caller, ValueCodec codec, Callee graph, Supplier<Session> outer) {
         this.caller = caller;
         this.codec = codec;
         this.graph = graph;
+        this.outerSessions = outer;
+    }
+
+    private synchronized Session outer() {
+        if (outer == null) {
+            outer = outerSessions.get();
+        }
+        return outer;
     }
 
     /** Runs the body with this as its session, where its calls are answered in the same thread. */
@@ -156,7 +177,7 @@ public final class BodySession implements Session {
 
     @Override
     public CompletionStage<List<GraphStatus>> graphs(GraphFilter filter) {
-        throw noOtherGraph();
+        return outer().graphs(filter);
     }
 
     private static GraphRejectedException noOtherGraph() {

@@ -41,6 +41,7 @@ public final class CallingBody implements BodyWait.Suspended {
     private final TaskRow row;
     private final ValueCodec codec;
     private final ParkedBodies parked;
+    private final Supplier<Session> outer;
     /** Each gives a value of its own, or throws. */
     private final Map<CallId, Supplier<@Nullable Object>> answers = new HashMap<>();
 
@@ -50,10 +51,11 @@ public final class CallingBody implements BodyWait.Suspended {
     /** What the body ends with, whatever it does; null as long as it is not unwound. */
     private @Nullable Exception unwound;
 
-    public CallingBody(TaskRow row, ValueCodec codec, ParkedBodies parked) {
+    public CallingBody(TaskRow row, ValueCodec codec, ParkedBodies parked, Supplier<Session> outer) {
         this.row = row;
         this.codec = codec;
         this.parked = parked;
+        this.outer = outer;
     }
 
     /**
@@ -63,7 +65,7 @@ public final class CallingBody implements BodyWait.Suspended {
      */
     public Session session(Predicate<SuspendedException> leaveSlot) {
         if (session == null) {
-            session = new BodySession(row.task(), codec, (call, tasks) -> answer(call, tasks, leaveSlot));
+            session = new BodySession(row.task(), codec, (call, tasks) -> answer(call, tasks, leaveSlot), outer);
         }
         return session;
     }

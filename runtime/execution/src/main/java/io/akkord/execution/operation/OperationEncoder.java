@@ -4,6 +4,7 @@ import io.akkord.api.Operation;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Task;
 import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.execution.naming.StableNames;
 import io.akkord.execution.value.ValueCodec;
@@ -22,9 +23,21 @@ import org.jspecify.annotations.Nullable;
 public final class OperationEncoder implements ValueEncoder {
 
     private final ValueCodec codec;
+    private final ProgramCode program;
 
     public OperationEncoder(ValueCodec codec) {
+        this(codec, ProgramCode.NONE);
+    }
+
+    /** @param program code that the cluster has already, and that goes with the graph */
+    public OperationEncoder(ValueCodec codec, ProgramCode program) {
         this.codec = codec;
+        this.program = program;
+    }
+
+    @Override
+    public ProgramCode program() {
+        return program;
     }
 
     @Override

@@ -1,0 +1,28 @@
+package io.akkord.actors.worker;
+
+import io.akkord.api.Session;
+import io.akkord.core.graph.ProgramCode;
+import io.akkord.execution.task.TaskBodies;
+import io.akkord.execution.value.ValueCodec;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.function.BiFunction;
+
+/** How the bodies of a worker reach what lies outside their own graphs. Safe for use by several threads. */
+public final class OuterSessions {
+
+    private volatile BiFunction<ValueCodec, ProgramCode, Session> node = (codec, program) -> {
+        throw new IllegalStateException("this worker is part of no node; start it by AkkordNode");
+    };
+
+    /** Told before the first body runs. */
+    public void comeFrom(BiFunction<ValueCodec, ProgramCode, Session> sessions) {
+        node = sessions;
+    }
+
+    /** @param graph empty if the worker has forgotten it */
+    Session of(Optional<TaskBodies> graph) {
+        TaskBodies bodies = graph.orElseThrow(() -> new CancellationException("the graph of this task has ended"));
+        return node.apply(bodies.code().codec(), bodies.spec(0).program());
+    }
+}
