@@ -17,6 +17,9 @@ import java.util.stream.IntStream;
  */
 final class Submission {
 
+    private static final String LOST_END =
+            "the journal has lost its last events, as in a failover of its database to a standby that was behind,";
+
     private final GraphView state;
     private final Recorder recorder;
     private final Resubmission again;
@@ -76,8 +79,13 @@ final class Submission {
             return new SubmissionReply.Refused(
                     "the graph was cancelled before it was complete; submit under another name");
         }
-        return noted(check(0, parts, digest)
+        SubmissionReply reply = noted(check(0, parts, digest)
                 .or(() -> tryRecord(new GraphEvent.GraphSubmitted(parts, digest, options, open, wallMillis, life))));
+        if (state.hasLostEvents() && life == 0) {
+            // It was lost as a whole, and has the tokens that it had.
+            endIfRenumbered(wallMillis);
+        }
+        return reply;
     }
 
     /** Closes an extension. */
@@ -88,6 +96,11 @@ final class Submission {
         if (!state.isSubmitted() || state.isSealed() || state.isEnded()) {
             return new SubmissionReply.Refused("the graph is " + (state.isSubmitted() ? "sealed" : "unknown")
                     + " and takes no further tasks; open another one");
+        }
+        if (state.hasLostEvents()) {
+            return new SubmissionReply.Refused(
+                    LOST_END + " and what lost tasks did already could pass for the work of new ones: the graph"
+                            + " finishes what it has and takes no further tasks; open another one");
         }
         if (isEarly(sequence)) {
             return new SubmissionReply.Refused("extension " + sequence + " came before extension "
@@ -142,15 +155,14 @@ final class Submission {
      * What was done meanwhile, by workers, in the checkpoint store and outside, would pass for that of other tasks.
      */
     void endIfRenumbered(long wallMillis) {
-        boolean extendsBesideCalls = !state.isSealed() && !state.calls().isEmpty();
-        if (extendsBesideCalls || IntStream.range(0, state.tasks().count()).anyMatch(this::mayGrow)) {
+        if (IntStream.range(0, state.tasks().count()).anyMatch(this::mayGrow)) {
             endAsRenumbered(wallMillis);
         }
     }
 
     void endAsRenumbered(long wallMillis) {
         cancel(
-                "the journal has lost its last events, as in a failover of its database to a standby that was behind,"
+                LOST_END
                         + " while tasks were still to add further ones: what these did already could pass for the work of"
                         + " others. Look at the effects of the graph, and submit it again under another name",
                 wallMillis);

@@ -8,9 +8,11 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.TaskOptions;
 import io.akkord.core.graph.CallId;
+import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.event.GraphEvent;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** The store of the journal has lost its end, and workers remember what stood there. */
@@ -45,16 +47,45 @@ class LostEndTest {
         });
     }
 
-    /** Otherwise it would pass for the result of whatever gets that number next. */
     @Test
     void whatAWorkerDidOfALostExtensionIsDropped() {
         lose();
         bench.completeAttempts("a", INLINE, new int[] {1}, 1);
         bench.inventory("a", new int[] {1}, NONE, NONE);
         assertThat(bench.cancelled("a")).contains(1);
-        assertThat(bench.extend(1, 1, NONE, NONE)).isEmpty();
-        assertThat(bench.dispatched("a")).containsExactly(1);
         assertThat(bench.recorded()).containsExactly(0);
+    }
+
+    @Test
+    void anExtensionDoesNotGetTheNumbersOfAFirstCallThatWasLost() {
+        bench.submit(TaskOptions.DEFAULT, GraphOptions.DEFAULT, true, NONE, NONE);
+        int worker = bench.join("a");
+        int kept = bench.journal.size();
+        byte[] tasks =
+                SegmentCodec.encode(SchedulerBench.segment(0, new int[][] {NONE}, new int[] {0}, TaskOptions.DEFAULT));
+        bench.scheduler.received(worker, new ToSupervisor.Called(new CallId(0, 1, 2, 0), 1, tasks));
+        bench.decide();
+        assertThat(bench.dispatched("a")).containsExactly(1);
+
+        bench.crash(kept);
+        Optional<String> refusal = bench.extend(1, 1, NONE, NONE);
+        bench.completeAttempts("a", INLINE, new int[] {1}, 1);
+
+        assertThat(bench.recorded())
+                .as("the result of the call, as that of the extension")
+                .isEmpty();
+        assertThat(refusal.orElse("")).contains("open another one");
+        assertThat(bench.view().isEnded()).as("its futures go on").isFalse();
+    }
+
+    @Test
+    void aGrowingGraphThatWasLostAsAWholeDoesNotBeginAgainWithItsTokens() {
+        bench.submitGrowing(NONE, NONE);
+        bench.crash(0);
+
+        bench.submitGrowing(NONE, NONE);
+
+        assertThat(bench.view().outcome()).isEqualTo(GraphStatus.State.CANCELLED);
     }
 
     /** What others return is numbered in the order in which they return, and effects are known outside by their numbers. */
