@@ -4,10 +4,10 @@
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>io.akkord</groupId>
-  <artifactId>akkord</artifactId>
+  <artifactId>akkord-parent</artifactId>
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
-  <name>Akkord</name>
+  <name>Akkord: parent</name>
   <description>A distributed, event-sourced task-graph runtime for the JVM.</description>
   <inceptionYear>2026</inceptionYear>
   <licenses>
@@ -28,6 +28,7 @@
     <module>cluster-config/testkit</module>
     <module>cluster-config</module>
     <module>cluster-config/client</module>
+    <module>cluster-config/all</module>
     <module>samples/examples</module>
     <module>samples/benchmarks</module>
     <module>samples/chaos</module>
@@ -66,6 +67,9 @@
     <!-- Set by the profiles of platforms below. -->
     <native.platform>linux-x86_64</native.platform>
     <jspecify.version>1.0.0</jspecify.version>
+    <!-- The starter is compiled with the older one, and runs with both. -->
+    <spring-boot-3.version>3.5.16</spring-boot-3.version>
+    <spring-boot-4.version>4.2.0</spring-boot-4.version>
 
     <junit.version>5.11.4</junit.version>
     <assertj.version>3.27.3</assertj.version>
@@ -354,6 +358,11 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.8.1</version>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>

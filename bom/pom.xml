@@ -100,6 +100,16 @@
         <artifactId>akkord-cluster-config</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.akkord</groupId>
+        <artifactId>akkord</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.akkord</groupId>
+        <artifactId>akkord-spring-boot-starter</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

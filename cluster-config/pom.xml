@@ -5,13 +5,13 @@
 
   <parent>
     <groupId>io.akkord</groupId>
-    <artifactId>akkord</artifactId>
+    <artifactId>akkord-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
   </parent>
 
   <artifactId>akkord-cluster-config</artifactId>
-  <name>Akkord</name>
-  <description>What a program has as its dependency: the entry point, with nodes and the command line.</description>
+  <name>Akkord: entry</name>
+  <description>The entry point, with nodes and the command line.</description>
 
   <dependencies>
     <!-- All that a program gets, and not only node and cli, which need the others: of two versions of a library Maven takes the

@@ -13,7 +13,7 @@
   <dependencies>
     <dependency>
       <groupId>io.akkord</groupId>
-      <artifactId>akkord-cluster-config</artifactId>
+      <artifactId>akkord</artifactId>
       <version>0.1.0-SNAPSHOT</version>
     </dependency>
   </dependencies>

@@ -1,9 +1,7 @@
 package io.akkord;
 
 import akka.actor.typed.ActorSystem;
-import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigValueFactory;
 import io.akkord.api.Session;
 import io.akkord.cluster.node.AkkordExtension;
 import io.akkord.cluster.node.AkkordNode;
@@ -46,28 +44,35 @@ public final class Akkord {
 
     /**
      * One JVM that is the whole cluster, with its journal in {@code ./.akkord}. Graphs that an earlier process left
-     * unfinished there go on. A program that forgets to close the session still ends with its main method. Other nodes
+     * unfinished there wait until they are asked for.
+     * A program that forgets to close the session still ends with its main method. Other nodes
      * and clients can reach it only if {@code akkord.port} is set.
      *
      * @throws io.akkord.persistence.store.JournalUnavailableException if another process has the directory open
      */
     public static Session local() {
-        begin(CALLERS.getCallerClass());
-        return local(ConfigFactory.load());
+        return local(LocalOptions.DEFAULT, CALLERS.getCallerClass());
     }
 
     /** As {@link #local()}, with another directory. */
     public static Session local(Path directory) {
-        begin(CALLERS.getCallerClass());
-        return local(ConfigFactory.load()
-                .withValue(
-                        "akkord.directory", ConfigValueFactory.fromAnyRef(directory.toString(), "local(directory)")));
+        return local(LocalOptions.DEFAULT.withDirectory(directory), CALLERS.getCallerClass());
     }
 
-    private static Session local(Config config) {
+    /**
+     * As {@link #local()}, with a number of threads, or with worker processes: then it returns when all have joined.
+     *
+     * @throws io.akkord.api.SettingsException if an option is out of its range
+     * @throws io.akkord.cluster.node.NodeStartException if a worker process does not start
+     */
+    public static Session local(LocalOptions options) {
+        return local(options, CALLERS.getCallerClass());
+    }
+
+    private static Session local(LocalOptions options, Class<?> program) {
+        begin(program);
         ClientArtifact.refuse("Akkord.local()");
-        AkkordNode node = AkkordNode.startLocal(config);
-        return new OwningSession(node::akkord, node::close);
+        return AkkordNode.startLocal(options.load()).sessionOf(program);
     }
 
     /**

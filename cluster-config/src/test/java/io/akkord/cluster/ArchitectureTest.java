@@ -186,7 +186,7 @@ class ArchitectureTest {
                 .and()
                 .resideOutsideOfPackages(COMMAND_LINE)
                 .and()
-                .doNotHaveFullyQualifiedName("io.akkord.cluster.node.Notice")
+                .haveNameNotMatching("io\\.akkord\\.cluster\\.node\\.(Notice|WorkerMain|WorkerProcesses)")
                 .should(ACCESS_STANDARD_STREAMS));
     }
 

@@ -46,7 +46,10 @@ final class UserProject {
 
     /** @param directory the program's working directory */
     static UserProject resolve(String name, Path directory) throws Exception {
-        Path project = Path.of("src/test/projects", name);
+        return resolve(Path.of("src/test/projects", name), directory);
+    }
+
+    static UserProject resolve(Path project, Path directory) throws Exception {
         return new UserProject(project.resolve("src/main/java"), directory, classPath(project.resolve("pom.xml")));
     }
 
@@ -102,6 +105,11 @@ final class UserProject {
 
     /** Compiles the project and runs its class {@code example.Program}. */
     Run run(String... arguments) throws Exception {
+        return await(start("example.Program", arguments));
+    }
+
+    /** Compiles the project and starts a class of it. */
+    Process start(String main, String... arguments) throws IOException {
         Path classes = Files.createDirectories(directory.resolve("classes"));
         List<String> options =
                 new ArrayList<>(List.of("-parameters", "-proc:none", "-cp", classPath, "-d", classes.toString()));
@@ -111,30 +119,30 @@ final class UserProject {
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, options.toArray(String[]::new)))
                 .isZero();
         Path resources = sources.resolveSibling("resources").toAbsolutePath();
-        return java(
-                classes + ":" + resources + ":" + classPath,
-                Stream.concat(Stream.of("example.Program"), Stream.of(arguments)));
+        return java(classes + ":" + resources + ":" + classPath, Stream.concat(Stream.of(main), Stream.of(arguments)));
     }
 
     /** Runs a program without compiling it first, with options of Java. */
     Run runFromSource(String... options) throws Exception {
         Path program = sources.resolve("example/Program.java").toAbsolutePath();
-        return java(classPath, Stream.concat(Stream.of(options), Stream.of(program.toString())));
+        return await(java(classPath, Stream.concat(Stream.of(options), Stream.of(program.toString()))));
     }
 
-    private Run java(String path, Stream<String> words) throws IOException, InterruptedException {
+    private Process java(String path, Stream<String> words) throws IOException {
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         List<String> command =
                 new ArrayList<>(List.of(java.toString(), "-XX:TieredStopAtLevel=1", "-Xmx300m", "-cp", path));
         words.forEach(command::add);
-        Path err = directory.resolve("err");
-        Process process = new ProcessBuilder(command)
+        return new ProcessBuilder(command)
                 .directory(directory.toFile())
-                .redirectError(err.toFile())
+                .redirectError(directory.resolve("err").toFile())
                 .start();
+    }
+
+    private Run await(Process process) throws IOException, InterruptedException {
         process.getOutputStream().close();
         String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         process.waitFor();
-        return new Run(out, Files.readString(err));
+        return new Run(out, Files.readString(directory.resolve("err")));
     }
 }

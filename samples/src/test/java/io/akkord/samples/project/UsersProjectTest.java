@@ -52,7 +52,7 @@ final class UsersProjectTest {
                 .orElseThrow()
                 .strip();
         assertThat(Files.readString(PROJECT.resolve("pom.xml")))
-                .contains("<artifactId>akkord-cluster-config</artifactId>")
+                .contains("<artifactId>akkord</artifactId>")
                 .contains(version);
     }
 

@@ -81,8 +81,11 @@ final class ActorSystems {
         }
     }
 
-    /** Runs a hook when the JVM ends, before Akka closes its connections. */
+    /** Runs a hook when the JVM ends, before Akka closes its connections; unless the program ends things in its own order. */
     static Cancellable atExit(ActorSystem<?> system, Runnable hook) {
+        if (!Adapter.toClassic(system).settings().JvmShutdownHooks()) {
+            return Cancellable.alreadyCancelled();
+        }
         return CoordinatedShutdown.get(Adapter.toClassic(system)).addCancellableJvmShutdownHook(hook);
     }
 

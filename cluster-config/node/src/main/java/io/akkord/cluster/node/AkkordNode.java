@@ -1,11 +1,13 @@
 package io.akkord.cluster.node;
 
 import com.typesafe.config.Config;
+import io.akkord.actors.client.ClusterSession;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.supervisor.Leftovers;
 import io.akkord.api.Session;
 import io.akkord.cluster.settings.ConfigLayers;
 import io.akkord.cluster.settings.HostPort;
+import io.akkord.cluster.settings.LocalPlan;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.Role;
 import io.akkord.cluster.settings.SettingsReader;
@@ -14,6 +16,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node of a cluster in this JVM: a coordinator, a worker, a client, or several in one. It keeps itself in the cluster
@@ -25,6 +28,7 @@ public final class AkkordNode implements AutoCloseable {
     private final Optional<ProcessSpillDirectory> spill;
     private final Optional<NodeActors.Host> host;
     private final NodeLife life;
+    private volatile @Nullable WorkerProcesses processes;
     private boolean closed;
 
     private AkkordNode(NodePlan plan, ClassLoader userClasses, NodeActors actors, Leftovers leftovers) {
@@ -73,19 +77,40 @@ public final class AkkordNode implements AutoCloseable {
 
     /**
      * Starts a node that is the whole cluster, for the program that starts it. What ended programs left unfinished waits, as
-     * {@code akkord.local.resume} says. Only if its settings give it a port or a
+     * {@code akkord.local.resume} says. Only if its settings give it a port, worker processes or a
      * shared journal is it the first member of a cluster that others can join.
      */
     public static AkkordNode startLocal(Config config) {
-        NodePlan plan = SettingsReader.read(ConfigLayers.forProfile(config, "local"));
+        LocalPlan local = new LocalPlan(config);
+        NodePlan plan = local.node();
         UnfinishedGraphs unfinished = UnfinishedGraphs.of(plan);
-        AkkordNode node = start(
-                plan.canBeFound() ? plan : plan.alone(),
-                ProgramClasses.ofThisThread(),
-                new ActorEntry(),
-                unfinished.leftovers());
+        AkkordNode node = start(plan, ProgramClasses.ofThisThread(), new ActorEntry(), unfinished.leftovers());
+        if (local.processes() > 0) {
+            node.startProcesses(local);
+        }
         unfinished.announce(node.akkord());
         return node;
+    }
+
+    private void startProcesses(LocalPlan local) {
+        try {
+            WorkerProcesses started =
+                    WorkerProcesses.start(local, plan.settings().code().kept(), address());
+            processes = started;
+            started.awaitReady();
+        } catch (RuntimeException e) {
+            close();
+            throw e;
+        }
+    }
+
+    /** The session for the program that has started this node as its own cluster; closing it closes the node. */
+    public Session sessionOf(Class<?> program) {
+        // Worker processes have the class path, and lack only what is beside it.
+        if (processes != null && program.getClassLoader() != ClassLoader.getSystemClassLoader()) {
+            ((ClusterSession) akkord()).sendCodeOf(program);
+        }
+        return new OwningSession(this::akkord, this::close);
     }
 
     static AkkordNode start(NodePlan plan, ClassLoader userClasses, NodeActors actors) {
@@ -147,6 +172,12 @@ public final class AkkordNode implements AutoCloseable {
         closed = true;
         host.ifPresent(NodeActors.Host::announceClose);
         life.end();
+        Optional.ofNullable(processes).ifPresent(WorkerProcesses::close);
+        release();
+    }
+
+    /** Frees what the worker holds, so that no task is blamed for the end of this process; tells no other node. */
+    void release() {
         host.ifPresent(NodeActors.Host::close);
         spill.ifPresent(ProcessSpillDirectory::close);
     }

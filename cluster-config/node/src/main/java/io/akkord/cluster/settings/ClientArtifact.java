@@ -25,7 +25,7 @@ public final class ClientArtifact {
         if (IS_ALONE) {
             throw new SettingsException(
                     call
-                            + " starts a node, and akkord-client has only what Akkord.connect() and Akkord.inline() need; depend on io.akkord:akkord-cluster-config instead");
+                            + " starts a node, and akkord-client has only what Akkord.connect() and Akkord.inline() need; depend on io.akkord:akkord instead");
         }
     }
 

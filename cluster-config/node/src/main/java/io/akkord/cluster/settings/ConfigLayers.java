@@ -167,7 +167,7 @@ public final class ConfigLayers {
     }
 
     /** What somebody wrote on purpose, be it in a file, on the command line or in the environment. */
-    private static Config written(Config given) {
+    public static Config written(Config given) {
         ShippedDefaults.requireComplete(ConfigFactory.defaultReferenceUnresolved());
         Config resolved = given.isResolved()
                 ? given
@@ -214,7 +214,7 @@ public final class ConfigLayers {
         return set("akka.serialization.jackson.jackson-modules", List.of());
     }
 
-    private static Config set(String path, Object value) {
+    static Config set(String path, Object value) {
         return ConfigFactory.empty().withValue(path, ConfigValueFactory.fromAnyRef(value, "profile"));
     }
 }

@@ -35,6 +35,9 @@ public final class SettingTable {
     static final Text SECRET_FILE = new Text("akkord.secret-file", "a path; ~/ is the home of the account");
     static final Text DIRECTORY = new Text("akkord.directory", "a path, relative to the working directory");
     static final Choice LOCAL_RESUME = new Choice("akkord.local.resume", List.of("off", "on", "forget"));
+    static final Count LOCAL_PROCESSES = count("local.processes", 0, 256);
+    static final Texts LOCAL_JAVA_OPTIONS =
+            new Texts("akkord.local.java-options", "a list of options, or one text with commas");
     static final Texts ALLOW = new Texts("akkord.allow", "a list of entries, or one text with commas");
     static final Choice ALLOW_CODE = new Choice("akkord.allow-code", List.of("auto", "on", "off"));
 
@@ -121,6 +124,8 @@ public final class SettingTable {
             SECRET_FILE,
             DIRECTORY,
             LOCAL_RESUME,
+            LOCAL_PROCESSES,
+            LOCAL_JAVA_OPTIONS,
             ALLOW,
             ALLOW_CODE,
             LEASE,

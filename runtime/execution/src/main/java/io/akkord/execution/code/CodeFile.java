@@ -48,7 +48,7 @@ public record CodeFile(String hash, long size, String origin, Content content) {
         return of(bytes.length, origin, () -> new ByteArrayInputStream(bytes));
     }
 
-    private static CodeFile of(long size, String origin, Content content) throws IOException {
+    static CodeFile of(long size, String origin, Content content) throws IOException {
         try (InputStream bytes = content.open()) {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             new DigestInputStream(bytes, digest).transferTo(OutputStream.nullOutputStream());

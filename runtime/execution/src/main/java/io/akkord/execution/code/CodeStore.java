@@ -83,6 +83,16 @@ public final class CodeStore {
         return part.last() ? WHOLE : part.index() + 1;
     }
 
+    /** Takes a whole file of this machine, and says where it is. */
+    Path put(CodeFile code) throws IOException {
+        long upload = UUID.randomUUID().getLeastSignificantBits();
+        int next = 0;
+        while (next != WHOLE) {
+            next = take(code.part(upload, next));
+        }
+        return file(code.hash());
+    }
+
     /** The file with this hash, checked; copied from another store if it is missing here, or damaged. */
     Path obtain(String hash, CodeStore from) throws IOException {
         Path file = file(hash);

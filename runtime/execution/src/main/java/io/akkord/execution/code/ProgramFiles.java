@@ -1,11 +1,8 @@
 package io.akkord.execution.code;
 
 import java.io.ByteArrayOutputStream;
-import java.io.File;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +20,6 @@ import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipException;
-import org.jspecify.annotations.Nullable;
 
 /** Collects the jars of a program, in the order in which its class loaders look into them. One thread. */
 public final class ProgramFiles {
@@ -56,39 +52,20 @@ public final class ProgramFiles {
         return List.copyOf(files.jars);
     }
 
-    private void addLoader(@Nullable ClassLoader loader, Set<String> fromSource) throws IOException {
-        if (loader == null || loader == ClassLoader.getPlatformClassLoader()) {
-            return;
-        }
-        if (!OVER_AKKORD.equals(loader.getName())) {
-            addLoader(loader.getParent(), fromSource);
-        }
-        if (loader instanceof URLClassLoader listed) {
-            for (URL url : listed.getURLs()) {
-                add(pathOf(url));
+    private void addLoader(ClassLoader loader, Set<String> fromSource) throws IOException {
+        // Such a loader looks at its own classes before it asks its parent.
+        for (ClassLoader each = loader; each != null; each = each.getParent()) {
+            if (SourceClasses.isOf(each)) {
+                SourceClasses.pack(each, fromSource).ifPresent(jars::add);
             }
-        } else if (loader == ClassLoader.getSystemClassLoader()) {
-            for (String entry : System.getProperty("java.class.path", "").split(File.pathSeparator, -1)) {
-                add(Path.of(entry));
+        }
+        for (URL url : ClassPath.entries(loader, each -> OVER_AKKORD.equals(each.getName()))) {
+            Optional<NestedEntry> nested = NestedEntry.of(url);
+            if (nested.isPresent()) {
+                nested.get().forWorkers().ifPresent(jars::add);
+            } else {
+                add(ClassPath.pathOf(url));
             }
-        } else if (SourceClasses.isOf(loader)) {
-            // This loader looks at its own classes before it asks its parent.
-            SourceClasses.pack(loader, fromSource).ifPresent(jar -> jars.add(0, jar));
-        } else {
-            throw new IOException("its class loader " + loader.getClass().getName()
-                    + " does not say where its classes are; start it from a class path");
-        }
-    }
-
-    private static Path pathOf(URL url) throws IOException {
-        if (!url.getProtocol().equals("file")) {
-            throw new IOException(
-                    url + " is no plain jar or folder; unpack the program and start it from a class path");
-        }
-        try {
-            return Path.of(url.toURI());
-        } catch (URISyntaxException | IllegalArgumentException unescaped) {
-            return Path.of(url.getPath());
         }
     }
 
@@ -127,7 +104,7 @@ public final class ProgramFiles {
         }
         for (String name : further) {
             try {
-                add(pathOf(path.toUri().resolve(name).toURL()));
+                add(ClassPath.pathOf(path.toUri().resolve(name).toURL()));
             } catch (IllegalArgumentException e) {
                 throw new IOException(
                         "the Class-Path of " + path + " has \"" + name + "\", which is no URL; correct it", e);

@@ -1,0 +1,68 @@
+package io.akkord.cluster.settings;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The nodes of a program that is its own cluster: one in its JVM, and maybe workers in processes beside it. */
+public final class LocalPlan {
+
+    private final Config given;
+    private final Config local;
+    private final CheckedConfig checked;
+
+    public LocalPlan(Config given) {
+        this.given = given;
+        this.local = ConfigLayers.forProfile(given, "local");
+        this.checked = new CheckedConfig(local);
+    }
+
+    public int processes() {
+        return checked.count(SettingTable.LOCAL_PROCESSES);
+    }
+
+    /** The node in the program's JVM. It is in a cluster only if somebody may join it. */
+    public NodePlan node() {
+        if (processes() > 0) {
+            return SettingsReader.read(
+                    ConfigLayers.set(SettingTable.ROLES.path(), List.of(Role.COORDINATOR.word(), Role.CLIENT.word()))
+                            .withFallback(local));
+        }
+        NodePlan plan = SettingsReader.read(local);
+        return plan.canBeFound() ? plan : plan.alone();
+    }
+
+    /** What a worker process lays over its profile: the program's settings, but for its ports. */
+    public Config worker(HostPort coordinator) {
+        Config user = ConfigLayers.written(given);
+        int slots = checked.count(SettingTable.SLOTS);
+        int share = Math.max(1, Runtime.getRuntime().availableProcessors() / processes());
+        return ConfigFactory.parseMap(Map.of(
+                        SettingTable.JOIN.path(),
+                        coordinator.toString(),
+                        SettingTable.PORT.path(),
+                        0,
+                        SettingTable.TRANSFER_PORT.path(),
+                        0,
+                        SettingTable.SLOTS.path(),
+                        slots == 0 ? share : slots,
+                        SettingTable.ALLOW.path(),
+                        checked.texts(SettingTable.ALLOW)))
+                .withFallback(user.withOnlyPath("akkord"))
+                .withFallback(user.withOnlyPath("akka"));
+    }
+
+    /** Options of Java for a worker process; of two for the same thing Java takes the later, the user's. */
+    public List<String> javaOptions() {
+        List<String> options = new ArrayList<>(List.of("-XX:MaxRAMPercentage=" + 50.0 / Math.max(2, processes())));
+        // The secret is found by the home.
+        Stream.concat(Stream.of("user.home"), SettingTable.SYSTEM_PROPERTIES.stream())
+                .filter(name -> System.getProperty(name) != null)
+                .forEach(name -> options.add("-D" + name + "=" + System.getProperty(name)));
+        options.addAll(checked.texts(SettingTable.LOCAL_JAVA_OPTIONS));
+        return options;
+    }
+}
