@@ -3,6 +3,7 @@ package io.akkord.actors.worker;
 import io.akkord.actors.membership.AwakeClock;
 import io.akkord.api.CurrentSession;
 import io.akkord.api.GraphId;
+import io.akkord.core.graph.PartColumn;
 import io.akkord.core.message.Completions;
 import io.akkord.core.worker.slots.Bundle;
 import io.akkord.core.worker.state.Outcome;
@@ -165,7 +166,14 @@ public final class BodyRun extends TaskRun {
         int[] tasks = task.inputs();
         @Nullable Object[] inputs = new Object[tasks.length];
         for (int i = 0; i < tasks.length; i++) {
-            inputs[i] = input(task.graphId(), tasks[i], body.sharesInputs());
+            int input = tasks[i];
+            inputs[i] = task.part(i) == PartColumn.WHOLE
+                    ? input(task.graphId(), input, body.sharesInputs())
+                    : host.results()
+                            .parts()
+                            .get(task.graphId(), input, task.part(i), body.sharesInputs())
+                            .orElseThrow(() -> new InputGoneException(input))
+                            .value();
         }
         return inputs;
     }

@@ -1,9 +1,7 @@
 package io.akkord.actors.worker;
 
 import akka.actor.typed.ActorRef;
-import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.protocol.WorkerCommand;
-import io.akkord.api.GraphId;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.message.ToPeer;
 import io.akkord.core.message.ToSupervisor;
@@ -12,40 +10,25 @@ import io.akkord.core.space.SpaceLevel;
 import io.akkord.core.worker.state.RunningBody;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.core.worker.state.WorkerPort;
-import io.akkord.execution.allow.NotAllowedException;
 import io.akkord.execution.result.Kept;
 import io.akkord.execution.result.ResultStore;
-import io.akkord.execution.transfer.Intake;
-import io.akkord.execution.transfer.TransferClient;
-import io.akkord.execution.transfer.TransferException;
-import io.akkord.execution.value.type.UndecodableException;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The dataflow's effects: messages through the attached actor, everything else through the host. */
 final class HostEffects implements WorkerPort {
 
-    /** So long nothing is fetched again from a worker that could not be reached. */
-    private static final long AVOIDED_NANOS = 30_000_000_000L;
-
     private final WorkerHost host;
-    /** Workers from which a fetch has failed, as they could not be reached, with the time. */
-    private final Map<String, Long> notReached = new ConcurrentHashMap<>();
+    private final InputFetches fetches;
 
     private volatile @Nullable WorkerShell shell;
 
     HostEffects(WorkerHost host) {
         this.host = host;
+        this.fetches = new InputFetches(host);
     }
 
     void attach(WorkerShell attached, ActorRef<WorkerCommand> self) {
@@ -120,9 +103,7 @@ final class HostEffects implements WorkerPort {
 
     @Override
     public Set<String> unreachable() {
-        long now = AwakeClock.nanoTime();
-        notReached.values().removeIf(at -> now - at > AVOIDED_NANOS);
-        Set<String> all = new HashSet<>(notReached.keySet());
+        Set<String> all = fetches.notReached();
         all.addAll(shell().links().unanswered());
         return all;
     }
@@ -174,79 +155,19 @@ final class HostEffects implements WorkerPort {
     }
 
     @Override
-    public void fetch(String graph, int task, String workerId) {
-        ActorRef<WorkerCommand> self = shell().self();
+    public void fetch(String graph, int task, int[] parts, String workerId) {
         WorkerAddress from = shell().links().peer(workerId);
         if (from == null) {
-            self.tell(new WorkerMessage.InputUnavailable(graph, task, "worker " + workerId + " is not known"));
-            return;
+            shell().self()
+                    .tell(new WorkerMessage.InputUnavailable(graph, task, "worker " + workerId + " is not known"));
+        } else {
+            fetches.fetch(from, graph, task, parts).thenAccept(shell().self()::tell);
         }
-        answer(self, graph, task, () -> fetched(from, graph, task)
-                .whenComplete((fetched, error) -> note(workerId, error)));
-    }
-
-    private void note(String workerId, @Nullable Throwable error) {
-        if (error == null) {
-            notReached.remove(workerId);
-        } else if (cause(error) instanceof TransferException failure
-                && failure.reason() == TransferException.Reason.UNREACHABLE) {
-            notReached.put(workerId, AwakeClock.nanoTime());
-        }
-    }
-
-    /** What cannot be decoded here is kept as it came: the task that needs it fails with the reason. */
-    private CompletionStage<WorkerMessage> fetched(WorkerAddress from, String graph, int task) {
-        TransferClient client = host.transferClient();
-        return client.fetch(from.transferHost(), from.transferPort(), graph, task, Intake.value(host.codec(graph)))
-                .thenApply(fetched -> keep(graph, task, fetched))
-                .exceptionallyCompose(error -> isUndecodable(error)
-                        ? client.fetch(from.transferHost(), from.transferPort(), graph, task)
-                                .thenApply(bytes -> keep(graph, task, bytes))
-                        : CompletableFuture.failedFuture(error));
-    }
-
-    private static boolean isUndecodable(Throwable error) {
-        return cause(error) instanceof UndecodableException || cause(error) instanceof NotAllowedException;
-    }
-
-    private static @Nullable Throwable cause(Throwable error) {
-        return error instanceof CompletionException ? error.getCause() : error;
-    }
-
-    private WorkerMessage keep(String graph, int task, Intake.Taken fetched) {
-        host.results().put(graph, task, Kept.shared(fetched.value()), fetched.size());
-        return new WorkerMessage.InputArrived(graph, task, fetched.size());
-    }
-
-    /** Whatever goes wrong, the dataflow gets its answer. */
-    private static void answer(
-            ActorRef<WorkerCommand> self, String graph, int task, Supplier<CompletionStage<WorkerMessage>> getting) {
-        CompletionStage<WorkerMessage> arrived;
-        try {
-            arrived = getting.get();
-        } catch (RuntimeException e) {
-            arrived = CompletableFuture.failedFuture(e);
-        }
-        arrived.exceptionally(error -> new WorkerMessage.InputUnavailable(graph, task, String.valueOf(error)))
-                .thenAccept(self::tell);
-    }
-
-    private WorkerMessage keep(String graph, int task, byte[] bytes) {
-        host.results().putEncoded(graph, task, bytes);
-        return new WorkerMessage.InputArrived(graph, task, bytes.length);
     }
 
     @Override
-    public void readCheckpoint(String graph, int task) {
-        ActorRef<WorkerCommand> self = shell().self();
-        answer(self, graph, task, () -> CompletableFuture.supplyAsync(() -> stored(graph, task), host.reader()));
-    }
-
-    private WorkerMessage stored(String graph, int task) {
-        return host.checkpoints()
-                .read(new GraphId(graph), task)
-                .map(bytes -> keep(graph, task, bytes))
-                .orElseGet(() -> new WorkerMessage.InputUnavailable(graph, task, "the checkpoint is damaged"));
+    public void readCheckpoint(String graph, int task, int[] parts) {
+        fetches.readCheckpoint(graph, task, parts).thenAccept(shell().self()::tell);
     }
 
     @Override
@@ -275,6 +196,15 @@ final class HostEffects implements WorkerPort {
             host.results().release(graph, tasks);
         } else {
             // A body that ended late has opened the graph again.
+            host.results().closeGraph(graph);
+        }
+    }
+
+    @Override
+    public void releasePart(String graph, int task, int part) {
+        if (host.bodies(graph).isPresent()) {
+            host.results().parts().release(graph, task, part);
+        } else {
             host.results().closeGraph(graph);
         }
     }

@@ -116,6 +116,7 @@ public final class WorkerActor extends AbstractBehavior<WorkerCommand> implement
                 .onMessage(LocalSupervisorFrame.class, this::onFrame)
                 .onMessage(WorkerMessage.LocalPeerFrame.class, this::onFrame)
                 .onMessage(WorkerMessage.InputArrived.class, this::onInputArrived)
+                .onMessage(WorkerMessage.PartsArrived.class, this::onPartsArrived)
                 .onMessage(WorkerMessage.InputUnavailable.class, this::onInputUnavailable)
                 .onMessage(WorkerMessage.RetryLater.class, this::onRetryLater)
                 .onMessage(WorkerMessage.RetryDue.class, this::onRetryDue)
@@ -194,6 +195,11 @@ public final class WorkerActor extends AbstractBehavior<WorkerCommand> implement
 
     private Behavior<WorkerCommand> onInputArrived(WorkerMessage.InputArrived arrived) {
         host.locked(() -> core.arrived(arrived.graph(), arrived.task(), arrived.size()));
+        return flushSoon();
+    }
+
+    private Behavior<WorkerCommand> onPartsArrived(WorkerMessage.PartsArrived arrived) {
+        host.locked(() -> core.partsArrived(arrived.graph(), arrived.task(), arrived.parts()));
         return flushSoon();
     }
 

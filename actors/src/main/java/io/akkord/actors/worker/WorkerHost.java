@@ -6,7 +6,6 @@ import io.akkord.actors.membership.WorkerIdentity;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.SpaceGauge;
 import io.akkord.actors.node.TransferChannel;
-import io.akkord.api.GraphId;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
@@ -23,7 +22,6 @@ import io.akkord.execution.task.SlotExecutor;
 import io.akkord.execution.task.TaskBodies;
 import io.akkord.execution.transfer.TransferClient;
 import io.akkord.execution.transfer.TransferServer;
-import io.akkord.execution.value.EncodedValue;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.persistence.checkpoint.CheckpointStore;
 import java.util.LinkedHashMap;
@@ -91,7 +89,7 @@ public final class WorkerHost implements AutoCloseable {
         this.space = SpaceGauge.of(
                 List.of(settings.storage().spill(), settings.storage().checkpoints()),
                 settings.storage().limits());
-        this.transferServer = TransferChannel.serve(settings.transfer(), this::transferable);
+        this.transferServer = TransferChannel.serve(settings.transfer(), new ServedResults(results, checkpoints));
         this.transferClient = TransferChannel.client(settings.transfer().handshake());
         this.port = new HostEffects(this);
         this.core = new WorkerCore(
@@ -116,13 +114,6 @@ public final class WorkerHost implements AutoCloseable {
     /** Starts slots, store and transfer server; the actors come with {@link #attach}. */
     public static WorkerHost start(NodeSettings settings, ClassLoader userClasses) {
         return new WorkerHost(settings, userClasses);
-    }
-
-    private Optional<EncodedValue> transferable(String graph, int task) {
-        Optional<EncodedValue> held = results.encoded(graph, task);
-        return held.isPresent()
-                ? held
-                : checkpoints.read(new GraphId(graph), task).map(EncodedValue::of);
     }
 
     /** A number for the next actor system: larger than those before it, even if the clock goes back. */

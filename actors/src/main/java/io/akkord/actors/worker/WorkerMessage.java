@@ -48,6 +48,9 @@ public sealed interface WorkerMessage extends WorkerCommand.Local {
     /** A large input is in the result store. */
     record InputArrived(String graph, int task, long size) implements WorkerMessage {}
 
+    /** Copies of parts of a large input are in the result store. */
+    record PartsArrived(String graph, int task, int[] parts) implements WorkerMessage {}
+
     /** A large input could not be had. */
     record InputUnavailable(String graph, int task, String why) implements WorkerMessage {}
 

@@ -116,7 +116,8 @@ class SlotRaceTest {
                 inputs,
                 new int[inputs.length],
                 new int[] {literals.length},
-                literals);
+                literals,
+                new int[0]);
     }
 
     static int run(int task, int input) {

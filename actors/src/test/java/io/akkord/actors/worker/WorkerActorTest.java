@@ -149,7 +149,8 @@ class WorkerActorTest {
                 new int[0],
                 new int[0],
                 new int[] {0},
-                new byte[0]);
+                new byte[0],
+                new int[0]);
     }
 
     private static ToWorker define(Operation0<?> operation) {
@@ -182,6 +183,7 @@ class WorkerActorTest {
                 new LocalSupervisorFrame("g", 1, 1, supervisor.ref(), 5, new Payload.Whole(OPTIONS), 0),
                 new WorkerMessage.LocalPeerFrame("w-2", 1, 99, peer.ref(), 1, new Payload.Whole("x"), 0),
                 new WorkerMessage.InputArrived("g", 1, 2),
+                new WorkerMessage.PartsArrived("g", 1, new int[] {2}),
                 new WorkerMessage.InputUnavailable("g", 1, "x"),
                 new WorkerMessage.RetryLater(run.row(), 600_000),
                 new WorkerMessage.RetryDue(run.row()),

@@ -30,6 +30,9 @@ public final class CheckpointStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointStore.class);
 
+    /** Where a result begins in its file. */
+    public static final int RESULT_OFFSET = CheckpointHeader.LENGTH;
+
     private final Path directory;
 
     /** The directory is made with the first result. */
@@ -115,6 +118,16 @@ public final class CheckpointStore {
             LOG.warn("the stored result {} counts as missing: {}", file, e.toString());
         }
         return Optional.empty();
+    }
+
+    /** The file of a result, for who reads some of it and checks that himself; empty unless its header is this task's. */
+    public Optional<Path> locate(GraphId graph, int task) {
+        Path file = folderOf(graph).resolve(nameOf(task));
+        return exists(graph, task)
+                ? ResultFolder.header(file)
+                        .filter(header -> header.isOf(graph, task))
+                        .map(header -> file)
+                : Optional.empty();
     }
 
     /**

@@ -90,7 +90,7 @@ record ResultFolder(Path path, GraphId graph) {
                                 .isPresent());
     }
 
-    private static Optional<CheckpointHeader> header(Path file) {
+    static Optional<CheckpointHeader> header(Path file) {
         try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
             return CheckpointHeader.read(in.readNBytes(CheckpointHeader.LENGTH));
         } catch (IOException e) {

@@ -30,7 +30,9 @@ public final class Task<T> {
         /** A value that is given, not computed; it is inlined into the tasks that use it. */
         LITERAL,
         /** As {@link #CALL}, but the operation returns a task, whose result is the result: see {@link Task#flatMap}. */
-        GROW
+        GROW,
+        /** One of the {@link Parts} that its only input gives; there is no operation. */
+        PART
     }
 
     /**
@@ -255,6 +257,22 @@ public final class Task<T> {
                         .toList());
     }
 
+    /**
+     * One part of a result. As an input it is no task of its own: its reader gets this part, and the others neither travel nor are
+     * decoded for it. It becomes a task if it is asked for, has a key or options, or is read by a {@code flatMap}. Who reads a part that
+     * the result does not have fails.
+     *
+     * @param index from 0
+     * @throws IllegalArgumentException if the index is negative
+     */
+    public static <T> Task<T> part(Task<Parts<T>> whole, int index) {
+        if (index < 0) {
+            throw new IllegalArgumentException("the index of the part is " + index + "; give one from 0 on");
+        }
+        return new Task<>(
+                Kind.PART, Optional.empty(), List.of(whole), Optional.of(index), Optional.empty(), TaskOptions.DEFAULT);
+    }
+
     /** All results as one list, in the given order. */
     public static <T> Task<List<T>> gather(List<Task<T>> tasks) {
         return of(Kind.GATHER, Optional.empty(), List.copyOf(tasks));
@@ -380,7 +398,7 @@ public final class Task<T> {
         return kind;
     }
 
-    /** The user's function; empty for {@link Kind#GATHER} and {@link Kind#LITERAL}. */
+    /** The user's function; empty for {@link Kind#GATHER}, {@link Kind#LITERAL} and {@link Kind#PART}. */
     public Optional<Operation> operation() {
         return operation;
     }
@@ -390,7 +408,7 @@ public final class Task<T> {
         return inputs;
     }
 
-    /** The value of a {@link Kind#LITERAL}. */
+    /** The value of a {@link Kind#LITERAL}, or the index of a {@link Kind#PART}. */
     public Optional<Object> literalValue() {
         return literal;
     }

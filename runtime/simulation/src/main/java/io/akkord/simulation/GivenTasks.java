@@ -1,18 +1,24 @@
 package io.akkord.simulation;
 
 import io.akkord.api.TaskOptions;
+import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.PartColumn;
 import io.akkord.simulation.check.SimTask.Kind;
 import io.akkord.simulation.check.Tasks;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The tasks of a graph that was given. */
 final class GivenTasks implements Tasks {
 
     private final SimulatedWork work;
     private final GraphSegment segment;
+
+    /** Made when a part is read. */
+    private @Nullable CompiledGraph graph;
 
     GivenTasks(SimulatedWork work) {
         this.work = work;
@@ -42,6 +48,19 @@ final class GivenTasks implements Tasks {
     @Override
     public int input(int task, int position) {
         return segment.inputs()[segment.inputOffsets()[task] + position];
+    }
+
+    @Override
+    public int part(int task, int position) {
+        return PartColumn.get(segment.inputParts(), segment.inputOffsets()[task] + position);
+    }
+
+    @Override
+    public long partCount(int task) {
+        if (graph == null) {
+            graph = CompiledGraph.of(segment);
+        }
+        return graph.partCount(task);
     }
 
     @Override

@@ -149,9 +149,10 @@ public final class TaskRerun {
         @Nullable Object[] inputs = new Object[graph.inputCount(task)];
         for (int i = 0; i < inputs.length; i++) {
             int input = graph.inputAt(task, i);
-            inputs[i] = recomputed.get(input)
-                    ? Objects.requireNonNull(values.get(input)).read(codec, false)
-                    : codec.decode(bytesOf(input));
+            Kept whole = recomputed.get(input)
+                    ? Objects.requireNonNull(values.get(input))
+                    : new Kept.Encoded(bytesOf(input));
+            inputs[i] = whole.select(graph.partAt(task, i)).read(codec, false);
         }
         return new BodySession(task, codec, (call, tasks) -> answer(call)).run(() -> call(task, inputs));
     }

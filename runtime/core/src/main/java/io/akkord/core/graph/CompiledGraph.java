@@ -2,6 +2,7 @@ package io.akkord.core.graph;
 
 import io.akkord.api.TaskOptions;
 import io.akkord.core.collection.IntColumn;
+import io.akkord.core.collection.IntMap;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -22,6 +23,8 @@ public final class CompiledGraph {
 
     private final IntColumn inputOffsets = new IntColumn();
     private final IntColumn inputs = new IntColumn();
+    private final PartColumn parts = new PartColumn();
+    private final IntMap<Integer> lastParts = new IntMap<>();
     private final IntColumn operations = new IntColumn();
     private final List<OperationSpec> operationTable = new ArrayList<>();
     private final IntColumn options = new IntColumn();
@@ -57,6 +60,7 @@ public final class CompiledGraph {
         SegmentCheck.checkWithin(segment, operationTable);
         keys.addAll(segment.keyedTasks(), segment.keys());
         inputOffsets.addAll(segment.inputOffsets(), 1, inputs.size());
+        appendParts(segment);
         inputs.addAll(segment.inputs(), 0, 0);
         operations.addAll(segment.operations(), 0, 0);
         operationTable.addAll(segment.operationTable());
@@ -68,6 +72,16 @@ public final class CompiledGraph {
         outputNames.addAll(segment.outputNames());
         outputsByName.grow();
         Arrays.stream(segment.outputs()).forEach(isOutput::set);
+    }
+
+    private void appendParts(GraphSegment segment) {
+        int[] named = segment.inputParts();
+        parts.setAll(inputs.size(), named);
+        for (int at = 0; at < named.length; at++) {
+            if (named[at] >= partCount(segment.inputs()[at])) {
+                lastParts.put(segment.inputs()[at], named[at]);
+            }
+        }
     }
 
     private void requireContinuation(GraphSegment segment) {
@@ -113,6 +127,17 @@ public final class CompiledGraph {
     /** The task that is the input at a place. */
     public int input(int place) {
         return inputs.get(place);
+    }
+
+    /** The part that the i-th input names, or {@link PartColumn#WHOLE}. */
+    public int partAt(int task, int i) {
+        return parts.get(inputStart(task) + i);
+    }
+
+    /** How many parts a result has as far as its readers tell; at least 1. */
+    public long partCount(int task) {
+        Integer last = lastParts.get(task);
+        return last == null ? 1 : last + 1L;
     }
 
     /** Number of tasks among the inputs; one that is used twice counts once. */

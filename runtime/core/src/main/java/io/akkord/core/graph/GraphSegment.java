@@ -25,6 +25,7 @@ import java.util.List;
  * @param keys their keys, in the same order
  * @param outputs numbers of the requested tasks, in order
  * @param outputNames their names
+ * @param inputParts beside {@code inputs}, as in {@link PartColumn}
  */
 public record GraphSegment(
         int firstTask,
@@ -41,7 +42,49 @@ public record GraphSegment(
         int[] keyedTasks,
         List<String> keys,
         int[] outputs,
-        List<String> outputNames) {
+        List<String> outputNames,
+        int[] inputParts) {
+
+    /** Of tasks that read whole results. */
+    public GraphSegment(
+            int firstTask,
+            int[] inputOffsets,
+            int[] inputs,
+            int[] operations,
+            int firstOperation,
+            List<OperationSpec> operationTable,
+            int[] options,
+            int firstOptions,
+            List<TaskOptions> optionsTable,
+            int[] literalOffsets,
+            byte[] literals,
+            int[] keyedTasks,
+            List<String> keys,
+            int[] outputs,
+            List<String> outputNames) {
+        this(
+                firstTask,
+                inputOffsets,
+                inputs,
+                operations,
+                firstOperation,
+                operationTable,
+                options,
+                firstOptions,
+                optionsTable,
+                literalOffsets,
+                literals,
+                keyedTasks,
+                keys,
+                outputs,
+                outputNames,
+                PartColumn.NONE);
+    }
+
+    /** The parts that the inputs of the i-th task name. */
+    public int[] partsOf(int i) {
+        return PartColumn.slice(inputParts, inputOffsets[i], inputOffsets[i + 1]);
+    }
 
     public int taskCount() {
         return operations.length;
@@ -71,6 +114,7 @@ public record GraphSegment(
                 keyedTasks,
                 keys,
                 outputs,
-                outputNames);
+                outputNames,
+                inputParts);
     }
 }

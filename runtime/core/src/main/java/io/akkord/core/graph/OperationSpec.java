@@ -64,7 +64,9 @@ public record OperationSpec(
         /** The result is the task's only literal, at position 0; there are no inputs. */
         CONSTANT,
         /** As {@link #CALL}, but what it returns are tasks, one of which stands for the result: see {@code growth}. */
-        GROW
+        GROW,
+        /** The result is the only input, which names a part. */
+        PART
     }
 
     /** The operation of tasks that gather. */
@@ -72,6 +74,9 @@ public record OperationSpec(
 
     /** The operation of tasks whose result is given. */
     public static final OperationSpec GIVEN = ofRuntime(Kind.CONSTANT, new int[0]);
+
+    /** The operation of parts that are tasks. */
+    public static final OperationSpec TAKING_PART = ofRuntime(Kind.PART, new int[0]);
 
     /** Operations of the table, run one after the other. */
     public static OperationSpec fused(int[] steps) {
@@ -102,6 +107,7 @@ public record OperationSpec(
         return switch (kind) {
             case GATHER -> "gather";
             case FUSED -> "fused";
+            case PART -> "part";
             case CONSTANT -> "constant";
             default -> {
                 String simple =

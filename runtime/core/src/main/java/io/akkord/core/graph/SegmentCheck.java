@@ -39,6 +39,7 @@ public final class SegmentCheck {
         checkColumns();
         checkTables();
         checkInputs();
+        checkParts();
         for (int task = 0; task < segment.taskCount(); task++) {
             checkLiterals(task);
         }
@@ -99,11 +100,12 @@ public final class SegmentCheck {
         }
     }
 
-    private static boolean mayBeStep(OperationSpec.Kind kind, int step) {
+    /** Whether a fused operation may have one of this kind as its n-th step. */
+    public static boolean mayBeStep(OperationSpec.Kind kind, int step) {
         return switch (kind) {
             case CALL -> true;
             case FOLD, GATHER -> step == 0;
-            case FUSED, CONSTANT, GROW -> false;
+            case FUSED, CONSTANT, GROW, PART -> false;
         };
     }
 
@@ -121,6 +123,20 @@ public final class SegmentCheck {
                         "an input does not come before its task: ",
                         input);
             }
+        }
+    }
+
+    /** What a task returns refers to its inputs as to tasks, so these are whole. */
+    private void checkParts() {
+        int[] parts = segment.inputParts();
+        require(parts.length <= segment.inputs().length, "there are more parts than inputs");
+        for (int part : parts) {
+            require(part >= PartColumn.WHOLE, "an input names the part ", part);
+        }
+        for (int i = 0; i < segment.taskCount() && parts.length > 0; i++) {
+            OperationSpec spec = operation(segment.operations()[i]);
+            boolean grows = spec != null && spec.kind() == OperationSpec.Kind.GROW;
+            require(!grows || segment.partsOf(i).length == 0, "a task that returns tasks reads a part: ", i);
         }
     }
 

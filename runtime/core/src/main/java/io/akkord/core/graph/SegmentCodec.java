@@ -18,9 +18,11 @@ import java.util.zip.CRC32C;
  */
 public final class SegmentCodec {
 
-    private static final int VERSION = 5;
+    private static final int VERSION = 6;
 
     /** A segment is written in the oldest version that knows all that it uses: its digest is still the same. */
+    static final int WITHOUT_PARTS = 5;
+
     static final int WITHOUT_PROGRAM_AND_TYPES = 4;
 
     private static final int WITHOUT_GROWTH = 3;
@@ -34,7 +36,8 @@ public final class SegmentCodec {
 
     public static byte[] encode(GraphSegment segment) {
         PackedWriter out = new PackedWriter();
-        out.oneByte(versionOf(segment)).unsigned(segment.firstTask());
+        int version = versionOf(segment);
+        out.oneByte(version).unsigned(segment.firstTask());
         out.ints(segment.inputOffsets()).ints(segment.inputs());
         out.ints(segment.operations()).unsigned(segment.firstOperation());
         writeList(out, segment.operationTable(), TableCodec::write);
@@ -45,13 +48,19 @@ public final class SegmentCodec {
         writeList(out, segment.keys(), PackedWriter::text);
         out.ints(segment.outputs());
         writeList(out, segment.outputNames(), PackedWriter::text);
+        if (version > WITHOUT_PARTS) {
+            out.ints(segment.inputParts());
+        }
         return out.toBytes();
     }
 
     private static int versionOf(GraphSegment segment) {
+        if (segment.inputParts().length > 0) {
+            return VERSION;
+        }
         if (segment.optionsTable().stream().anyMatch(TableCodec::retriesByType)
                 || segment.operationTable().stream().anyMatch(OperationSpec::namesProgram)) {
-            return VERSION;
+            return WITHOUT_PARTS;
         }
         if (segment.operationTable().stream().anyMatch(row -> row.kind() == OperationSpec.Kind.GROW)) {
             return WITHOUT_PROGRAM_AND_TYPES;
@@ -96,7 +105,8 @@ public final class SegmentCodec {
                 in.ints(),
                 readList(in, PackedReader::text),
                 in.ints(),
-                readList(in, PackedReader::text));
+                readList(in, PackedReader::text),
+                version > WITHOUT_PARTS ? in.ints() : PartColumn.NONE);
         if (!in.atEnd()) {
             throw new IllegalArgumentException("the segment goes on after its end");
         }

@@ -74,6 +74,9 @@ public final class SegmentComparison {
         if (!Arrays.equals(inputs(known, i), inputs(given, i))) {
             return "reads the results of other tasks";
         }
+        if (!Arrays.equals(known.partsOf(i), given.partsOf(i))) {
+            return "reads other parts of its inputs";
+        }
         return isSameOptions(i) ? "" : "has other options";
     }
 

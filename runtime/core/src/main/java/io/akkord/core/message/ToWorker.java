@@ -76,6 +76,7 @@ public sealed interface ToWorker
      * @param ranks larger goes first, by the graph's ordering
      * @param inputCounts length of each task's stretch in {@code inputs} and {@code sources}
      * @param literalLengths length of each task's stretch in {@code literals}
+     * @param parts beside {@code inputs}, as in {@link io.akkord.core.graph.PartColumn}
      */
     record Dispatch(
             int[] tasks,
@@ -88,7 +89,8 @@ public sealed interface ToWorker
             int[] inputs,
             int[] sources,
             int[] literalLengths,
-            byte[] literals)
+            byte[] literals,
+            int[] parts)
             implements ToWorker {}
 
     /** Inputs are to be had elsewhere now. */

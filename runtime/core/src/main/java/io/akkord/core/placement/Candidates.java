@@ -58,6 +58,11 @@ public interface Candidates extends TaskCosts {
     /** The task whose result is the task's i-th input. */
     int input(int task, int i);
 
+    /** Expected bytes of what the task reads as its i-th input: a result, or a part of one. */
+    default long inputBytes(int task, int i) {
+        return resultBytes(input(task, i));
+    }
+
     /** Whether the task has ended and its result is known to be there. */
     boolean isRecorded(int task);
 

@@ -22,7 +22,7 @@ final class InputHolders {
         int step = Math.max(1, (inputs + LOOKED_AT - 1) / LOOKED_AT);
         for (int i = 0; i < inputs; i += step) {
             int input = candidates.input(task, i);
-            long micros = candidates.moveMicros(candidates.resultBytes(input)) * step;
+            long micros = candidates.moveMicros(candidates.inputBytes(task, i)) * step;
             total += micros;
             int worker = candidates.workerOf(input);
             if (worker >= 0) {

@@ -6,7 +6,7 @@ import io.akkord.core.graph.CompiledGraph;
 /**
  * What it costs if a task and one that needs its result are apart, in microseconds. A result moves to a worker once,
  * however many tasks need it there: so one with more dependents than there are other workers to go to weighs no more than
- * that in all, shared out evenly over the dependents.
+ * that in all, shared out evenly over the dependents. Of a result in parts that holds for each part.
  */
 final class ResultPull {
 
@@ -41,7 +41,8 @@ final class ResultPull {
         if (dependents == 0) {
             return 0;
         }
-        float copies = Math.min(dependents, candidates.count() - 1);
-        return candidates.moveMicros(candidates.resultBytes(task)) * copies / dependents;
+        long parts = graph.partCount(task);
+        float copies = (float) Math.min(dependents, (candidates.count() - 1) * parts);
+        return candidates.moveMicros(candidates.resultBytes(task) / parts) * copies / dependents;
     }
 }

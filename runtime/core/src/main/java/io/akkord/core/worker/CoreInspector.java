@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 
 /** Looks into a worker's dataflow and counts anew what it counts along the way: for checks, not for decisions. */
 public final class CoreInspector {
@@ -104,8 +105,8 @@ public final class CoreInspector {
         }
         for (LocalTask local : graph.withRows()) {
             TaskRow row = Objects.requireNonNull(local.row);
-            long missing = Arrays.stream(row.needs)
-                    .filter(input -> input.isAwaitedBy(row))
+            long missing = IntStream.range(0, row.needs.length)
+                    .filter(i -> row.needs[i].isAwaitedBy(row, row.part(i)))
                     .count();
             missing += local.stopping != null && local.stopping != row ? 1 : 0;
             missing += row.waited != null && row.waited.answer == null ? 1 : 0;

@@ -1,5 +1,6 @@
 package io.akkord.core.worker;
 
+import io.akkord.core.graph.PartColumn;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.core.worker.state.WorkerGraph;
@@ -35,6 +36,7 @@ final class DispatchReader {
                     literalAt == literalEnd
                             ? NO_LITERALS
                             : Arrays.copyOfRange(dispatch.literals(), literalAt, literalEnd));
+            row.parts = PartColumn.slice(dispatch.parts(), inputAt, inputEnd);
             consumer.accept(row, dispatch.sources(), inputAt);
             inputAt = inputEnd;
             literalAt = literalEnd;

@@ -185,6 +185,12 @@ public final class WorkerCore {
         }
     }
 
+    /** Copies of parts of a large input are now in the result store. */
+    public void partsArrived(String graphId, int task, int[] parts) {
+        settle();
+        inputs.parts().arrived(graphId, graphs.get(graphId), task, parts);
+    }
+
     /** A large input could not be had. */
     public void unavailable(String graphId, int task) {
         settle();

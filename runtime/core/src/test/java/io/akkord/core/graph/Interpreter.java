@@ -92,7 +92,7 @@ public final class Interpreter {
             }
             case GATHER -> List.copyOf(arguments);
             case CONSTANT -> arguments.get(0);
-            case FUSED, GROW -> throw new AssertionError("no step of a fused operation is " + spec.kind());
+            default -> throw new AssertionError("no step of a fused operation is " + spec.kind());
         };
     }
 

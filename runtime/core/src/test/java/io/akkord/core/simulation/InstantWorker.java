@@ -122,10 +122,10 @@ final class InstantWorker implements WorkerPort {
     public void retryLater(TaskRow row, long millis) {}
 
     @Override
-    public void fetch(String graph, int task, String workerId) {}
+    public void fetch(String graph, int task, int[] parts, String workerId) {}
 
     @Override
-    public void readCheckpoint(String graph, int task) {}
+    public void readCheckpoint(String graph, int task, int[] parts) {}
 
     @Override
     public void store(String graph, int task, byte[] value) {}
@@ -143,4 +143,7 @@ final class InstantWorker implements WorkerPort {
 
     @Override
     public void closeGraph(String graph) {}
+
+    @Override
+    public void releasePart(String graph, int task, int part) {}
 }

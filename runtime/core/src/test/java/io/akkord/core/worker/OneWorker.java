@@ -88,7 +88,18 @@ final class OneWorker {
         int[] ones = zeros.clone();
         Arrays.fill(ones, 1);
         received(new ToWorker.Dispatch(
-                tasks, ones, zeros, zeros, new byte[n], zeros, zeros, new int[0], new int[0], zeros, new byte[0]));
+                tasks,
+                ones,
+                zeros,
+                zeros,
+                new byte[n],
+                zeros,
+                zeros,
+                new int[0],
+                new int[0],
+                zeros,
+                new byte[0],
+                new int[0]));
     }
 
     /** The second attempt of one task; its inputs come from the sources. */
@@ -105,7 +116,8 @@ final class OneWorker {
                 inputs,
                 sources,
                 zero,
-                new byte[0]));
+                new byte[0],
+                new int[0]));
     }
 
     void dispatch(int task, byte flags) {
@@ -128,7 +140,8 @@ final class OneWorker {
                         inputs,
                         new int[inputs.length],
                         zero,
-                        new byte[0]));
+                        new byte[0],
+                        new int[0]));
     }
 
     void received(ToWorker message) {

@@ -10,6 +10,7 @@ import io.akkord.api.TaskStatus;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.GraphSegment;
+import io.akkord.core.graph.PartColumn;
 import io.akkord.core.graph.SegmentComparison;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.graph.growth.GrowingGraph;
@@ -286,7 +287,7 @@ final class InlineGraph {
         TaskBody body = bodies.body(graph.operationRow(task));
         @Nullable Object[] inputs = new Object[graph.inputCount(task)];
         for (int i = 0; i < inputs.length; i++) {
-            inputs[i] = read(graph.inputAt(task, i), body.sharesInputs());
+            inputs[i] = read(graph.inputAt(task, i), graph.partAt(task, i), body.sharesInputs());
         }
         Object result = new BodySession(task, codec, this::answer)
                 .run(() -> graph.options(task).effect()
@@ -350,12 +351,12 @@ final class InlineGraph {
     /** The result of a task, which belongs to the caller; null if there is none. */
     @Nullable
     Object value(int task) {
-        return read(task, false);
+        return read(task, PartColumn.WHOLE, false);
     }
 
-    private @Nullable Object read(int task, boolean shares) {
+    private @Nullable Object read(int task, int part, boolean shares) {
         Kept kept = values[task];
-        return kept == null ? null : kept.read(codec, shares);
+        return kept == null ? null : kept.select(part).read(codec, shares);
     }
 
     private CompletionStage<Object> result(int task) {

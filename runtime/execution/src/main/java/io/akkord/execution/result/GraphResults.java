@@ -40,6 +40,9 @@ final class GraphResults {
 
     private final Map<Integer, Page> pages = new ConcurrentHashMap<>();
 
+    /** Copies of parts, by {@link StoredParts#key}. */
+    final Map<Long, Held> parts = new ConcurrentHashMap<>();
+
     @Nullable
     Held get(int task) {
         Page page = pages.get(task >> PAGE_BITS);
@@ -97,6 +100,8 @@ final class GraphResults {
 
     /** Takes out everything. */
     void clear(Consumer<Held> taken) {
+        parts.values().forEach(taken);
+        parts.clear();
         pages.forEach((number, page) -> {
             for (int i = 0; i < PAGE; i++) {
                 Held result = remove(number << PAGE_BITS | i);

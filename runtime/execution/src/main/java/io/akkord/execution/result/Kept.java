@@ -1,8 +1,12 @@
 package io.akkord.execution.result;
 
+import io.akkord.api.Parts;
+import io.akkord.core.graph.PartColumn;
 import io.akkord.execution.value.Copies;
+import io.akkord.execution.value.EncodedParts;
 import io.akkord.execution.value.Immutability;
 import io.akkord.execution.value.ValueCodec;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +34,12 @@ public sealed interface Kept {
         public ValueCodec.Digest digest(ValueCodec codec) {
             return codec.digestAndSize(value);
         }
+
+        @Override
+        public Kept part(int index) {
+            List<?> all = value instanceof Parts<?> parts ? parts.toList() : List.of();
+            return index < all.size() ? shared(all.get(index)) : new Encoded(EncodedParts.absent(index, all.size()));
+        }
     }
 
     /** What a user's function returned and may change again. */
@@ -48,6 +58,11 @@ public sealed interface Kept {
         @Override
         public ValueCodec.Digest digest(ValueCodec codec) {
             return ValueCodec.digest(bytes);
+        }
+
+        @Override
+        public Kept part(int index) {
+            return new Encoded(EncodedParts.cut(bytes, index));
         }
     }
 
@@ -88,4 +103,12 @@ public sealed interface Kept {
     byte[] encoded(ValueCodec codec);
 
     ValueCodec.Digest digest(ValueCodec codec);
+
+    /** One of its parts; reading that fails if there is no such part. */
+    Kept part(int index);
+
+    /** What an input names: a part, or {@link PartColumn#WHOLE}. */
+    default Kept select(int part) {
+        return part == PartColumn.WHOLE ? this : part(part);
+    }
 }

@@ -101,6 +101,10 @@ public final class ResultStore implements AutoCloseable {
         }
     }
 
+    public StoredParts parts() {
+        return new StoredParts(this, graphs, spiller, decoders);
+    }
+
     /** Whether the result is held, in memory or on disk. */
     public boolean contains(String graph, int task) {
         return find(graph, task) != null;
@@ -218,7 +222,7 @@ public final class ResultStore implements AutoCloseable {
         return view.isInMemory() ? encodedOf(graph, task, held, view) : Optional.empty();
     }
 
-    private Optional<byte[]> encodedOf(String graph, int task, Held held, Held.View view) {
+    Optional<byte[]> encodedOf(String graph, int task, Held held, Held.View view) {
         if (view.encoded() != null) {
             return Optional.of(view.encoded());
         }
@@ -242,7 +246,8 @@ public final class ResultStore implements AutoCloseable {
         return true;
     }
 
-    private @Nullable Held find(String graph, int task) {
+    @Nullable
+    Held find(String graph, int task) {
         GraphResults results = graphs.get(graph);
         return results == null ? null : results.get(task);
     }

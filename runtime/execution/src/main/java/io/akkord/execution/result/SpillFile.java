@@ -1,5 +1,6 @@
 package io.akkord.execution.result;
 
+import io.akkord.execution.value.EncodedParts;
 import io.akkord.execution.value.EncodedValue;
 import io.akkord.execution.value.ValueCodec;
 import java.io.EOFException;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
@@ -60,6 +62,11 @@ record SpillFile(Path path, ValueCodec.Digest digest) {
         } catch (IOException e) {
             return Optional.empty();
         }
+    }
+
+    /** Only some parts of it; empty as for {@link EncodedParts#read}. */
+    Optional<List<byte[]>> readParts(int[] parts) {
+        return EncodedParts.read(path, MAGIC.length, parts);
     }
 
     /** The file is not what was written, or not there. */

@@ -69,7 +69,7 @@ final class Bodies {
         }
     }
 
-    /** The result is the only literal. */
+    /** The result is the only argument: a literal, or a part. */
     record Constant(ValueCodec codec) implements TaskBody {
 
         @Override

@@ -28,7 +28,7 @@ record FusedStep(OperationSpec.Kind kind, @Nullable ResolvedOperation operation,
                 yield copies ? Passing.copy(codec, folded) : folded;
             }
             case GATHER -> Bodies.gather(arguments.ofAny(inputs));
-            case FUSED, CONSTANT, GROW -> throw unfit();
+            default -> throw unfit();
         };
     }
 

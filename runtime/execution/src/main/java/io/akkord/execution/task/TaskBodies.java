@@ -109,7 +109,7 @@ public final class TaskBodies {
             case CALL -> new Bodies.Call(code.resolve(spec), codec);
             case FOLD -> new Bodies.Fold(requireTwo(code.resolve(spec)), codec);
             case GATHER -> new Bodies.Gather(codec);
-            case CONSTANT -> new Bodies.Constant(codec);
+            case CONSTANT, PART -> new Bodies.Constant(codec);
             case FUSED -> new Bodies.Fused(steps(spec), codec);
             case GROW -> new GrowingBody(new Bodies.Call(code.resolve(spec), codec), codec);
         };

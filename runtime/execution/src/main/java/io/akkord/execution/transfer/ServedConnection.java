@@ -13,6 +13,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketException;
+import java.util.Optional;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -80,12 +81,19 @@ final class ServedConnection {
 
     private Wire.Response respond(Wire.Request request) {
         try {
-            return source.find(request.graph(), request.task())
+            return find(request)
                     .map(found -> new Wire.Response(Wire.FOUND, found))
                     .orElseGet(() -> new Wire.Response(Wire.MISSING, EncodedValue.of(new byte[0])));
         } catch (RuntimeException | OutOfMemoryError e) {
             log.warn("the result of task {} of graph {} could not be given", request.task(), request.graph(), e);
             return Wire.failure(e.toString());
         }
+    }
+
+    private Optional<EncodedValue> find(Wire.Request request) {
+        return request.parts().length == 0
+                ? source.find(request.graph(), request.task())
+                : source.findParts(request.graph(), request.task(), request.parts())
+                        .map(PartsWire::body);
     }
 }

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ProtocolException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -90,10 +91,19 @@ public final class TransferClient implements AutoCloseable {
      * {@link TransferException}, or with what the intake throws. Cancelling it before its turn comes spares the fetch.
      */
     public <T> CompletableFuture<T> fetch(String host, int port, String graph, int task, Intake<T> intake) {
+        return enqueue(host, port, new Wire.Request(graph, task), intake);
+    }
+
+    /** As {@link #fetch(String, int, String, int)}: the bytes of each of some parts, which ascend. */
+    public CompletableFuture<List<byte[]>> fetchParts(String host, int port, String graph, int task, int[] parts) {
+        return enqueue(host, port, new Wire.Request(graph, task, parts), PartsWire.intake(parts.length));
+    }
+
+    private <T> CompletableFuture<T> enqueue(String host, int port, Wire.Request request, Intake<T> intake) {
         CompletableFuture<T> result = new CompletableFuture<>();
         InetSocketAddress peer = InetSocketAddress.createUnresolved(host, port);
         try {
-            threads.execute(new Fetch<>(this, peer, new Wire.Request(graph, task), intake, System.nanoTime(), result));
+            threads.execute(new Fetch<>(this, peer, request, intake, System.nanoTime(), result));
         } catch (RejectedExecutionException e) {
             result.completeExceptionally(closed());
         }

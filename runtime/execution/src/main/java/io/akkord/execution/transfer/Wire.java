@@ -14,11 +14,14 @@ import org.jspecify.annotations.Nullable;
  * What stands on a connection, all numbers big-endian. A request is magic (4 bytes), version (1), length of the graph's
  * id (2), the id in UTF-8, and the task (4). A response is status (1), length (8), so many bytes, and their CRC32C (4); those
  * of a failure are a text. Requests follow one another; there is one response to each.
+ *
+ * <p>A request for parts has version 3 and goes on as {@link PartsWire} says.
  */
 final class Wire {
 
     static final int MAGIC = 0x414B5452;
     static final int VERSION = 2;
+    private static final int VERSION_OF_PARTS = 3;
 
     static final int FOUND = 0;
     static final int MISSING = 1;
@@ -28,7 +31,8 @@ final class Wire {
     private static final int MOST_TEXT_BYTES = 4096;
     private static final int MOST_BYTES = Integer.MAX_VALUE - 64;
 
-    record Request(String graph, int task) {}
+    /** @param parts none for the whole result */
+    record Request(String graph, int task, int... parts) {}
 
     /** What a server answers. */
     record Response(int status, EncodedValue body) {}
@@ -49,10 +53,13 @@ final class Wire {
             throw new ProtocolException("the graph id has " + graph.length + " bytes");
         }
         out.writeInt(MAGIC);
-        out.writeByte(VERSION);
+        out.writeByte(request.parts().length == 0 ? VERSION : VERSION_OF_PARTS);
         out.writeShort(graph.length);
         out.write(graph);
         out.writeInt(request.task());
+        if (request.parts().length > 0) {
+            PartsWire.writeIndexes(out, request.parts());
+        }
         out.flush();
     }
 
@@ -62,7 +69,7 @@ final class Wire {
             throw new ProtocolException("a peer that does not speak this protocol");
         }
         int version = in.readUnsignedByte();
-        if (version != VERSION) {
+        if (version != VERSION && version != VERSION_OF_PARTS) {
             throw new ProtocolException("a peer with version " + version + " of the protocol; this is " + VERSION);
         }
         int length = in.readUnsignedShort();
@@ -70,7 +77,8 @@ final class Wire {
             throw new ProtocolException("a graph id of " + length + " bytes");
         }
         String graph = new String(in.readNBytes(length), StandardCharsets.UTF_8);
-        return new Request(graph, in.readInt());
+        int task = in.readInt();
+        return version == VERSION ? new Request(graph, task) : new Request(graph, task, PartsWire.readIndexes(in));
     }
 
     static void write(DataOutputStream out, Response response) throws IOException {

@@ -74,6 +74,7 @@ final class Forms {
         OrderedForms.addTo(TABLE);
         TextForms.addTo(TABLE);
         HolderForms.addTo(TABLE);
+        PartsForm.addTo(TABLE);
         TABLE.add(Tags.OBJECTS, ObjectArrayForm::read);
         TABLE.add(Tags.ENUM, EnumForm::read);
         TABLE.add(Tags.RECORD, RecordForm::read);

@@ -53,6 +53,11 @@ final class Tags {
     static final int BEAN = 50;
     static final int FIELDS = 51;
 
+    static final int PARTS = 52;
+
+    /** Travels instead of a part that a result does not have; never stored for good. */
+    static final int NO_PART = 53;
+
     static final int INSTANT = 64;
     static final int DURATION = 65;
     static final int LOCAL_DATE = 66;

@@ -77,6 +77,19 @@ final class ValueReader {
         return value;
     }
 
+    /** The next value, which was written {@linkplain ValueWriter#apart apart}. */
+    @Nullable
+    Object apart() {
+        @Nullable Class<?>[] outer = types;
+        int outerCount = typeCount;
+        types = new Class<?>[4];
+        typeCount = 0;
+        Object value = value();
+        types = outer;
+        typeCount = outerCount;
+        return value;
+    }
+
     boolean atEnd() {
         return left() == 0;
     }

@@ -112,6 +112,25 @@ final class ValueWriter {
         return size > limit;
     }
 
+    /**
+     * The bytes of a value that is to be read without what stands before it.
+     *
+     * @param pending bytes that will be written before these
+     */
+    byte[] apart(@Nullable Object value, long pending) {
+        ValueWriter own = keeping((int) Math.max(0, (drain == null ? limit - size : MAX_ARRAY - 2 * SLACK) - pending));
+        own.depth = depth;
+        try {
+            Forms.write(own, value);
+            if (own.overLimit()) {
+                throw new TooLarge();
+            }
+        } catch (TooLarge e) {
+            throw drain == null ? e : new Unencodable("the parts have more than 2 GiB; let several tasks make them");
+        }
+        return own.toBytes();
+    }
+
     void enter() {
         if (++depth > MAX_DEPTH) {
             throw new Unencodable(

@@ -28,6 +28,12 @@ public interface Tasks {
 
     int input(int task, int position);
 
+    /** The part that an input names, or {@link io.akkord.core.graph.PartColumn#WHOLE}. */
+    int part(int task, int position);
+
+    /** Into how many equal parts the result divides. */
+    long partCount(int task);
+
     OperationSpec operation(int task);
 
     TaskOptions options(int task);

@@ -28,6 +28,11 @@ public record Value(long number, long bytes) {
         return digest(number);
     }
 
+    /** One of so many parts. */
+    public Value part(int index, long count) {
+        return new Value(mix(number, index), Math.max(1, bytes / count));
+    }
+
     public byte[] encode(int length) {
         return ByteBuffer.allocate(length).putLong(number).array();
     }

@@ -162,7 +162,7 @@ public final class SimFaults {
         if (held.length > 0) {
             int lost = held[dice.between(0, held.length - 1)];
             SimTrace.log(world, () -> worker.id() + " loses the result of " + lost);
-            worker.port().results().remove(lost);
+            worker.port().results().lose(lost);
         }
     }
 }

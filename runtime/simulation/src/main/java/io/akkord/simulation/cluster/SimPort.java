@@ -3,6 +3,7 @@ package io.akkord.simulation.cluster;
 import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.PartColumn;
 import io.akkord.core.message.Failure;
 import io.akkord.core.message.ToPeer;
 import io.akkord.core.message.ToSupervisor;
@@ -14,6 +15,7 @@ import io.akkord.simulation.check.Invariant;
 import io.akkord.simulation.check.Value;
 import io.akkord.simulation.engine.Dice;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -137,7 +139,7 @@ public final class SimPort implements WorkerPort {
 
     /** Over a channel of its own; the answer is a message to the actor that asked, and dies with it. */
     @Override
-    public void fetch(String graph, int task, String workerId) {
+    public void fetch(String graph, int task, int[] parts, String workerId) {
         world.time().after(world.delay(2 * Dice.MILLI, world.plan().cluster().latencyNanos()), () -> {
             SimWorker peer = world.worker(workerId);
             boolean reached = peer != null
@@ -148,28 +150,34 @@ public final class SimPort implements WorkerPort {
             Value found =
                     !reached || peer == null ? null : peer.port().results().get(task);
             if (found == null || peer == null) {
-                answer(reached ? Dice.MILLI : PATIENCE, graph, task, null);
+                answer(reached ? Dice.MILLI : PATIENCE, graph, task, parts, null);
             } else {
-                transfer(peer, graph, task, found);
+                transfer(peer, graph, task, parts, found);
             }
         });
     }
 
-    private void transfer(SimWorker peer, String graph, int task, Value found) {
-        world.transfers().begin(peer.number(), worker.number(), found.bytes(), () -> {
+    private void transfer(SimWorker peer, String graph, int task, int[] parts, Value found) {
+        long bytes = parts.length == 0
+                ? found.bytes()
+                : parts.length * part(task, found, 0).bytes();
+        world.transfers().begin(peer.number(), worker.number(), bytes, () -> {
             boolean whole = peer.isAlive();
-            answer(whole ? Dice.MILLI : PATIENCE, graph, task, whole ? found : null);
+            answer(whole ? Dice.MILLI : PATIENCE, graph, task, parts, whole ? found : null);
         });
     }
 
-    private void answer(long mean, String graph, int task, @Nullable Value found) {
+    private void answer(long mean, String graph, int task, int[] parts, @Nullable Value found) {
         long nanos = Math.min(world.delay(mean, world.plan().cluster().latencyNanos()), 3 * PATIENCE);
-        worker.actorAfter(nanos, () -> fetched(graph, task, found));
+        worker.actorAfter(nanos, () -> fetched(graph, task, parts, found));
     }
 
-    private void fetched(String graph, int task, @Nullable Value found) {
+    private void fetched(String graph, int task, int[] parts, @Nullable Value found) {
         if (found == null) {
             worker.core().unavailable(graph, task);
+        } else if (parts.length > 0) {
+            Arrays.stream(parts).forEach(part -> results.putPart(task, part, part(task, found, part)));
+            worker.core().partsArrived(graph, task, parts);
         } else {
             results.put(task, found);
             worker.core().arrived(graph, task, found.bytes());
@@ -177,8 +185,8 @@ public final class SimPort implements WorkerPort {
     }
 
     @Override
-    public void readCheckpoint(String graph, int task) {
-        answer(2 * Dice.MILLI, graph, task, world.checkpoints().read(task));
+    public void readCheckpoint(String graph, int task, int[] parts) {
+        answer(2 * Dice.MILLI, graph, task, parts, world.checkpoints().read(task));
     }
 
     @Override
@@ -199,6 +207,22 @@ public final class SimPort implements WorkerPort {
         for (int task : tasks) {
             results.remove(task);
         }
+    }
+
+    @Override
+    public void releasePart(String graph, int task, int part) {
+        results.removePart(task, part);
+    }
+
+    /** What a body finds of a part, or of the {@link PartColumn#WHOLE}. */
+    @Nullable
+    Value read(int task, int part) {
+        Value whole = results.get(task);
+        return whole == null ? results.getPart(task, part) : part(task, whole, part);
+    }
+
+    Value part(int task, Value whole, int part) {
+        return part == PartColumn.WHOLE ? whole : whole.part(part, world.tasks().partCount(task));
     }
 
     @Override

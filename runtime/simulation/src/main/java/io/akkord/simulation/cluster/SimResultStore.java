@@ -2,6 +2,8 @@ package io.akkord.simulation.cluster;
 
 import io.akkord.core.collection.IntMap;
 import io.akkord.simulation.check.Value;
+import java.util.Arrays;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The results that one worker has in its memory, and on its disk when that is full. */
@@ -10,6 +12,10 @@ public final class SimResultStore {
     private final long memory;
     private final long spillable;
     private final IntMap<Value> values = new IntMap<>();
+
+    /** Copies of parts, by task and index. */
+    private final IntMap<IntMap<Value>> parts = new IntMap<>();
+
     private long bytes;
     private long small;
     private long peak;
@@ -39,6 +45,22 @@ public final class SimResultStore {
     void put(int task, Value value) {
         remove(task);
         values.put(task, value);
+        count(value);
+    }
+
+    @Nullable
+    Value getPart(int task, int part) {
+        IntMap<Value> copies = parts.get(task);
+        return copies == null ? null : copies.get(part);
+    }
+
+    void putPart(int task, int part, Value value) {
+        removePart(task, part);
+        parts.computeIfAbsent(task, any -> new IntMap<>()).put(part, value);
+        count(value);
+    }
+
+    private void count(Value value) {
         bytes += value.bytes();
         small += smallBytes(value);
         peak = Math.max(peak, bytes);
@@ -46,7 +68,30 @@ public final class SimResultStore {
     }
 
     void remove(int task) {
-        Value before = values.remove(task);
+        discount(values.remove(task));
+    }
+
+    void removePart(int task, int part) {
+        IntMap<Value> copies = parts.get(task);
+        if (copies != null) {
+            discount(copies.remove(part));
+            if (copies.size() == 0) {
+                parts.remove(task);
+            }
+        }
+    }
+
+    /** The result is lost if it is here, else the first copy of a part. */
+    void lose(int task) {
+        IntMap<Value> copies = parts.get(task);
+        if (copies == null || values.containsKey(task)) {
+            remove(task);
+        } else {
+            removePart(task, copies.sortedKeys()[0]);
+        }
+    }
+
+    private void discount(@Nullable Value before) {
         if (before != null) {
             bytes -= before.bytes();
             small -= smallBytes(before);
@@ -59,17 +104,21 @@ public final class SimResultStore {
 
     void clear() {
         values.clear();
+        parts.clear();
         bytes = 0;
         small = 0;
     }
 
     boolean isEmpty() {
-        return values.size() == 0;
+        return values.size() + parts.size() == 0;
     }
 
-    /** Tasks whose results are here, ascending. */
+    /** Tasks whose results are here, or parts of them, ascending. */
     int[] tasks() {
-        return values.sortedKeys();
+        return IntStream.concat(Arrays.stream(values.sortedKeys()), Arrays.stream(parts.sortedKeys()))
+                .sorted()
+                .distinct()
+                .toArray();
     }
 
     /** Most bytes that were here at a time. */

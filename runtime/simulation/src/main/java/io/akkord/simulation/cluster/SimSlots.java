@@ -2,6 +2,7 @@ package io.akkord.simulation.cluster;
 
 import static io.akkord.simulation.check.Checks.require;
 
+import io.akkord.core.graph.PartColumn;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.worker.slots.Bundle;
@@ -144,18 +145,21 @@ final class SimSlots {
             number = ((SimWait) waited.body).number();
             read = new int[] {answer.result()};
         }
-        for (int input : read) {
+        for (int i = 0; i < read.length; i++) {
+            int input = read[i];
+            int part = waited == null ? row.part(i) : PartColumn.WHOLE;
             Object bundled = share == null ? Bundle.ABSENT : share.input(input);
-            Value found = bundled == Bundle.ABSENT ? port.results().get(input) : (Value) bundled;
+            Value found = bundled == Bundle.ABSENT ? port.read(input, part) : (Value) bundled;
             if (found == null) {
                 inputGone(row, input);
                 return;
             }
+            Value expected = new Value(world.oracle().expected(input), 0);
             require(
                     Invariant.RESULT_IS_RIGHT,
-                    found.number() == world.oracle().expected(input),
+                    found.number() == port.part(input, expected, part).number(),
                     () -> "task " + task + " reads a wrong result of " + input);
-            number = Value.mix(number, found.number());
+            number = Value.mix(number, expected.number());
         }
         checks.begins(row, this::running);
         Body body = new Body(row, share, number, duration(task));

@@ -56,7 +56,7 @@ final class SlotChecks {
         int task = row.task();
         boolean inputs = row.inputs().length == tasks.inputCount(task);
         for (int i = 0; inputs && i < row.inputs().length; i++) {
-            inputs = row.inputs()[i] == tasks.input(task, i);
+            inputs = row.inputs()[i] == tasks.input(task, i) && row.part(i) == tasks.part(task, i);
         }
         require(Invariant.TASK_IS_WHOLE, inputs, () -> "wrong inputs of task " + task);
         require(

@@ -21,7 +21,7 @@ public final class CallingTasks {
     /** The same tasks, without the edges between stretches. */
     public static SimGraph of(SimGraph drawn, long seed) {
         Dice dice = new Dice(seed + 0x3C6EF372L);
-        SimGraph graph = new SimGraph();
+        SimGraph graph = new SimGraph(drawn.partSeed());
         int to = dice.between(1, drawn.size() - 1);
         graph.segments().add(stretch(drawn, graph, 0, to, "last"));
         int caller = dice.between(0, to - 1);

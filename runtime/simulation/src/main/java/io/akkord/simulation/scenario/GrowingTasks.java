@@ -42,13 +42,13 @@ public final class GrowingTasks {
                 .sorted()
                 .distinct()
                 .toArray();
-        return new GrowingTasks(graph.tasks(), ends).make();
+        return new GrowingTasks(graph.tasks(), ends).make(graph.partSeed());
     }
 
-    private SimGraph make() {
+    private SimGraph make(long partSeed) {
         int sent = ends[0] + 1;
         int last = drawn.size() + ends.length - 1;
-        SimGraph graph = new SimGraph(growths, client -> client == sent ? last : client);
+        SimGraph graph = new SimGraph(partSeed, growths, client -> client == sent ? last : client);
         for (int generation = 0; generation < ends.length; generation++) {
             for (int task = begin(generation); task < ends[generation]; task++) {
                 graph.tasks().add(renumbered(drawn.get(task)));

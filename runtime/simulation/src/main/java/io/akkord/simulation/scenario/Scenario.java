@@ -82,6 +82,11 @@ public record Scenario(Plan plan, GraphShape shape, int tasks, int segments, Tra
         return new Scenario(plan, shape, tasks, calls ? CALLED : segments, traits, deadly);
     }
 
+    /** Whether most inputs name parts. */
+    boolean hasParts() {
+        return diceOf(plan.seed(), 0x9A275L).chance(0.3);
+    }
+
     /** Whether most of the tasks are returned by others. */
     private static boolean growsByItself(long seed, int tasks, Traits traits, boolean deadly) {
         return tasks > 2

@@ -6,10 +6,12 @@ import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.LiteralBlock;
 import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.PartColumn;
 import io.akkord.core.packed.PackedWriter;
 import io.akkord.simulation.check.SimTask;
 import io.akkord.simulation.check.SimTask.Kind;
 import io.akkord.simulation.check.Tasks;
+import io.akkord.simulation.check.Value;
 import io.akkord.simulation.engine.Dice;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -22,6 +24,7 @@ import java.util.function.IntUnaryOperator;
 public final class SimGraph implements Tasks {
 
     private static final int OPERATIONS = 3;
+    private static final int PARTS = 3;
     private static final int SMALLEST = Long.BYTES;
     private static final byte[] NO_TASKS = {};
     private static final List<OperationSpec> OPERATION_TABLE = operationTable();
@@ -38,8 +41,11 @@ public final class SimGraph implements Tasks {
     private final IntUnaryOperator numbers;
     private final Map<Integer, List<Call>> calls = new HashMap<>();
 
-    SimGraph() {
-        this(Map.of(), IntUnaryOperator.identity());
+    /** Decides which inputs name parts; 0 if none does. */
+    private final long partSeed;
+
+    SimGraph(long partSeed) {
+        this(partSeed, Map.of(), IntUnaryOperator.identity());
     }
 
     /**
@@ -48,9 +54,14 @@ public final class SimGraph implements Tasks {
      * @param growths what tasks return, by their numbers
      * @param numbers those in the graph of the client's numbers
      */
-    SimGraph(Map<Integer, byte[]> growths, IntUnaryOperator numbers) {
+    SimGraph(long partSeed, Map<Integer, byte[]> growths, IntUnaryOperator numbers) {
+        this.partSeed = partSeed;
         this.growths = growths;
         this.numbers = numbers;
+    }
+
+    long partSeed() {
+        return partSeed;
     }
 
     List<SimTask> tasks() {
@@ -62,7 +73,7 @@ public final class SimGraph implements Tasks {
     }
 
     public static SimGraph of(Scenario scenario, Dice dice) {
-        SimGraph graph = new SimGraph();
+        SimGraph graph = new SimGraph(scenario.hasParts() ? scenario.plan().seed() : 0);
         int[][] inputs = scenario.shape().all(scenario.tasks(), dice);
         for (int task = 0; task < inputs.length; task++) {
             graph.tasks.add(draw(task, inputs[task], scenario, dice));
@@ -144,12 +155,14 @@ public final class SimGraph implements Tasks {
         int[] offsets = new int[n + 1];
         int[] literalOffsets = new int[n + 1];
         IntList inputs = new IntList();
+        PartColumn parts = new PartColumn();
         ByteList literals = new ByteList();
         int[] operations = new int[n];
         int[] options = new int[n];
         for (int i = 0; i < n; i++) {
             SimTask task = some.get(i);
             for (int input : task.inputs()) {
+                parts.set(inputs.size(), part(task.number(), inputs.size() - offsets[i]));
                 inputs.add(numbers.applyAsInt(input));
             }
             literals.addAll(task.literal(), 0, task.literal().length);
@@ -177,7 +190,8 @@ public final class SimGraph implements Tasks {
                 new int[0],
                 List.of(),
                 outputs,
-                names);
+                names,
+                parts.toArray());
     }
 
     private static String name(int task, int segmentStart) {
@@ -228,6 +242,18 @@ public final class SimGraph implements Tasks {
     @Override
     public int input(int task, int position) {
         return tasks.get(task).inputs()[position];
+    }
+
+    @Override
+    public int part(int task, int position) {
+        return partSeed == 0 || growths.containsKey(task)
+                ? PartColumn.WHOLE
+                : Math.floorMod(Value.mix(Value.mix(partSeed, task), position), PARTS + 1) + PartColumn.WHOLE;
+    }
+
+    @Override
+    public long partCount(int task) {
+        return PARTS;
     }
 
     @Override

@@ -79,13 +79,13 @@ class ForwardingPort implements WorkerPort {
     }
 
     @Override
-    public void fetch(String graph, int task, String workerId) {
-        to.fetch(graph, task, workerId);
+    public void fetch(String graph, int task, int[] parts, String workerId) {
+        to.fetch(graph, task, parts, workerId);
     }
 
     @Override
-    public void readCheckpoint(String graph, int task) {
-        to.readCheckpoint(graph, task);
+    public void readCheckpoint(String graph, int task, int[] parts) {
+        to.readCheckpoint(graph, task, parts);
     }
 
     @Override
@@ -111,5 +111,10 @@ class ForwardingPort implements WorkerPort {
     @Override
     public void closeGraph(String graph) {
         to.closeGraph(graph);
+    }
+
+    @Override
+    public void releasePart(String graph, int task, int part) {
+        to.releasePart(graph, task, part);
     }
 }

@@ -82,6 +82,7 @@ final class InstructionMutants {
                 from.inputs(),
                 from.sources(),
                 from.literalLengths(),
-                from.literals());
+                from.literals(),
+                from.parts());
     }
 }

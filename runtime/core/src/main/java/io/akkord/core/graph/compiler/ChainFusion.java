@@ -2,6 +2,8 @@ package io.akkord.core.graph.compiler;
 
 import io.akkord.api.TaskOptions;
 import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.PartColumn;
+import io.akkord.core.graph.SegmentCheck;
 import java.util.Arrays;
 import java.util.BitSet;
 
@@ -106,8 +108,7 @@ final class ChainFusion {
     private boolean mayBeTakenOver(int input) {
         return (dependents[input] == 1 || mayBeRepeated(input))
                 && !pinned.get(input)
-                && kind(input) != OperationSpec.Kind.CONSTANT
-                && kind(input) != OperationSpec.Kind.GROW;
+                && SegmentCheck.mayBeStep(kind(input), 0);
     }
 
     private boolean mayBeRepeated(int input) {
@@ -133,7 +134,7 @@ final class ChainFusion {
         }
     }
 
-    /** The row that all arguments come from, literals aside; {@link #NONE} if there are none or several. */
+    /** The row that all arguments come from, literals aside; {@link #NONE} if there are none or several, or a part is read. */
     private int onlyInput(int row) {
         int only = NONE;
         for (int place = drafts.start(row); place < drafts.end(row); place++) {
@@ -141,7 +142,7 @@ final class ChainFusion {
                 continue;
             }
             int input = drafts.rowOfArgument(place);
-            if (input < 0 || (only != NONE && input != only)) {
+            if (input < 0 || drafts.part(place) != PartColumn.WHOLE || (only != NONE && input != only)) {
                 return NONE;
             }
             only = input;

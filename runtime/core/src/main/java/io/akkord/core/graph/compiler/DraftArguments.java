@@ -1,6 +1,7 @@
 package io.akkord.core.graph.compiler;
 
 import io.akkord.core.collection.IntColumn;
+import io.akkord.core.graph.PartColumn;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -8,14 +9,21 @@ import java.util.List;
 final class DraftArguments {
 
     private final IntColumn entries = new IntColumn();
+    private final PartColumn parts = new PartColumn();
     private final List<byte[]> literals = new ArrayList<>();
 
     void clear() {
         entries.clear();
+        parts.clear();
         literals.clear();
     }
 
     void addTask(int id) {
+        entries.add(id);
+    }
+
+    void addPart(int id, int part) {
+        parts.set(entries.size(), part);
         entries.add(id);
     }
 
@@ -30,6 +38,10 @@ final class DraftArguments {
 
     int get(int position) {
         return entries.get(position);
+    }
+
+    int part(int position) {
+        return parts.get(position);
     }
 
     List<byte[]> literals() {

@@ -2,6 +2,7 @@ package io.akkord.core.graph.compiler;
 
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Task;
+import io.akkord.core.graph.PartColumn;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -13,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 final class DraftInterner {
 
     private static final long LITERAL = 0x6c69746572616c21L;
+    private static final long PART = 0x7061727421212121L;
     private static final long KEYED = 0x6b65796564212121L;
     private static final long IMPURE = 0x696d707572652121L;
 
@@ -55,6 +57,9 @@ final class DraftInterner {
             int argument = arguments.get(i);
             if (argument >= 0) {
                 registry.addContent(argument, hash);
+                if (arguments.part(i) != PartColumn.WHOLE) {
+                    hash.add(PART, arguments.part(i));
+                }
             } else {
                 hash.add(LITERAL, i).add(arguments.literals().get(~argument));
             }

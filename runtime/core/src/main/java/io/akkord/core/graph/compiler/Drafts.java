@@ -2,6 +2,7 @@ package io.akkord.core.graph.compiler;
 
 import io.akkord.api.GraphRejectedException;
 import io.akkord.core.collection.IntColumn;
+import io.akkord.core.graph.PartColumn;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,6 +27,7 @@ final class Drafts {
     private final IntColumn options = new IntColumn();
     private final IntColumn offsets = new IntColumn();
     private final IntColumn arguments = new IntColumn();
+    private final PartColumn parts = new PartColumn();
     private final List<byte[]> literals = new ArrayList<>();
     private final IntColumn keyedIds = new IntColumn();
     private final List<String> keys = new ArrayList<>();
@@ -43,6 +45,7 @@ final class Drafts {
         int shift = literals.size();
         for (int i = 0; i < taskArguments.size(); i++) {
             int argument = taskArguments.get(i);
+            parts.set(arguments.size(), taskArguments.part(i));
             arguments.add(argument >= 0 ? argument : argument - shift);
         }
         literals.addAll(taskArguments.literals());
@@ -109,6 +112,11 @@ final class Drafts {
     /** Row of the task here whose result is the argument at a place; negative if it is another or a literal. */
     int rowOfArgument(int place) {
         return arguments.get(place) - firstId;
+    }
+
+    /** The part that the argument at a place names, or {@link PartColumn#WHOLE}. */
+    int part(int place) {
+        return parts.get(place);
     }
 
     void replaceArgument(int place, int argument) {

@@ -1,11 +1,12 @@
 package io.akkord.core.graph.compiler;
 
 import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.PartColumn;
 import java.util.BitSet;
 
 /**
  * Undoes what was done for sharing's sake: a literal that became a task because it is large goes back into the arguments
- * of the task that uses it, if only one does and nobody else asked for it.
+ * of the task that uses it, if only one does, as a whole, and nobody else asked for it.
  */
 final class LiteralInlining {
 
@@ -37,7 +38,7 @@ final class LiteralInlining {
         for (int place = 0; place < (candidates.isEmpty() ? 0 : drafts.argumentCount()); place++) {
             int row = drafts.rowOfArgument(place);
             if (row >= 0 && candidates.get(row)) {
-                (used.get(row) ? again : used).set(row);
+                (used.get(row) || drafts.part(place) != PartColumn.WHOLE ? again : used).set(row);
             }
         }
         return again;

@@ -44,6 +44,7 @@ final class OperationTable {
             case FOLD -> rowOf(task, folded);
             case GROW -> rowOf(task, growing);
             case GATHER -> rowOfGathering();
+            case PART -> intern(OperationSpec.TAKING_PART);
             case LITERAL -> intern(OperationSpec.GIVEN);
         };
     }

@@ -3,6 +3,7 @@ package io.akkord.core.graph.compiler;
 import io.akkord.core.collection.IntColumn;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.LiteralBlock;
+import io.akkord.core.graph.PartColumn;
 import io.akkord.core.packed.PackedWriter;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -23,6 +24,7 @@ final class SegmentEmission {
 
     private final IntColumn inputOffsets = new IntColumn();
     private final IntColumn inputs = new IntColumn();
+    private final PartColumn parts = new PartColumn();
     private final IntColumn operationRows = new IntColumn();
     private final IntColumn optionsRows = new IntColumn();
     private final IntColumn literalOffsets = new IntColumn();
@@ -107,6 +109,7 @@ final class SegmentEmission {
             if (argument < 0) {
                 LiteralBlock.append(literals, step, place - start, drafts.literal(argument));
             } else if (step == 0) {
+                parts.set(inputs.size(), drafts.part(place));
                 inputs.add(registry.number(argument));
             }
         }
@@ -131,6 +134,7 @@ final class SegmentEmission {
                 keyedTasks,
                 List.copyOf(drafts.keys()),
                 outputs,
-                List.copyOf(outputNames));
+                List.copyOf(outputNames),
+                parts.toArray());
     }
 }

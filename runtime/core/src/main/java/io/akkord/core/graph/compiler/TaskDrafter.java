@@ -1,6 +1,8 @@
 package io.akkord.core.graph.compiler;
 
 import io.akkord.api.Task;
+import io.akkord.api.TaskOptions;
+import io.akkord.core.graph.OperationSpec;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -10,7 +12,8 @@ import java.util.function.Supplier;
 /**
  * Turns visited tasks into drafts by resolving their arguments. Literals become arguments in place. One that has a key,
  * is an output, or is large becomes a task, so that a large value which many tasks use travels once; {@link
- * LiteralInlining} takes it back if only one does.
+ * LiteralInlining} takes it back if only one does. Parts are arguments in place too, and tasks only where something
+ * needs a number for them.
  */
 final class TaskDrafter implements TaskWalk.Visitor {
 
@@ -36,13 +39,19 @@ final class TaskDrafter implements TaskWalk.Visitor {
 
     @Override
     public boolean isDone(Task<?> task) {
-        return isAnonymousLiteral(task) || registry.find(task) >= 0;
+        return isPlainPart(task) ? isDone(whole(task)) : isAnonymousLiteral(task) || registry.find(task) >= 0;
     }
 
     @Override
     public void finish(Task<?> task) {
         if (task.kind() == Task.Kind.LITERAL) {
             draftGiven(task, encode(task, () -> "literal \"" + task.key().orElse("") + "\""));
+            return;
+        }
+        if (task.kind() == Task.Kind.PART) {
+            if (!isPlainPart(task)) {
+                draftPart(task);
+            }
             return;
         }
         int operation = operations.rowOf(task);
@@ -54,9 +63,11 @@ final class TaskDrafter implements TaskWalk.Visitor {
         interner.draft(task, operation, arguments);
     }
 
-    /** Makes a task of a literal that is asked for as a result. */
+    /** Makes a task of a literal or a part that is asked for as a result. */
     void finishOutput(String name, Task<?> task) {
-        if (isAnonymousLiteral(task) && registry.findValue(task) >= 0) {
+        if (isPlainPart(task)) {
+            draftPart(task);
+        } else if (isAnonymousLiteral(task) && registry.findValue(task) >= 0) {
             registry.remember(task, registry.findValue(task));
         } else if (isAnonymousLiteral(task) && !given.contains(task)) {
             draftGiven(task, encode(task, () -> "output \"" + name + "\""));
@@ -67,7 +78,49 @@ final class TaskDrafter implements TaskWalk.Visitor {
         return task.kind() == Task.Kind.LITERAL && task.key().isEmpty();
     }
 
+    private static boolean isPlainPart(Task<?> task) {
+        return task.kind() == Task.Kind.PART
+                && task.key().isEmpty()
+                && task.options().equals(TaskOptions.DEFAULT);
+    }
+
+    private static Task<?> whole(Task<?> part) {
+        return part.inputs().get(0);
+    }
+
+    private int draftPart(Task<?> part) {
+        DraftArguments only = new DraftArguments();
+        addPart(part, only);
+        return interner.draft(part, operations.rowOf(part), only);
+    }
+
+    private void addPart(Task<?> part, DraftArguments to) {
+        to.addPart(asTask(whole(part)), (Integer) part.literalValue().orElseThrow());
+    }
+
+    /** The id of what was visited; it becomes a task if it is none. */
+    private int asTask(Task<?> task) {
+        if (isPlainPart(task)) {
+            return draftPart(task);
+        }
+        if (!isAnonymousLiteral(task) || given.contains(task)) {
+            return registry.find(task);
+        }
+        int known = registry.findValue(task);
+        return known >= 0 ? known : draftGiven(task, encode(task, () -> "the literal of which a part is read"));
+    }
+
     private void addArgument(Task<?> input, int operation, int position) {
+        if (!isPlainPart(input)) {
+            addWhole(input, operation, position);
+        } else if (operations.kind(operation) == OperationSpec.Kind.GROW) {
+            arguments.addTask(draftPart(input));
+        } else {
+            addPart(input, arguments);
+        }
+    }
+
+    private void addWhole(Task<?> input, int operation, int position) {
         int known = isAnonymousLiteral(input) ? registry.findValue(input) : registry.find(input);
         if (known >= 0) {
             arguments.addTask(known);

@@ -175,6 +175,7 @@ public final class GrowingGraph {
                     numbers.operation(segment.operations()[i]),
                     numbers.options(segment.options()[i]),
                     inputs,
+                    segment.partsOf(i),
                     Arrays.copyOfRange(
                             segment.literals(), segment.literalOffsets()[i], segment.literalOffsets()[i + 1]),
                     hasKey ? segment.keys().get(keyed) : null,

@@ -1,5 +1,6 @@
 package io.akkord.core.graph.growth;
 
+import io.akkord.core.graph.PartColumn;
 import org.jspecify.annotations.Nullable;
 
 /** A task, or an output, that has no number yet, as it reads what is still to grow. */
@@ -11,6 +12,7 @@ final class LateTask {
     final int operation;
     final int options;
     final long[] inputs;
+    final int[] parts;
     final byte[] literals;
 
     /** The user's key, or the output's name; null if there is none. */
@@ -22,17 +24,18 @@ final class LateTask {
     /** Inputs that are still to grow, one that is used twice counted twice. */
     int missing;
 
-    LateTask(int operation, int options, long[] inputs, byte[] literals, @Nullable String name, int call) {
+    LateTask(int operation, int options, long[] inputs, int[] parts, byte[] literals, @Nullable String name, int call) {
         this.operation = operation;
         this.options = options;
         this.inputs = inputs;
+        this.parts = parts;
         this.literals = literals;
         this.name = name;
         this.call = call;
     }
 
     static LateTask output(long source, @Nullable String name, int call) {
-        return new LateTask(OUTPUT, 0, new long[] {source}, new byte[0], name, call);
+        return new LateTask(OUTPUT, 0, new long[] {source}, PartColumn.NONE, new byte[0], name, call);
     }
 
     boolean isOutput() {

@@ -99,7 +99,7 @@ final class Numbering {
             }
             return inputs[0];
         }
-        int number = draft.task(task.operation, task.options, inputs, task.literals, task.name);
+        int number = draft.task(task, inputs);
         growers.set(number, draft.grows(task.operation, graph));
         if (task.call != CallTable.NONE) {
             calls.addTask(task.call, number);

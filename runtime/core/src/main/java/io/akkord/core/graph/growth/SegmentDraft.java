@@ -6,10 +6,10 @@ import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.PartColumn;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /** Tasks that get their numbers together, as the next segment of their graph. */
 final class SegmentDraft {
@@ -20,6 +20,7 @@ final class SegmentDraft {
     private final TableRows rows;
     private final IntList inputOffsets = new IntList();
     private final IntList inputs = new IntList();
+    private final PartColumn parts = new PartColumn();
     private final IntList operations = new IntList();
     private final List<OperationSpec> operationTable = new ArrayList<>();
     private final IntList options = new IntList();
@@ -72,17 +73,18 @@ final class SegmentDraft {
     }
 
     /** Adds a task whose inputs have numbers; returns its own. */
-    int task(int operation, int optionsRow, int[] known, byte[] literalBlock, @Nullable String key) {
+    int task(LateTask late, int[] known) {
         int task = firstTask + operations.size();
-        operations.add(operation);
-        options.add(optionsRow);
+        operations.add(late.operation);
+        options.add(late.options);
+        parts.setAll(inputs.size(), late.parts);
         Arrays.stream(known).forEach(inputs::add);
         inputOffsets.add(inputs.size());
-        literals.addAll(literalBlock, 0, literalBlock.length);
+        literals.addAll(late.literals, 0, late.literals.length);
         literalOffsets.add(literals.size());
-        if (key != null) {
+        if (late.name != null) {
             keyedTasks.add(task);
-            keys.add(key);
+            keys.add(late.name);
         }
         return task;
     }
@@ -124,6 +126,7 @@ final class SegmentDraft {
                 keyedTasks.toArray(),
                 List.copyOf(keys),
                 outputs.toArray(),
-                List.copyOf(outputNames));
+                List.copyOf(outputNames),
+                parts.toArray());
     }
 }

@@ -3,6 +3,7 @@ package io.akkord.core.supervisor.dispatch;
 import io.akkord.core.collection.ByteList;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.CompiledGraph;
+import io.akkord.core.graph.PartColumn;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.decision.ResultSources;
 import io.akkord.core.supervisor.state.GraphView;
@@ -28,6 +29,7 @@ final class DispatchColumns {
     private final IntList ranks = new IntList();
     private final IntList inputCounts = new IntList();
     private final IntList inputs = new IntList();
+    private final PartColumn parts = new PartColumn();
     private final IntList sources = new IntList();
     private final IntList literalLengths = new IntList();
     private final ByteList literals = new ByteList();
@@ -45,6 +47,7 @@ final class DispatchColumns {
         inputCounts.add(end - start);
         for (int at = start; at < end; at++) {
             int input = graph.input(at);
+            parts.set(inputs.size(), graph.partAt(task, at - start));
             inputs.add(input);
             sources.add(ResultSources.of(state.tasks(), input));
         }
@@ -72,6 +75,7 @@ final class DispatchColumns {
                 inputs.toArray(),
                 sources.toArray(),
                 literalLengths.toArray(),
-                literals.toArray());
+                literals.toArray(),
+                parts.toArray());
     }
 }

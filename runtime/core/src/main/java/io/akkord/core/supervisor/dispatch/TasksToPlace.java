@@ -1,6 +1,7 @@
 package io.akkord.core.supervisor.dispatch;
 
 import io.akkord.core.graph.CompiledGraph;
+import io.akkord.core.graph.PartColumn;
 import io.akkord.core.placement.Candidates;
 import io.akkord.core.supervisor.state.GraphView;
 
@@ -58,5 +59,13 @@ abstract class TasksToPlace implements Candidates {
     @Override
     public final long moveMicros(long bytes) {
         return costs.moveMicros(bytes);
+    }
+
+    /** The parts of a result are taken to be equally large. */
+    @Override
+    public final long inputBytes(int task, int i) {
+        int input = input(task, i);
+        long bytes = resultBytes(input);
+        return graph().partAt(task, i) == PartColumn.WHOLE ? bytes : bytes / graph().partCount(input);
     }
 }

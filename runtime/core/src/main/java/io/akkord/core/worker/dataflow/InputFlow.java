@@ -1,6 +1,7 @@
 package io.akkord.core.worker.dataflow;
 
 import io.akkord.core.collection.Few;
+import io.akkord.core.graph.PartColumn;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.worker.state.LocalTask;
 import io.akkord.core.worker.state.TaskRow;
@@ -14,12 +15,18 @@ public final class InputFlow {
 
     private final WorkerPort port;
     private final InputSources sources;
+    private final PartCopies parts;
     private final Consumer<TaskRow> becomeReady;
 
     public InputFlow(WorkerPort port, InputSources sources, Consumer<TaskRow> becomeReady) {
         this.port = port;
         this.sources = sources;
         this.becomeReady = becomeReady;
+        this.parts = new PartCopies(port, sources, this::inputCame);
+    }
+
+    public PartCopies parts() {
+        return parts;
     }
 
     /** Registers what a new row needs; counts what is not here. */
@@ -29,15 +36,17 @@ public final class InputFlow {
             LocalTask input = graph.of(row.inputs[i]);
             row.needs[i] = input;
             input.users++;
-            if (!input.isUsable()) {
-                await(graph, row, input, from[first + i]);
+            boolean isCopied = parts.use(input, row.part(i));
+            if (!isCopied && !input.isUsable()) {
+                await(graph, row, i, from[first + i]);
             }
         }
     }
 
-    private void await(WorkerGraph graph, TaskRow row, LocalTask input, int source) {
+    private void await(WorkerGraph graph, TaskRow row, int position, int source) {
+        LocalTask input = row.needs[position];
         row.missing++;
-        input.await(row);
+        input.await(row, row.part(position));
         if (!input.awaited || input.source != source) {
             input.awaited = true;
             sources.moveTo(graph, input, source);
@@ -53,6 +62,9 @@ public final class InputFlow {
         KeptReplicas.came(graph, input);
         if (waiting != null) {
             waiting.forEach(this::inputCame);
+        }
+        if (input.parts != null) {
+            input.parts.wakeAll(this::inputCame);
         }
         dropIfUnused(graph, input);
     }
@@ -133,19 +145,20 @@ public final class InputFlow {
 
     /** A row has ended: it uses its inputs no more. */
     public void done(WorkerGraph graph, TaskRow row) {
-        for (LocalTask input : row.needs) {
-            done(graph, input);
+        for (int i = 0; i < row.needs.length; i++) {
+            done(graph, row.needs[i], row.part(i));
         }
     }
 
-    private void done(WorkerGraph graph, LocalTask input) {
-        if (input.awaited) {
-            if (--input.users == 0) {
-                input.endAwaiting();
-            }
-        } else if (input.held) {
+    private void done(WorkerGraph graph, LocalTask input, int part) {
+        if (input.countsUsers()) {
             input.users--;
+        }
+        parts.leave(graph, input, part);
+        if (!input.awaited) {
             dropIfUnused(graph, input);
+        } else if (!input.isMissed()) {
+            input.endAwaiting();
         }
         graph.tidy(input);
     }
@@ -157,7 +170,7 @@ public final class InputFlow {
         row.needs[row.inputs.length] = answer;
         answer.users++;
         if (!answer.isUsable()) {
-            await(row.graph, row, answer, source);
+            await(row.graph, row, row.inputs.length, source);
         }
     }
 
@@ -167,7 +180,7 @@ public final class InputFlow {
         if (answer != null) {
             row.missing -= answer.stopAwaiting(row) ? 1 : 0;
             row.needs = Arrays.copyOf(row.needs, row.inputs.length);
-            done(row.graph, answer);
+            done(row.graph, answer, PartColumn.WHOLE);
         }
     }
 
@@ -207,7 +220,7 @@ public final class InputFlow {
         LocalTask local = graph.of(input);
         boolean wasHeld = local.held;
         if (!local.awaited) {
-            local.users = wasHeld ? local.users : positions(row, input);
+            local.users = local.countsUsers() ? local.users : positions(row, input);
             local.awaited = true;
             local.source = graph.number;
         }
@@ -215,7 +228,8 @@ public final class InputFlow {
             if (row.needs[i].task == input) {
                 row.needs[i] = local;
                 row.missing++;
-                local.await(row);
+                parts.gone(graph, local, row.part(i));
+                local.await(row, row.part(i));
             }
         }
         if (wasHeld) {

@@ -34,7 +34,7 @@ public final class InputSources {
             if (!input.fetching) {
                 input.fetching = true;
                 input.asked = source;
-                port.readCheckpoint(graph.id, input.task);
+                port.readCheckpoint(graph.id, input.task, input.partsToFetch());
             }
         } else if (source == graph.number) {
             if (input.row == null && !input.held) {
@@ -88,7 +88,7 @@ public final class InputSources {
             if (input != null && input.awaited && !input.fetching && !input.mayBeMadeHere()) {
                 input.fetching = true;
                 input.asked = isFrom(graph, input, from) ? input.source : ELSEWHERE;
-                port.fetch(graph.id, task, from);
+                port.fetch(graph.id, task, input.partsToFetch(), from);
             }
         }
     }

@@ -49,7 +49,8 @@ public final class KeptReplicas {
     static void forget(LocalTask local) {
         if (local.keeping) {
             local.keeping = false;
-            if (--local.users == 0 && local.awaited) {
+            local.users--;
+            if (local.awaited && !local.isMissed()) {
                 local.endAwaiting();
             }
         }

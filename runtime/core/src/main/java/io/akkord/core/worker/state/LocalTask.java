@@ -1,6 +1,8 @@
 package io.akkord.core.worker.state;
 
 import io.akkord.core.collection.Few;
+import io.akkord.core.graph.PartColumn;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -9,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * waits for it if it is to come. One object a task, found by one look-up; a row points at those of its inputs.
  *
  * <p>Each input position of a row counts as a user of the input as long as the row has not ended, whether the result is
- * here or awaited.
+ * here or awaited, and also if it names only a part.
  */
 public final class LocalTask {
 
@@ -47,6 +49,10 @@ public final class LocalTask {
 
     public int users;
 
+    /** Null unless some users read parts. */
+    @Nullable
+    public LocalParts parts;
+
     /** It is being fetched or read, which ends with one answer. */
     public boolean fetching;
     /** The source that was asked, if it is being fetched. */
@@ -70,12 +76,28 @@ public final class LocalTask {
                 && subscribers == null
                 && !fetching
                 && !keeping
+                && parts == null
                 && stopping == null;
     }
 
     /** Whether the result is here and may be used. */
     public boolean isUsable() {
         return held && !unpublished;
+    }
+
+    /** Users of what is neither here nor to come are forgotten. */
+    public boolean countsUsers() {
+        return held || awaited || parts != null;
+    }
+
+    /** Whether some user is not served by the copy of a part. */
+    public boolean isMissed() {
+        return parts == null ? users > 0 : users > parts.users() || !parts.holdsAll();
+    }
+
+    /** The parts to ask for; none if the whole result is needed. */
+    public int[] partsToFetch() {
+        return parts == null || users > parts.users() ? PartColumn.NONE : parts.missing();
     }
 
     public void hold(long bytes, boolean asCopy, boolean hidden) {
@@ -90,11 +112,15 @@ public final class LocalTask {
         held = false;
         copy = false;
         unpublished = false;
-        users = awaited ? users : 0;
+        users = countsUsers() ? users : 0;
     }
 
-    /** A row waits for it; its use is counted apart. */
-    public void await(TaskRow waitingRow) {
+    /** A row waits for a part of it, or for the {@link PartColumn#WHOLE}; its use is counted apart. */
+    public void await(TaskRow waitingRow, int part) {
+        if (part != PartColumn.WHOLE) {
+            Objects.requireNonNull(parts).await(part, waitingRow);
+            return;
+        }
         if (waiting == null) {
             waiting = new Few<>();
         }
@@ -103,6 +129,13 @@ public final class LocalTask {
 
     public boolean isAwaitedBy(TaskRow waitingRow) {
         return awaited && waiting != null && waiting.contains(waitingRow);
+    }
+
+    /** As above, for a part or {@link PartColumn#WHOLE}. */
+    public boolean isAwaitedBy(TaskRow waitingRow, int part) {
+        return part == PartColumn.WHOLE
+                ? isAwaitedBy(waitingRow)
+                : awaited && parts != null && parts.isAwaitedBy(part, waitingRow);
     }
 
     /** A row waits for it no more; whether it did. */
@@ -158,6 +191,6 @@ public final class LocalTask {
 
     /** Whether another attempt's result is here or on its way. Of an impure task that is a recorded one: it is final. */
     public boolean isFromElsewhere() {
-        return (held && copy) || fetching;
+        return (held && copy) || fetching || (parts != null && parts.holdsAny());
     }
 }

@@ -3,6 +3,7 @@ package io.akkord.core.worker.state;
 import io.akkord.api.EffectToken;
 import io.akkord.api.TaskOptions;
 import io.akkord.core.graph.GraphLife;
+import io.akkord.core.graph.PartColumn;
 import org.jspecify.annotations.Nullable;
 
 /** A task that was dispatched to this worker and has not ended. At most a window of them exists. */
@@ -29,6 +30,9 @@ public final class TaskRow {
     final int rank;
     public final int[] inputs;
     final byte[] literals;
+
+    /** Beside the inputs, as in {@link PartColumn}; set before the row is accepted. */
+    public int[] parts = PartColumn.NONE;
 
     /** What is known of the task itself; set when the row is accepted. */
     @Nullable
@@ -113,6 +117,11 @@ public final class TaskRow {
         return inputs;
     }
 
+    /** The part that is read at a position of {@link #needs}, or {@link PartColumn#WHOLE}. */
+    public int part(int position) {
+        return PartColumn.get(parts, position);
+    }
+
     public byte[] literals() {
         return literals;
     }
@@ -178,6 +187,7 @@ public final class TaskRow {
     /** Whether it needs nothing but a slot, and nobody outside waits for it. */
     public boolean mayBeBundled() {
         return flags == 0
+                && parts.length == 0
                 && answer() == null
                 && waited == null
                 && mayFollow()

@@ -59,11 +59,15 @@ public interface WorkerPort {
     /** Calls {@link WorkerCore#retry} after a pause. */
     void retryLater(TaskRow row, long millis);
 
-    /** Fetches a large result; ends with {@link WorkerCore#arrived} or {@link WorkerCore#unavailable}. */
-    void fetch(String graph, int task, String workerId);
+    /**
+     * Fetches a large result; ends with {@link WorkerCore#arrived}, {@link WorkerCore#partsArrived} or {@link WorkerCore#unavailable}.
+     *
+     * @param parts only these of it; all of it if there are none
+     */
+    void fetch(String graph, int task, int[] parts, String workerId);
 
     /** Reads a result from the checkpoint store; ends as {@link #fetch}. */
-    void readCheckpoint(String graph, int task);
+    void readCheckpoint(String graph, int task, int[] parts);
 
     /** Puts an encoded result that was pushed into the result store. */
     void store(String graph, int task, byte[] value);
@@ -76,6 +80,9 @@ public interface WorkerPort {
 
     /** Drops results from the result store. */
     void release(String graph, int[] tasks);
+
+    /** Drops the copy of a part. */
+    void releasePart(String graph, int task, int part);
 
     /** Drops everything of a graph whose name another one has now: its supervisor is linked. */
     void dropGraph(String graph);

@@ -24,7 +24,7 @@ class CodeCheckTest {
         }
         int[] none = new int[operations.length];
         return new ToWorker.Dispatch(
-                numbers, numbers, operations, none, new byte[0], none, none, none, none, none, new byte[0]);
+                numbers, numbers, operations, none, new byte[0], none, none, none, none, none, new byte[0], new int[0]);
     }
 
     @Test

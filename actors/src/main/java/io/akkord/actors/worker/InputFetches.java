@@ -1,0 +1,129 @@
+package io.akkord.actors.worker;
+
+import io.akkord.actors.membership.AwakeClock;
+import io.akkord.api.GraphId;
+import io.akkord.core.message.WorkerAddress;
+import io.akkord.execution.allow.NotAllowedException;
+import io.akkord.execution.result.Kept;
+import io.akkord.execution.transfer.Intake;
+import io.akkord.execution.transfer.TransferClient;
+import io.akkord.execution.transfer.TransferException;
+import io.akkord.execution.value.type.UndecodableException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Brings large inputs, or parts of them, into the result store: from other workers and from the checkpoint store. */
+final class InputFetches {
+
+    /** So long nothing is fetched again from a worker that could not be reached. */
+    private static final long AVOIDED_NANOS = 30_000_000_000L;
+
+    private final WorkerHost host;
+
+    /** Workers from which a fetch has failed, as they could not be reached, with the time. */
+    private final Map<String, Long> notReached = new ConcurrentHashMap<>();
+
+    InputFetches(WorkerHost host) {
+        this.host = host;
+    }
+
+    /** Their ids, as a set of the caller's. */
+    Set<String> notReached() {
+        long now = AwakeClock.nanoTime();
+        notReached.values().removeIf(at -> now - at > AVOIDED_NANOS);
+        return new HashSet<>(notReached.keySet());
+    }
+
+    CompletionStage<WorkerMessage> fetch(WorkerAddress from, String graph, int task, int[] parts) {
+        return answer(graph, task, () -> (parts.length == 0
+                        ? fetched(from, graph, task)
+                        : fetchedParts(from, graph, task, parts))
+                .whenComplete((fetched, error) -> note(from.workerId(), error)));
+    }
+
+    private CompletionStage<WorkerMessage> fetchedParts(WorkerAddress from, String graph, int task, int[] parts) {
+        return host.transferClient()
+                .fetchParts(from.transferHost(), from.transferPort(), graph, task, parts)
+                .thenApply(values -> keepParts(graph, task, parts, values));
+    }
+
+    private void note(String workerId, @Nullable Throwable error) {
+        if (error == null) {
+            notReached.remove(workerId);
+        } else if (cause(error) instanceof TransferException failure
+                && failure.reason() == TransferException.Reason.UNREACHABLE) {
+            notReached.put(workerId, AwakeClock.nanoTime());
+        }
+    }
+
+    /** What cannot be decoded here is kept as it came: the task that needs it fails with the reason. */
+    private CompletionStage<WorkerMessage> fetched(WorkerAddress from, String graph, int task) {
+        TransferClient client = host.transferClient();
+        return client.fetch(from.transferHost(), from.transferPort(), graph, task, Intake.value(host.codec(graph)))
+                .thenApply(fetched -> keep(graph, task, fetched))
+                .exceptionallyCompose(error -> isUndecodable(error)
+                        ? client.fetch(from.transferHost(), from.transferPort(), graph, task)
+                                .thenApply(bytes -> keep(graph, task, bytes))
+                        : CompletableFuture.failedFuture(error));
+    }
+
+    private static boolean isUndecodable(Throwable error) {
+        return cause(error) instanceof UndecodableException || cause(error) instanceof NotAllowedException;
+    }
+
+    private static @Nullable Throwable cause(Throwable error) {
+        return error instanceof CompletionException ? error.getCause() : error;
+    }
+
+    private WorkerMessage keep(String graph, int task, Intake.Taken fetched) {
+        host.results().put(graph, task, Kept.shared(fetched.value()), fetched.size());
+        return new WorkerMessage.InputArrived(graph, task, fetched.size());
+    }
+
+    /** Whatever goes wrong, the dataflow gets its answer. */
+    private static CompletionStage<WorkerMessage> answer(
+            String graph, int task, Supplier<CompletionStage<WorkerMessage>> getting) {
+        CompletionStage<WorkerMessage> arrived;
+        try {
+            arrived = getting.get();
+        } catch (RuntimeException e) {
+            arrived = CompletableFuture.failedFuture(e);
+        }
+        return arrived.exceptionally(error -> new WorkerMessage.InputUnavailable(graph, task, String.valueOf(error)));
+    }
+
+    private WorkerMessage keep(String graph, int task, byte[] bytes) {
+        host.results().putEncoded(graph, task, bytes);
+        return new WorkerMessage.InputArrived(graph, task, bytes.length);
+    }
+
+    private WorkerMessage keepParts(String graph, int task, int[] parts, List<byte[]> values) {
+        for (int i = 0; i < parts.length; i++) {
+            host.results().parts().put(graph, task, parts[i], values.get(i));
+        }
+        return new WorkerMessage.PartsArrived(graph, task, parts);
+    }
+
+    CompletionStage<WorkerMessage> readCheckpoint(String graph, int task, int[] parts) {
+        return answer(
+                graph, task, () -> CompletableFuture.supplyAsync(() -> stored(graph, task, parts), host.reader()));
+    }
+
+    private WorkerMessage stored(String graph, int task, int[] parts) {
+        GraphId id = new GraphId(graph);
+        Optional<WorkerMessage> arrived = parts.length == 0
+                ? host.checkpoints().read(id, task).map(bytes -> keep(graph, task, bytes))
+                : ServedResults.storedParts(host.checkpoints(), id, task, parts)
+                        .map(values -> keepParts(graph, task, parts, values));
+        return arrived.orElseGet(() -> new WorkerMessage.InputUnavailable(graph, task, "the checkpoint is damaged"));
+    }
+}

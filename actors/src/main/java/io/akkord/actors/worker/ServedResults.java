@@ -1,0 +1,35 @@
+package io.akkord.actors.worker;
+
+import io.akkord.api.GraphId;
+import io.akkord.execution.result.ResultStore;
+import io.akkord.execution.transfer.ResultSource;
+import io.akkord.execution.value.EncodedParts;
+import io.akkord.execution.value.EncodedValue;
+import io.akkord.persistence.checkpoint.CheckpointStore;
+import java.util.List;
+import java.util.Optional;
+
+/** What a worker gives to who fetches from it: what it holds, else what is stored. */
+record ServedResults(ResultStore results, CheckpointStore checkpoints) implements ResultSource {
+
+    @Override
+    public Optional<EncodedValue> find(String graph, int task) {
+        return results.encoded(graph, task)
+                .or(() -> checkpoints.read(new GraphId(graph), task).map(EncodedValue::of));
+    }
+
+    @Override
+    public Optional<List<byte[]>> findParts(String graph, int task, int[] parts) {
+        return results.parts()
+                .encoded(graph, task, parts)
+                .or(() -> storedParts(checkpoints, new GraphId(graph), task, parts));
+    }
+
+    /** Reads the whole file only if the parts are not intact by themselves. */
+    static Optional<List<byte[]>> storedParts(CheckpointStore checkpoints, GraphId graph, int task, int[] parts) {
+        return checkpoints
+                .locate(graph, task)
+                .flatMap(file -> EncodedParts.read(file, CheckpointStore.RESULT_OFFSET, parts))
+                .or(() -> checkpoints.read(graph, task).map(whole -> EncodedParts.cut(whole, parts)));
+    }
+}

@@ -1,0 +1,155 @@
+package io.akkord;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphRejectedException;
+import io.akkord.api.OpenGraph;
+import io.akkord.api.Parts;
+import io.akkord.api.Results;
+import io.akkord.api.Session;
+import io.akkord.api.Task;
+import io.akkord.api.TaskFailedException;
+import io.akkord.api.TaskFuture;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Inputs that name parts, of results that are small enough for messages and of larger ones. */
+class PartsTest extends InEverySession {
+
+    private static final int[] LENGTHS = {1, 5000};
+
+    /** Cannot be decoded if it is broken. */
+    record Brittle(boolean[] broken) {
+        Brittle {
+            if (broken[0]) {
+                throw new IllegalStateException("decoded");
+            }
+        }
+    }
+
+    static Parts<String> letters(int length) {
+        return Parts.of(List.of("a".repeat(length), "b".repeat(length), "c".repeat(length)));
+    }
+
+    static Task<Parts<String>> later(int length) {
+        return Task.call(PartsTest::letters, length);
+    }
+
+    static Task<String> ends(Parts<String> parts) {
+        Task<Parts<String>> given = Task.literal(parts);
+        return Task.combine(String::concat, Task.part(given, 2), Task.part(given, 0));
+    }
+
+    static String called(int length) {
+        return Session.current().compute(Task.part(later(length), 1));
+    }
+
+    static Parts<Parts<String>> nested(int length) {
+        return Parts.of(List.of(letters(0), letters(length)));
+    }
+
+    static Parts<Brittle> secondBroken() {
+        Brittle second = new Brittle(new boolean[1]);
+        second.broken()[0] = true;
+        return Parts.of(List.of(new Brittle(new boolean[1]), second));
+    }
+
+    static Parts<int[]> zero() {
+        return Parts.of(List.of(new int[1]));
+    }
+
+    static int add(int[] part, int more) {
+        part[0] += more;
+        return part[0];
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    void aPartMayStandWhereverATaskMay(Session session) {
+        for (int length : LENGTHS) {
+            Task<Parts<String>> whole = later(length);
+            List<Task<String>> seconds = List.of(
+                    Task.part(whole, 1),
+                    Task.part(whole, 1).withKey("second"),
+                    Task.part(whole, 1).checkpointed().map(String::strip),
+                    Task.part(whole, 1).map(String::strip).map(String::trim),
+                    Task.part(whole.impure(), 1).map(String::strip),
+                    Task.part(whole, 1).flatMap(text -> Task.literal(text)),
+                    Task.part(Task.literal(letters(length)), 1).map(String::strip),
+                    Task.part(Task.literal(length).flatMap(PartsTest::later), 1).map(String::strip),
+                    Task.literal(length).flatMap(each -> Task.part(later(each), 1)),
+                    Task.part(Task.part(Task.call(PartsTest::nested, length), 1), 1)
+                            .map(String::strip),
+                    Task.call(PartsTest::called, length));
+            assertThat(session.compute(seconds)).containsOnly("b".repeat(length));
+            assertThat(session.compute(whole.flatMap(PartsTest::ends)))
+                    .isEqualTo("c".repeat(length) + "a".repeat(length));
+            assertThat(session.compute(whole)).isEqualTo(letters(length));
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    void partsAreNoTasksAndOnlyReadersOfTheSamePartAreMerged(Session session) {
+        List<Task<String>> readers = Stream.of(0, 2, 0)
+                .map(index -> Task.part(later(1), index).map(String::strip))
+                .toList();
+        GraphHandle<List<String>> graph = session.submit(Task.gather(readers));
+        assertThat(graph.await()).containsExactly("a", "c", "a");
+        assertThat(Results.await(graph.tasks())).hasSize(4);
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    void laterFuturesReadPartsOfWhatIsStored(Session session) {
+        try (OpenGraph graph = session.open()) {
+            for (int length : LENGTHS) {
+                TaskFuture<Parts<String>> whole = graph.submit(later(length));
+                whole.await();
+                assertThat(graph.submit(Task.part(whole.task(), 2)).await()).isEqualTo("c".repeat(length));
+                assertThatThrownBy(graph.submit(Task.part(whole.task(), 3))::await)
+                        .hasMessageContaining("no part 3");
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    void whoReadsAPartThatIsNotThereFails(Session session) {
+        for (int length : LENGTHS) {
+            assertThatThrownBy(() -> session.compute(
+                            Task.part(later(length), Integer.MAX_VALUE).map(String::strip)))
+                    .isInstanceOf(TaskFailedException.class)
+                    .hasMessageContainingAll("String.strip", "no part 2147483647 in a result of 3 parts");
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    void otherPartsAreNotDecoded(Session session) {
+        Task<Parts<Brittle>> whole = Task.call(PartsTest::secondBroken);
+        assertThat(session.compute(Task.part(whole, 0).map(Brittle::broken))).containsExactly(false);
+        assertThatThrownBy(() -> session.compute(Task.part(whole, 1))).hasStackTraceContaining("decoded");
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    void whatOneReaderDoesToAPartNoOtherSees(Session session) {
+        Task<int[]> part = Task.part(Task.call(PartsTest::zero), 0);
+        assertThat(session.compute(Task.combine(PartsTest::add, part, Task.combine(PartsTest::add, part, 1))))
+                .isEqualTo(1);
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    void aNameIsRefusedToAReaderOfAnotherPart(Session session) {
+        assertThat(session.compute("a-part", Task.part(later(1), 0))).isEqualTo("a");
+        assertThatThrownBy(() -> session.compute("a-part", Task.part(later(1), 1)))
+                .isInstanceOf(GraphRejectedException.class)
+                .hasMessageContaining("reads other parts");
+    }
+}

@@ -1,0 +1,115 @@
+package io.akkord.core.worker.state;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * The parts of one result that rows here read. Each is served by the whole result if that is here, else by a copy of the part,
+ * which goes with its last reader and is offered to nobody.
+ */
+public final class LocalParts {
+
+    /** Parts that one fetch asks for at most. */
+    public static final int MOST_FETCHED = 1024;
+
+    private static final class Part {
+        private int users;
+        private boolean held;
+
+        /** Once for each position; some may be gone. */
+        private final List<TaskRow> waiting = new ArrayList<>();
+    }
+
+    private final Map<Integer, Part> parts = new TreeMap<>();
+    private int users;
+    private int held;
+
+    /** Input positions that name a part. */
+    public int users() {
+        return users;
+    }
+
+    public void use(int index) {
+        parts.computeIfAbsent(index, any -> new Part()).users++;
+        users++;
+    }
+
+    /** One reader less; whether a copy is to be released. */
+    public boolean leave(int index) {
+        users--;
+        if (--part(index).users > 0) {
+            return false;
+        }
+        boolean wasHeld = drop(index);
+        parts.remove(index);
+        return wasHeld;
+    }
+
+    public boolean isUsed(int index) {
+        return parts.containsKey(index);
+    }
+
+    public boolean isHeld(int index) {
+        return isUsed(index) && part(index).held;
+    }
+
+    boolean holdsAny() {
+        return held > 0;
+    }
+
+    boolean holdsAll() {
+        return held == parts.size();
+    }
+
+    /** The first of those without a copy, ascending. */
+    int[] missing() {
+        return parts.keySet().stream()
+                .mapToInt(index -> index)
+                .filter(index -> !isHeld(index))
+                .limit(MOST_FETCHED)
+                .toArray();
+    }
+
+    public void await(int index, TaskRow row) {
+        part(index).waiting.add(row);
+    }
+
+    boolean isAwaitedBy(int index, TaskRow row) {
+        return part(index).waiting.contains(row);
+    }
+
+    /** A copy has come that was missing: tells the rows that waited for it. */
+    public void hold(int index, Consumer<TaskRow> waited) {
+        part(index).held = true;
+        held++;
+        wake(part(index), waited);
+    }
+
+    /** Whether there was a copy. */
+    public boolean drop(int index) {
+        if (!isHeld(index)) {
+            return false;
+        }
+        part(index).held = false;
+        held--;
+        return true;
+    }
+
+    /** The whole result has come: tells all rows that waited. */
+    public void wakeAll(Consumer<TaskRow> waited) {
+        parts.values().forEach(part -> wake(part, waited));
+    }
+
+    private static void wake(Part part, Consumer<TaskRow> waited) {
+        part.waiting.forEach(waited);
+        part.waiting.clear();
+    }
+
+    private Part part(int index) {
+        return Objects.requireNonNull(parts.get(index));
+    }
+}

@@ -1,0 +1,74 @@
+package io.akkord.execution.transfer;
+
+import io.akkord.core.worker.state.LocalParts;
+import io.akkord.execution.value.EncodedValue;
+import io.akkord.execution.value.ValueCodec;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.net.ProtocolException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedOutputStream;
+
+/** Parts on a connection. A request has their count and indexes; its response each one's length and bytes. Numbers have four bytes. */
+final class PartsWire {
+
+    private PartsWire() {}
+
+    static void writeIndexes(DataOutputStream out, int[] parts) throws IOException {
+        out.writeInt(parts.length);
+        for (int part : parts) {
+            out.writeInt(part);
+        }
+    }
+
+    /** They ascend, so that no response is much larger than its result. */
+    static int[] readIndexes(DataInputStream in) throws IOException {
+        int count = in.readInt();
+        if (count < 1 || count > LocalParts.MOST_FETCHED) {
+            throw new ProtocolException("a request for " + count + " parts");
+        }
+        int[] parts = new int[count];
+        for (int i = 0; i < count; i++) {
+            parts[i] = in.readInt();
+            if (parts[i] <= (i == 0 ? -1 : parts[i - 1])) {
+                throw new ProtocolException("a request whose parts do not ascend from 0: " + parts[i]);
+            }
+        }
+        return parts;
+    }
+
+    static EncodedValue body(List<byte[]> parts) {
+        long size = parts.stream()
+                .mapToLong(part -> (long) Integer.BYTES + part.length)
+                .sum();
+        return new EncodedValue(size, stream -> {
+            CRC32C crc = new CRC32C();
+            DataOutputStream out = new DataOutputStream(new CheckedOutputStream(stream, crc));
+            for (byte[] part : parts) {
+                out.writeInt(part.length);
+                out.write(part);
+            }
+            return new ValueCodec.Digest((int) crc.getValue(), size);
+        });
+    }
+
+    static Intake<List<byte[]>> intake(int count) {
+        return (body, length) -> {
+            DataInputStream in = new DataInputStream(body);
+            List<byte[]> parts = new ArrayList<>();
+            int left = length - count * Integer.BYTES;
+            while (parts.size() < count) {
+                int size = in.readInt();
+                if (size < 0 || size > left) {
+                    throw new ProtocolException("a part of " + size + " bytes where " + left + " are left");
+                }
+                left -= size;
+                parts.add(Intake.bytes(in, size));
+            }
+            return parts;
+        };
+    }
+}

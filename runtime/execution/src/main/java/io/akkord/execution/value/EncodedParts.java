@@ -1,0 +1,117 @@
+package io.akkord.execution.value;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Takes single parts out of an encoded result, and decodes nothing. For a part that the result does not have there are bytes that say
+ * so when they are decoded: it is the reader that fails, wherever it runs, and the result does not count as lost.
+ */
+public final class EncodedParts {
+
+    private record Entry(int offset, int length, int crc) {
+
+        static Entry read(ByteBuffer index) {
+            return new Entry(index.getInt(), index.getInt(), index.getInt());
+        }
+
+        static long placeOf(int part) {
+            return PartsForm.HEAD_BYTES + (long) PartsForm.ENTRY_BYTES * part;
+        }
+
+        boolean isWithin(long size) {
+            return offset > 0 && length > 0 && (long) offset + length <= size;
+        }
+    }
+
+    private EncodedParts() {}
+
+    /** One part of bytes that were checked as a whole. */
+    public static byte[] cut(byte[] whole, int part) {
+        int count = count(whole);
+        if (part >= count) {
+            return absent(part, count);
+        }
+        Entry entry = Entry.placeOf(count) > whole.length
+                ? null
+                : Entry.read(numbers(whole).position((int) Entry.placeOf(part)));
+        return entry != null && entry.isWithin(whole.length)
+                ? Arrays.copyOfRange(whole, entry.offset(), entry.offset() + entry.length())
+                : undecodable("damaged value: part " + part + " is not within its " + whole.length + " bytes");
+    }
+
+    public static List<byte[]> cut(byte[] whole, int[] parts) {
+        return Arrays.stream(parts).mapToObj(part -> cut(whole, part)).toList();
+    }
+
+    /**
+     * Reads only these parts of a result in a file, each checked by itself.
+     *
+     * @param start where the result begins in the file
+     * @return empty if anything is not as expected; only the checksum of the whole tells damage from a part that never was there
+     */
+    public static Optional<List<byte[]>> read(Path path, long start, int[] parts) {
+        try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
+            int count = count(range(file, start, PartsForm.HEAD_BYTES));
+            List<byte[]> found = new ArrayList<>();
+            for (int part : parts) {
+                byte[] bytes = part < count ? intact(file, start, part) : null;
+                if (bytes == null) {
+                    return Optional.empty();
+                }
+                found.add(bytes);
+            }
+            return Optional.of(found);
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static byte @Nullable [] intact(RandomAccessFile file, long start, int part) throws IOException {
+        Entry entry = Entry.read(numbers(range(file, start + Entry.placeOf(part), PartsForm.ENTRY_BYTES)));
+        if (!entry.isWithin(file.length() - start)) {
+            return null;
+        }
+        byte[] bytes = range(file, start + entry.offset(), entry.length());
+        return ValueCodec.digest(bytes).crc32c() == entry.crc() ? bytes : null;
+    }
+
+    private static byte[] range(RandomAccessFile file, long from, int length) throws IOException {
+        byte[] bytes = new byte[length];
+        file.seek(from);
+        file.readFully(bytes);
+        return bytes;
+    }
+
+    /** What stands for a part beyond the last of so many. */
+    public static byte[] absent(int part, int count) {
+        return undecodable(
+                "there is no part " + part + " in a result of " + count
+                        + " parts; parts are numbered from 0, and the task that makes them must return Parts.of(…) with all that are read");
+    }
+
+    private static byte[] undecodable(String why) {
+        ValueWriter out = ValueWriter.keeping(Integer.MAX_VALUE);
+        out.oneByte(Tags.NO_PART);
+        out.text(why);
+        return out.toBytes();
+    }
+
+    private static int count(byte[] head) {
+        return head.length >= PartsForm.HEAD_BYTES && head[0] == Tags.PARTS
+                ? numbers(head).getInt(1)
+                : 0;
+    }
+
+    private static ByteBuffer numbers(byte[] bytes) {
+        return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+    }
+}
