@@ -191,6 +191,7 @@ public final class Adoption {
             }
             recorder.record(new GraphEvent.ResultsMissing(source, one, new int[0]));
         } else if (source < 0 || tasks.worker(input) != source) {
+            forgetOtherAttempt(input, source);
             return false;
         } else if (!tasks.has(input, TaskTable.DISPATCHED)) {
             recorder.record(new GraphEvent.ResultsMissing(source, one, new int[0]));
@@ -203,5 +204,16 @@ public final class Adoption {
             return false;
         }
         return true;
+    }
+
+    /** The completion of an earlier attempt, or of a copy, may wait for its inputs: it must not make a holder of who has nothing. */
+    private void forgetOtherAttempt(int task, int worker) {
+        if (reports.holds(task, worker)) {
+            reports.forget(task);
+            if (state.attemptAt(task, worker) > 0) {
+                recorder.record(new GraphEvent.ResultsMissing(worker, new int[0], new int[] {task}));
+            }
+            recorder.drop(worker, new ToWorker.Cancel(new int[] {task}));
+        }
     }
 }

@@ -240,6 +240,23 @@ class WorkerArrivalsTest {
     }
 
     @Test
+    void theWaitingCompletionOfAnEarlierAttemptGoesWithItsResult() {
+        bench.submit(NONE, new int[] {0}, new int[] {1});
+        int a = bench.join("a");
+        bench.leave("a");
+        bench.join("b");
+        bench.register("a", 1);
+        bench.completeAttempts("a", HELD, new int[] {1}, 1);
+        bench.inventory("a", new int[] {1}, NONE, NONE);
+
+        bench.scheduler.received(a, new ToSupervisor.InputsUnavailable(new int[] {1}, new int[] {a}));
+        bench.complete("b", HELD, 0);
+
+        assertThat(bench.recorded()).containsExactly(0);
+        assertThat(bench.cancelled("a")).containsExactly(1);
+    }
+
+    @Test
     void whoAsksAtTheWrongPlaceIsToldTheRightOne() {
         bench.submit(NONE, new int[] {0});
         bench.join("a");
