@@ -3,14 +3,16 @@ package io.akkord.samples.drill;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.cluster.cli.output.ExitCode;
+import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.cluster.terminal.TestTerminal;
 import java.nio.file.Path;
+import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A small drill with real processes. */
+/** Small drills with real processes. */
 @Tag("processes")
 @Timeout(300)
 class DrillProcessesTest {
@@ -20,23 +22,31 @@ class DrillProcessesTest {
 
     @Test
     void aGraphWhoseEveryProcessWasKilledEndsRightAndRunsNothingDurableAgain() {
+        survives(DrillCommand::new, "--tasks=600");
+    }
+
+    @Test
+    void aCrawlerWhoseEveryProcessWasKilledReadsEachPageAndNoneAgainWhoseLinksWereSafe() {
+        survives(CrawlCommand::new, "--pages=300");
+    }
+
+    @Test
+    void tasksThatWaitedWhenEveryProcessWasKilledGetTheAnswersThatWereRecorded() {
+        survives(NestedCommand::new, "--calls=300");
+    }
+
+    private void survives(Function<Terminal, Object> command, String size) {
         TestTerminal terminal = new TestTerminal();
 
         int code = terminal.run(
-                DrillCommand::new,
-                "--tasks",
-                "600",
-                "--task-millis",
-                "20",
-                "--kills",
-                "1",
-                "--seed",
-                "3",
-                "--workers",
-                "1",
+                command::apply,
+                size,
+                "--task-millis=20",
+                "--kills=1",
+                "--seed=3",
+                "--workers=1",
                 "--json",
-                "--runs-in",
-                folder.toString());
+                "--runs-in=" + folder);
 
         assertThat(code).as(terminal.messages()).isEqualTo(ExitCode.OK);
         assertThat(terminal.data())
