@@ -20,7 +20,9 @@ public sealed interface ToSupervisor
                 ToSupervisor.OperationsChanged,
                 ToSupervisor.Refused,
                 ToSupervisor.Unreachable,
-                ToSupervisor.Called {
+                ToSupervisor.Called,
+                ToSupervisor.Submitted,
+                ToSupervisor.Withdrawn {
 
     /**
      * What a worker has of the graph, in answer to {@link ToWorker.OpenGraph}; completions that were not recorded go
@@ -102,4 +104,10 @@ public sealed interface ToSupervisor
      * @param tasks an encoded segment that stands by itself, with one output
      */
     record Called(CallId call, int attempt, byte[] tasks) implements ToSupervisor {}
+
+    /** A body has added tasks and goes on. Has no answer, and comes before the end of the body on every link. */
+    record Submitted(Called called) implements ToSupervisor {}
+
+    /** A call or a submission is to be cancelled, unless it has ended. Whoever waits for it is answered which it was. */
+    record Withdrawn(Called called) implements ToSupervisor {}
 }

@@ -11,15 +11,17 @@ import io.akkord.core.supervisor.decision.WorkerSession;
 import io.akkord.core.supervisor.decision.WorkerSessions;
 import io.akkord.core.supervisor.dispatch.Dispatcher;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.futures.FutureChanges;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.TaskTable;
 import io.akkord.core.supervisor.status.ResultLookup;
+import io.akkord.core.supervisor.workers.TaskReports;
 import java.util.Optional;
 
 /**
  * Decides on what bodies call for. A new call is recorded and its tasks join the graph; one that is known adds nothing. Either is
  * answered as soon as its result is durable, or a task of it has failed. Who waits is not part of the truth: workers say it again on
- * each new link.
+ * each new link. A submission is a call that needs nobody to wait for it; others are cancelled when their task ends.
  */
 final class BodyCalls {
 
@@ -27,23 +29,31 @@ final class BodyCalls {
     private final WorkerSessions sessions;
     private final Recorder recorder;
     private final Dispatcher dispatcher;
+    private final TaskReports reports;
+    private final FutureChanges futures;
     private boolean renumbered;
 
-    BodyCalls(GraphView state, WorkerSessions sessions, Recorder recorder, Dispatcher dispatcher) {
+    BodyCalls(
+            GraphView state,
+            WorkerSessions sessions,
+            Recorder recorder,
+            Dispatcher dispatcher,
+            TaskReports reports,
+            FutureChanges futures) {
         this.state = state;
         this.sessions = sessions;
         this.recorder = recorder;
         this.dispatcher = dispatcher;
+        this.reports = reports;
+        this.futures = futures;
     }
 
     void called(WorkerSession session, ToSupervisor.Called called) {
         CallId id = called.call();
-        if (id.task() >= state.tasks().count() || state.attemptAt(id.task(), session.worker) != called.attempt()) {
+        if (!isPresent(session, called)) {
             return;
         }
-        if (state.calls().find(id) == CallTable.NONE) {
-            enter(called).ifPresent(why -> send(session, ToWorker.Answer.of(id, CallFailure.refusal(why))));
-        }
+        enter(called).ifPresent(why -> send(session, ToWorker.Answer.of(id, CallFailure.refusal(why))));
         int call = state.calls().find(id);
         if (call != CallTable.NONE) {
             session.waitsFor.put(id.task(), call);
@@ -52,15 +62,52 @@ final class BodyCalls {
         }
     }
 
-    /** Why the call is refused, if it is. */
+    /**
+     * Counts from any attempt whose completion could: before its inventory a worker reports those of earlier ones. The body has gone on,
+     * so a refusal is the failure of its task.
+     */
+    void submitted(WorkerSession session, ToSupervisor.Called called) {
+        int task = called.call().task();
+        boolean open = task < state.tasks().count() && !state.tasks().isFinal(task);
+        if (isPresent(session, called) || (open && !session.adopted)) {
+            enter(called)
+                    .map(why -> CallFailure.refusal("the tasks that were submitted are refused: " + why))
+                    .ifPresent(refusal -> reports.unsatisfiable(task, refusal.cause()));
+        }
+    }
+
+    /** It may come before its call, which is then entered here. */
+    void withdrawn(WorkerSession session, ToSupervisor.Called called) {
+        if (isPresent(session, called) && enter(called).isEmpty() && !renumbered) {
+            int call = state.calls().find(called.call());
+            cancel(call);
+            answer(call);
+        }
+    }
+
+    private boolean isPresent(WorkerSession session, ToSupervisor.Called called) {
+        int task = called.call().task();
+        return task < state.tasks().count() && state.attemptAt(task, session.worker) == called.attempt();
+    }
+
+    private void cancel(int call) {
+        if (outcome(call).isEmpty()) {
+            futures.cancel(state.answerOf(call));
+        }
+    }
+
+    /** Records a call that is new; why it is refused, if it is. */
     private Optional<String> enter(ToSupervisor.Called called) {
+        if (state.calls().find(called.call()) != CallTable.NONE) {
+            return Optional.empty();
+        }
         if (state.hasLostEvents()) {
             renumbered = true;
             return Optional.empty();
         }
         if (state.tasks().isRecorded(called.call().task())) {
             return Optional.of(
-                    "the task runs again, as its result was lost, and computes other tasks than before: it is not"
+                    "the task runs again, as its result was lost, and asks for other tasks than before: it is not"
                             + " pure; mark it impure()");
         }
         try {
@@ -76,8 +123,18 @@ final class BodyCalls {
         return renumbered;
     }
 
+    /** A call or its caller may have ended. The try that has ended a task had all its answers: what is open is of other tries. */
+    void advance(int call) {
+        int caller = state.calls().id(call).task();
+        boolean ended = state.tasks().isRecorded(caller) || state.halt(caller) == TaskTable.FAILED;
+        if (ended && !state.calls().isSubmission(call)) {
+            cancel(call);
+        }
+        answer(call);
+    }
+
     /** Answers whoever waits for a call, if it has ended. */
-    void answer(int call) {
+    private void answer(int call) {
         int task = state.calls().id(call).task();
         for (int worker : new int[] {state.tasks().worker(task), state.copies().workerOf(task)}) {
             WorkerSession session = worker == TaskTable.NO_WORKER ? null : sessions.get(worker);
@@ -93,6 +150,9 @@ final class BodyCalls {
         if (result != CallTable.NONE && state.tasks().isDurable(result)) {
             return Optional.of(
                     new ToWorker.Answer(id, result, ResultSources.durable(state.tasks(), result), Optional.empty()));
+        }
+        if (state.halt(state.answerOf(call)) == TaskTable.CANCELLED) {
+            return Optional.of(ToWorker.Answer.of(id, CallFailure.CANCELLED));
         }
         return Optional.ofNullable(state.failures().ofCall(call))
                 .map(first -> ResultLookup.failed(state, first.task()))

@@ -96,7 +96,8 @@ public final class GraphScheduler {
         this.dispatcher =
                 new Dispatcher(state, sessions, recorder, reports, stealing, changedCode, links, List.of(), settings);
         this.speculation = new Speculation(state, sessions, dispatcher);
-        this.calls = new BodyCalls(state, sessions, recorder, dispatcher);
+        this.futures = new FutureChanges(state, recorder, reports);
+        this.calls = new BodyCalls(state, sessions, recorder, dispatcher, reports, futures);
         this.inbox = new Inbox(
                 sessions, recorder, reports, adoption, arrivals, stealing, changedCode, leaving, links, calls);
         this.submission = new Submission(state, recorder);
@@ -106,7 +107,6 @@ public final class GraphScheduler {
         this.uninterruptible = new UninterruptibleBodies(state);
         this.compaction = new Compaction(state, recorder);
         this.results = new ResultQueries(state, sessions);
-        this.futures = new FutureChanges(state, recorder, reports);
     }
 
     /**
@@ -293,7 +293,7 @@ public final class GraphScheduler {
         }
         dispatcher.failUnsatisfiable(nowNanos);
         for (int call : truth.pending().drainAdvanced()) {
-            calls.answer(call);
+            calls.advance(call);
         }
         leaving.advance(nowNanos);
         ending.end(wallMillis);

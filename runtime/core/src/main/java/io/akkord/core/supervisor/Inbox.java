@@ -106,6 +106,10 @@ final class Inbox {
             adoption.unavailable(session.worker, unavailable);
         } else if (message instanceof ToSupervisor.Called called) {
             calls.called(session, called);
+        } else if (message instanceof ToSupervisor.Submitted submitted) {
+            calls.submitted(session, submitted.called());
+        } else if (message instanceof ToSupervisor.Withdrawn withdrawn) {
+            calls.withdrawn(session, withdrawn.called());
         } else if (message instanceof ToSupervisor.Kept kept) {
             leaving.kept(session, kept);
         } else if (message instanceof ToSupervisor.Retracted retracted) {

@@ -2,7 +2,9 @@ package io.akkord.core.worker;
 
 import io.akkord.core.message.Failure;
 import io.akkord.core.message.ToPeer;
+import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
+import io.akkord.core.worker.dataflow.BodyMessages;
 import io.akkord.core.worker.dataflow.EarlySubscriptions;
 import io.akkord.core.worker.dataflow.InputFlow;
 import io.akkord.core.worker.dataflow.InputSources;
@@ -138,6 +140,7 @@ public final class WorkerCore {
         graph.dirty = true;
         givingBack.forgetEffects(graph);
         if (!open.anew()) {
+            BodyMessages.sayAgain(port, graph);
             unrecorded.sayAgain(graph);
             port.toSupervisor(graph.id, InventoryReport.of(graph));
             waiting.callAgain(graph, true);
@@ -227,6 +230,11 @@ public final class WorkerCore {
         } else {
             wait.body.abandon();
         }
+    }
+
+    /** A body that runs or waits has submitted tasks, or withdrawn them. */
+    public void tells(TaskRow row, ToSupervisor message) {
+        BodyMessages.send(port, row, message);
     }
 
     /** The body of a started task has called for the end of the process, which waits for nobody who never comes back. */
@@ -354,6 +362,7 @@ public final class WorkerCore {
         executionReports.tell(graphs.values());
         reachReports.tell(graphs.values());
         graphs.values().forEach(graph -> waiting.callAgain(graph, false));
+        graphs.values().forEach(BodyMessages::forgetEnded);
     }
 
     /** Tasks that have not ended, of all graphs; they may wait for results of other workers. Linear in the graphs. */

@@ -26,6 +26,10 @@ public enum Invariant {
     IMPURE_IS_ONCE,
     /** An effect is dispatched only when everything that it reads is durable. */
     EFFECT_WAITS,
+    /** What a task submits is recorded before its end. */
+    SUBMITTED_BEFORE_END,
+    /** What only another attempt has computed does not begin once the task is recorded. */
+    CALLS_END_WITH_CALLER,
     /** What a worker gives back has not begun there. */
     STARTED_STAYS,
     /** A lost worker was executing only what had begun there. */

@@ -3,7 +3,6 @@ package io.akkord.simulation.check;
 import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.api.GraphStatus;
-import io.akkord.core.graph.CallId;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -30,7 +29,7 @@ public final class JournalRules {
 
     private final Map<Integer, String> workerIds = new HashMap<>();
 
-    private final Set<CallId> calls = new HashSet<>();
+    private final CallRules calls;
     private final BitSet recorded = new BitSet();
     private final BitSet failed = new BitSet();
     /** Recorded tasks whose results the journal or the checkpoint store has. */
@@ -46,6 +45,7 @@ public final class JournalRules {
     public JournalRules(Tasks tasks, Oracle oracle) {
         this.tasks = tasks;
         this.oracle = oracle;
+        this.calls = new CallRules(tasks);
         this.attempts = new int[tasks.size()];
     }
 
@@ -88,7 +88,7 @@ public final class JournalRules {
         } else if (event instanceof GraphEvent.ResultsMissing missing && missing.worker() == ToWorker.FROM_CHECKPOINT) {
             Arrays.stream(missing.results()).forEach(durable::clear);
         } else if (event instanceof GraphEvent.TasksCalled called) {
-            require(Invariant.RECORDED_ONCE, calls.add(called.call()), () -> called.call() + " is recorded twice");
+            calls.called(called.call());
         } else if (event instanceof GraphEvent.TaskFailed failure) {
             fail(failure);
         } else if (event instanceof GraphEvent.TasksRevived revived) {
@@ -113,6 +113,9 @@ public final class JournalRules {
                 () -> "attempt " + attempt + " of task " + task + " follows " + attempts[task]);
         attempts[task] = attempt;
         dispatches++;
+        if (attempt == 1) {
+            calls.begun(task);
+        }
         boolean isRecorded = recorded.get(task);
         require(
                 Invariant.IMPURE_IS_ONCE,
@@ -153,6 +156,7 @@ public final class JournalRules {
         }
         recorded.set(task);
         recordedCount++;
+        calls.completed(task);
         if (tasks.kind(task).isImpure()) {
             oracle.impureRecorded(task, columns.digests()[row]);
         }
@@ -220,9 +224,11 @@ public final class JournalRules {
         return epoch;
     }
 
-    /** Whether a task of the client's has failed: other failures are for their callers to judge. */
+    /** Whether a task that was submitted has failed: other failures are for their callers to judge. */
     public boolean hasFailures() {
-        return !failed.stream().allMatch(tasks::isCalled);
+        return failed.stream()
+                .anyMatch(task ->
+                        tasks.manner(task).map(Tasks.Manner::isSubmission).orElse(true));
     }
 
     int failedCount() {

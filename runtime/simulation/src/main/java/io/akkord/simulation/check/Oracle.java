@@ -61,7 +61,9 @@ public final class Oracle {
             number = Value.mix(number, expected(tasks.input(task, i)));
         }
         for (Tasks.Call call : tasks.calls(task)) {
-            number = Value.mix(number, expected(call.answer()));
+            if (call.manner().isRead()) {
+                number = Value.mix(number, expected(call.answer()));
+            }
         }
         return number;
     }

@@ -5,6 +5,7 @@ import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.simulation.check.SimTask.Kind;
 import java.util.List;
+import java.util.Optional;
 
 /** What the simulation knows of a graph's tasks, apart from the production core. */
 public interface Tasks {
@@ -15,7 +16,32 @@ public interface Tasks {
      * @param answer number of the task whose result it gets
      * @param tasks as it sends them
      */
-    record Call(int answer, byte[] tasks) {}
+    record Call(int answer, byte[] tasks, Manner manner) {}
+
+    /** What a body does about a call. */
+    enum Manner {
+        COMPUTED,
+        /** Submitted, and then waited for. */
+        JOINED,
+        SUBMITTED,
+        /** Computed within a time that may be too short. */
+        LIMITED,
+        /** Computed by the first attempt alone. */
+        ABANDONED;
+
+        public boolean isSubmission() {
+            return this == JOINED || this == SUBMITTED;
+        }
+
+        /** Whether the body's result depends on the answer, and it fails without one. */
+        public boolean isRead() {
+            return this == COMPUTED || this == JOINED;
+        }
+
+        public boolean mayBeCancelled() {
+            return this == LIMITED || this == ABANDONED;
+        }
+    }
 
     int size();
 
@@ -57,14 +83,14 @@ public interface Tasks {
         return new byte[0];
     }
 
-    /** What the body of a task calls for, one after the other; its result depends on the answers as on inputs. */
+    /** What the body of a task calls for, one after the other. */
     default List<Call> calls(int task) {
         return List.of();
     }
 
-    /** Whether the task comes by a call. */
-    default boolean isCalled(int task) {
-        return false;
+    /** How the task is called for; empty if it is not. */
+    default Optional<Manner> manner(int task) {
+        return Optional.empty();
     }
 
     /** The number in the graph of a task that its client has given this one. */

@@ -18,6 +18,7 @@ import io.akkord.simulation.check.Violation;
 import io.akkord.simulation.scenario.Trouble;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** What must hold when the graph has ended, or has nothing to do. */
 public final class FinalChecks {
@@ -72,15 +73,19 @@ public final class FinalChecks {
                 Invariant.OUTCOME_IS_RIGHT,
                 failed == rules.hasFailures(),
                 () -> "ended as " + rules.outcome() + ", failures: " + rules.hasFailures());
+        Tasks tasks = world.tasks();
+        int[] needed = IntStream.range(0, tasks.size())
+                .filter(task ->
+                        tasks.manner(task).filter(Tasks.Manner::mayBeCancelled).isEmpty())
+                .toArray();
         require(
                 Invariant.OUTCOME_IS_RIGHT,
-                failed || !hasAny(world.tasks(), Kind.FAILING),
+                failed || Arrays.stream(needed).noneMatch(task -> tasks.kind(task) == Kind.FAILING),
                 () -> "completed although tasks fail");
-        int recorded = rules.recordedCount();
         require(
                 Invariant.NO_TASK_IS_LOST,
-                failed || recorded == world.tasks().size(),
-                () -> "completed with " + recorded + " of " + world.tasks().size() + " tasks");
+                failed || Arrays.stream(needed).allMatch(rules::isRecorded),
+                () -> "completed with " + rules.recordedCount() + " of " + tasks.size() + " tasks");
     }
 
     private static boolean hasAny(Tasks tasks, Kind kind) {
@@ -97,7 +102,7 @@ public final class FinalChecks {
         boolean[] barred = closureOf(world.tasks(), Kind.FAILING);
         boolean others = rules.isImpureResultLost()
                 || world.tasks().segments().size() > 1
-                || world.tasks().isCalled(world.tasks().size() - 1)
+                || world.tasks().manner(world.tasks().size() - 1).isPresent()
                 || hasAny(world.tasks(), Kind.BRITTLE)
                 || hasAny(world.tasks(), Kind.DEADLY);
         StateInspector inspector = new StateInspector(state);

@@ -138,12 +138,13 @@ final class SimSlots {
         BodyWait waited = row.waited;
         if (waited != null) {
             ToWorker.Answer answer = Objects.requireNonNull(waited.answer);
-            if (answer.failure().isPresent()) {
+            SimWait body = (SimWait) waited.body;
+            if (body.reads() && answer.failure().isPresent()) {
                 finish(() -> worker.core().failed(row, port.failure(row, "its call failed"), false));
                 return;
             }
-            number = ((SimWait) waited.body).number();
-            read = new int[] {answer.result()};
+            number = body.number();
+            read = body.reads() ? new int[] {answer.result()} : new int[0];
         }
         for (int i = 0; i < read.length; i++) {
             int input = read[i];
@@ -215,7 +216,7 @@ final class SimSlots {
         bodies.remove(body);
         TaskRow row = body.row;
         Kind kind = world.tasks().kind(row.task());
-        BodyWait wait = SimWait.next(world.tasks(), row, body.number);
+        BodyWait wait = SimWait.next(world, worker, row, body.number);
         if (body.stopped && world.dice().chance(0.5)) {
             finish(() -> worker.core().failed(row, port.failure(row, "interrupted"), true));
         } else if (wait != null) {

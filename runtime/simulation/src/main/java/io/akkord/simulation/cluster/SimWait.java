@@ -5,6 +5,7 @@ import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.worker.state.BodyWait;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.simulation.check.Tasks;
+import io.akkord.simulation.engine.Dice;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,19 +14,30 @@ import org.jspecify.annotations.Nullable;
  *
  * @param number what it had made of its inputs, and of the answers before
  * @param calls how many it has made
+ * @param reads whether it needs the answer
  */
-record SimWait(long number, int calls) implements BodyWait.Suspended {
+record SimWait(long number, int calls, boolean reads) implements BodyWait.Suspended {
 
-    /** The next wait of a row's body, which has come to this number; null if it calls for nothing more. */
-    static @Nullable BodyWait next(Tasks tasks, TaskRow row, long number) {
-        int made = row.waited == null ? 0 : ((SimWait) row.waited.body).calls();
-        List<Tasks.Call> calls = tasks.calls(row.task());
-        if (made == calls.size()) {
-            return null;
+    /** Goes on with a row's body, which has come to this number, up to its next wait; null if there is none. */
+    static @Nullable BodyWait next(World world, SimWorker worker, TaskRow row, long number) {
+        List<Tasks.Call> calls = world.tasks().calls(row.task());
+        for (int made = row.waited == null ? 0 : ((SimWait) row.waited.body).calls(); made < calls.size(); made++) {
+            Tasks.Manner manner = calls.get(made).manner();
+            ToSupervisor.Called called = new ToSupervisor.Called(
+                    new CallId(row.task(), 0, 0, made),
+                    row.attempt(),
+                    calls.get(made).tasks());
+            if (manner.isSubmission()) {
+                worker.core().tells(row, new ToSupervisor.Submitted(called));
+            } else if (manner == Tasks.Manner.LIMITED) {
+                long limit = world.dice().nanos(world.dice().oneOf(Dice.MICRO, 20 * Dice.MILLI, Dice.SECOND));
+                worker.hostAfter(limit, () -> worker.core().tells(row, new ToSupervisor.Withdrawn(called)));
+            }
+            if (manner == Tasks.Manner.ABANDONED ? row.attempt() == 1 : manner != Tasks.Manner.SUBMITTED) {
+                return new BodyWait(called, new SimWait(number, made + 1, manner.isRead()), 0);
+            }
         }
-        CallId id = new CallId(row.task(), 0, 0, made);
-        return new BodyWait(
-                new ToSupervisor.Called(id, row.attempt(), calls.get(made).tasks()), new SimWait(number, made + 1), 0);
+        return null;
     }
 
     /** It has no thread. */

@@ -2,6 +2,7 @@ package io.akkord.simulation.scenario;
 
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.graph.growth.Growth;
 import io.akkord.simulation.check.SimTask;
 import io.akkord.simulation.check.Tasks;
 import io.akkord.simulation.engine.Dice;
@@ -27,11 +28,20 @@ public final class CallingTasks {
         int caller = dice.between(0, to - 1);
         while (to < drawn.size()) {
             int from = to;
-            to = dice.between(from + 1, drawn.size());
-            graph.addCall(caller, new Tasks.Call(to - 1, SegmentCodec.encode(stretch(drawn, graph, from, to, ""))));
+            to = dice.chance(0.3) ? drawn.size() : dice.between(from + 1, drawn.size());
+            Tasks.Manner manner = manner(dice, to == drawn.size());
+            GraphSegment tasks = stretch(drawn, graph, from, to, manner.isSubmission() ? Growth.SUBMITTED : "");
+            graph.addCall(caller, new Tasks.Call(to - 1, SegmentCodec.encode(tasks), manner));
             caller = dice.chance(0.4) ? caller : dice.between(from, to - 1);
         }
         return graph;
+    }
+
+    /** Only the last stretch may be left out. */
+    private static Tasks.Manner manner(Dice dice, boolean last) {
+        return last
+                ? dice.oneOf(Tasks.Manner.values())
+                : dice.oneOf(Tasks.Manner.COMPUTED, Tasks.Manner.JOINED, Tasks.Manner.SUBMITTED);
     }
 
     /** Adds tasks to the graph, and gives them as a segment that stands by itself: its last task reads what no other one does. */

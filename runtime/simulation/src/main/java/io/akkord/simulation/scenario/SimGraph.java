@@ -18,6 +18,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 
 /** A random graph: its tasks, and the segments in which it is submitted. */
@@ -40,6 +42,8 @@ public final class SimGraph implements Tasks {
     private final Map<Integer, byte[]> growths;
     private final IntUnaryOperator numbers;
     private final Map<Integer, List<Call>> calls = new HashMap<>();
+    /** By the last task of each call. */
+    private final TreeMap<Integer, Manner> manners = new TreeMap<>();
 
     /** Decides which inputs name parts; 0 if none does. */
     private final long partSeed;
@@ -70,6 +74,7 @@ public final class SimGraph implements Tasks {
 
     void addCall(int task, Call call) {
         calls.computeIfAbsent(task, any -> new ArrayList<>()).add(call);
+        manners.put(call.answer(), call.manner());
     }
 
     public static SimGraph of(Scenario scenario, Dice dice) {
@@ -297,8 +302,10 @@ public final class SimGraph implements Tasks {
     }
 
     @Override
-    public boolean isCalled(int task) {
-        return !calls.isEmpty() && task >= segments.get(0).taskCount();
+    public Optional<Manner> manner(int task) {
+        return Optional.ofNullable(manners.ceilingEntry(task))
+                .filter(any -> task >= segments.get(0).taskCount())
+                .map(Map.Entry::getValue);
     }
 
     @Override

@@ -40,6 +40,7 @@ final class ReportMutants {
                                 ? new Inventory(new int[] {0}, new long[] {8}, all.active(), all.attempts())
                                 : message),
                 reports("lost-call", "the supervisor is not told who waits", without(ToSupervisor.Called.class)),
+                reports("lost-submission", "what bodies submit is not reported", without(ToSupervisor.Submitted.class)),
                 reports("lost-failure", "failures are not reported", without(ToSupervisor.Failed.class)),
                 reports(
                         "lost-unavailable",

@@ -1,11 +1,15 @@
 package io.akkord.core.graph.growth;
 
 import io.akkord.core.collection.IntColumn;
+import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.CallId;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** The calls of a graph, numbered as they came: which tasks each has brought, and which of these has its answer. */
 public final class CallTable {
@@ -16,10 +20,14 @@ public final class CallTable {
     private final Map<CallId, Integer> numbers = new HashMap<>();
     private final List<CallId> ids = new ArrayList<>();
     private final IntColumn answers = new IntColumn();
+    private final BitSet submissions = new BitSet();
+    private final Map<Integer, IntList> byCaller = new HashMap<>();
     /** By task, up to the last one that a call has brought. */
     private final IntColumn owners = new IntColumn();
 
-    int add(CallId id) {
+    int add(CallId id, boolean submission) {
+        submissions.set(ids.size(), submission);
+        byCaller.computeIfAbsent(id.task(), any -> new IntList(1)).add(ids.size());
         numbers.put(id, ids.size());
         ids.add(id);
         answers.add(NONE);
@@ -57,5 +65,26 @@ public final class CallTable {
     /** The call that has brought a task, or the task that returned it; {@link #NONE} if it goes back to a client. */
     public int of(int task) {
         return task < owners.size() ? owners.get(task) : NONE;
+    }
+
+    /** Whether a call stays when its caller ends. */
+    public boolean isSubmission(int call) {
+        return submissions.get(call);
+    }
+
+    /** Whether the failure of a task is one of its graph; else it is for the body to judge that has computed it. */
+    public boolean failsGraph(int task) {
+        return of(task) == NONE || isSubmission(of(task));
+    }
+
+    /** The calls of all tries of a task. */
+    public IntStream by(int task) {
+        IntList calls = byCaller.get(task);
+        return calls == null ? IntStream.empty() : Arrays.stream(calls.toArray());
+    }
+
+    /** Those of them that are no submissions. */
+    public IntStream computedBy(int task) {
+        return by(task).filter(call -> !isSubmission(call));
     }
 }

@@ -1,5 +1,6 @@
 package io.akkord.core.graph.growth;
 
+import io.akkord.core.collection.LongList;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.GraphSegment;
@@ -7,11 +8,8 @@ import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.SegmentCheck;
 import io.akkord.core.graph.TaskNames;
 import io.akkord.core.message.Completions;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -34,8 +32,8 @@ public final class GrowingGraph {
     private final TableRows rows = new TableRows();
     private final CallTable calls = new CallTable();
     private final Numbering numbering;
-    /** Where the answers of calls come from, by caller. */
-    private final Map<Integer, List<Long>> answers = new HashMap<>();
+    /** Where the answers of calls come from. */
+    private final LongList answers = new LongList();
 
     private @Nullable SenderNumbers client;
 
@@ -136,13 +134,13 @@ public final class GrowingGraph {
         GraphSegment segment = Growth.ofCall(tasks);
         requireNewKeys(segment.keys());
         client = clientNumbers();
-        int call = calls.add(id);
+        int call = calls.add(id, segment.outputNames().contains(Growth.SUBMITTED));
         SenderNumbers numbers = new SenderNumbers(0, 0, 0);
         SegmentDraft draft = new SegmentDraft(graph, rows);
         take(segment, numbers, call, draft);
         long answer = numbers.task(segment.outputs()[0]);
         numbering.add(LateTask.output(answer, null, call), draft);
-        answers.computeIfAbsent(id.task(), any -> new ArrayList<>(1)).add(answer);
+        answers.add(answer);
         return draft.toNext();
     }
 
@@ -235,6 +233,11 @@ public final class GrowingGraph {
 
     /** The vertices that stand for the answers to the calls of one. */
     public IntStream answers(int vertex) {
-        return answers.getOrDefault(vertex, List.of()).stream().mapToInt(numbering::vertex);
+        return calls.by(vertex).map(this::answerOf);
+    }
+
+    /** The vertex that stands for the answer to a call. */
+    public int answerOf(int call) {
+        return numbering.vertex(answers.get(call));
     }
 }

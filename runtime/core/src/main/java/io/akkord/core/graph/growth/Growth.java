@@ -13,6 +13,9 @@ public final class Growth {
     /** A growth travels and is journaled as a whole, and an event has up to a megabyte. */
     public static final int MOST_BYTES = 256 * 1024;
 
+    /** The name of the output of what a body submits. That of what it computes, or returns, is empty. */
+    public static final String SUBMITTED = "submitted";
+
     /** How {@code ValueCodec} marks an array of bytes; its length follows. */
     private static final int BYTES = 0x10;
 

@@ -163,7 +163,7 @@ public sealed interface GraphEvent {
     record WorkerLeaving(int worker) implements GraphEvent {}
 
     /**
-     * A client cancelled one task. Tasks are named by their {@linkplain io.akkord.core.graph.growth.LateTasks vertices}.
+     * A future or a call was cancelled. Tasks are named by their {@linkplain io.akkord.core.graph.growth.LateTasks vertices}.
      *
      * @param skipped what depends on it, and what only these needed
      */

@@ -35,10 +35,15 @@ public final class FutureChanges {
 
     /** Cancels the task of a name, unless it is too late for that. */
     public void cancel(String name) {
-        vertex(name).filter(this::mayBeCancelled).forEach(vertex -> {
+        vertex(name).forEach(this::cancel);
+    }
+
+    /** The same, by its vertex. */
+    public void cancel(int vertex) {
+        if (mayBeCancelled(vertex)) {
             recorder.record(new GraphEvent.TaskCancelled(vertex, Skipping.with(state, vertex)));
             reports.dropHalted();
-        });
+        }
     }
 
     private boolean mayBeCancelled(int vertex) {

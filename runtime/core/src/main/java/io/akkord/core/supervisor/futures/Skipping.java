@@ -36,7 +36,7 @@ final class Skipping {
         }
         for (int next = 0; next < found.size(); next++) {
             state.inputs(found.get(next)).forEach(this::readLess);
-            state.answers(found.get(next)).forEach(this::add);
+            state.calls().computedBy(found.get(next)).map(state::answerOf).forEach(this::add);
         }
         return Arrays.stream(found.toArray()).skip(1).sorted().toArray();
     }

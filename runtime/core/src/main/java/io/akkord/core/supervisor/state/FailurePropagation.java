@@ -27,6 +27,7 @@ final class FailurePropagation {
         String node = failure.worker() < 0 ? "" : truth.workers.node(failure.worker());
         keep(task, new TaskFailures.Entry(failure.lastTry(), node, failure.failure()));
         end(task, TaskTable.FAILED, failure.worker(), lineage);
+        truth.noteCallsBy(task);
         barDependents(task, lineage);
     }
 
@@ -35,6 +36,8 @@ final class FailurePropagation {
         if (call != CallTable.NONE) {
             truth.failures.ofCalls.putIfAbsent(call, new TaskFailures.OfCall(task, entry));
             truth.pending.advance(call);
+        }
+        if (!truth.calls().failsGraph(task)) {
             return;
         }
         truth.failures.add(task, entry);

@@ -58,6 +58,13 @@ final class GraphTruth implements GraphView {
     /** Told of changes; not part of the truth. */
     StateWatcher watcher = StateWatcher.NONE;
 
+    /** A task has ended: nobody waits any more for what its tries have computed. */
+    void noteCallsBy(int task) {
+        if (!calls().isEmpty()) {
+            calls().computedBy(task).forEach(pending::advance);
+        }
+    }
+
     /** The call that has brought this task, if one has, may have its answer now. */
     void noteCallOf(int task) {
         int call = calls().of(task);
@@ -229,5 +236,10 @@ final class GraphTruth implements GraphView {
     @Override
     public IntStream answers(int vertex) {
         return growth.answers(vertex);
+    }
+
+    @Override
+    public int answerOf(int call) {
+        return growth.answerOf(call);
     }
 }

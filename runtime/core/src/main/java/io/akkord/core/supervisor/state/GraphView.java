@@ -96,6 +96,9 @@ public interface GraphView {
     /** The vertices that stand for the answers to the calls of one. */
     IntStream answers(int vertex);
 
+    /** The vertex that stands for the answer to a call. */
+    int answerOf(int call);
+
     /** Why a task, late or not, does not run: {@link TaskTable#FAILED}, {@link TaskTable#BARRED}, {@link TaskTable#CANCELLED}, or 0. */
     int halt(int vertex);
 

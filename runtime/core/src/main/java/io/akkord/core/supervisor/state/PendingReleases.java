@@ -37,7 +37,7 @@ public final class PendingReleases {
         irreplaceable.add(task);
     }
 
-    /** A call may have its answer. */
+    /** A call may have its answer, or have lost its caller. */
     void advance(int call) {
         advanced.add(call);
     }

@@ -1,6 +1,5 @@
 package io.akkord.core.supervisor.state;
 
-import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.supervisor.event.GraphEvent;
 import java.util.stream.IntStream;
 
@@ -30,7 +29,7 @@ final class RevivalApplier {
         if (first >= 0 && truth.halt(first) != TaskTable.FAILED) {
             truth.failures.replaceFirst(IntStream.range(0, tasks.count)
                     .filter(task -> truth.halt(task) == TaskTable.FAILED
-                            && truth.calls().of(task) == CallTable.NONE));
+                            && truth.calls().failsGraph(task)));
         }
         lineage.rerunLost();
     }

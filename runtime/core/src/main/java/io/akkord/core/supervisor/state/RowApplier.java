@@ -62,6 +62,7 @@ final class RowApplier {
         if (truth.growth.grows(task)) {
             segments.grow(task, columns.inlineOf(row));
         }
+        truth.noteCallsBy(task);
         lineage.closeInputs(task);
         settle(task);
     }

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * How tasks failed, for those who ask for their results. Where thousands fail only the first are kept, in number and in
- * characters; for the others the graph's first failure stands. What fails in a call is for its caller to judge, and no failure of
- * the graph: the first of each call is kept apart.
+ * characters; for the others the graph's first failure stands. The first failure of each call is kept apart: it is
+ * for the caller to judge, and none of the graph unless the call is a submission.
  */
 public final class TaskFailures {
 

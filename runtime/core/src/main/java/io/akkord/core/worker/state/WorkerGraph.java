@@ -8,6 +8,7 @@ import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.WorkerAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,6 +44,9 @@ public final class WorkerGraph {
 
     /** Some body has waited here. */
     public boolean hasCalls;
+
+    /** What bodies have told the supervisor without waiting, by their attempts; in the order in which they began to. */
+    public final Map<TaskRow, List<ToSupervisor>> told = new LinkedHashMap<>();
 
     public boolean dirty;
     /** The completions that gathered are to be reported. */

@@ -1,0 +1,39 @@
+package io.akkord.core.worker.dataflow;
+
+import io.akkord.core.message.ToSupervisor;
+import io.akkord.core.worker.state.LocalTask;
+import io.akkord.core.worker.state.TaskRow;
+import io.akkord.core.worker.state.WorkerGraph;
+import io.akkord.core.worker.state.WorkerPort;
+import java.util.ArrayList;
+
+/**
+ * What bodies tell their supervisor without waiting for an answer. It is said again on each new link, before the completions, until the
+ * end of the attempt is recorded. So no task is recorded before its submissions.
+ */
+public final class BodyMessages {
+
+    private BodyMessages() {}
+
+    public static void send(WorkerPort port, TaskRow row, ToSupervisor message) {
+        if (!row.gone) {
+            row.graph.told.computeIfAbsent(row, any -> new ArrayList<>()).add(message);
+            port.toSupervisor(row.graph.id, message);
+            row.graph.dirty = true;
+        }
+    }
+
+    public static void sayAgain(WorkerPort port, WorkerGraph graph) {
+        forgetEnded(graph);
+        graph.told.values().forEach(messages -> messages.forEach(message -> port.toSupervisor(graph.id, message)));
+    }
+
+    public static void forgetEnded(WorkerGraph graph) {
+        graph.told.keySet().removeIf(BodyMessages::hasEnded);
+    }
+
+    private static boolean hasEnded(TaskRow row) {
+        LocalTask local = row.graph.find(row.task);
+        return local == null || (local.row != row && local.unrecorded == null);
+    }
+}
