@@ -5,7 +5,7 @@
 
   <parent>
     <groupId>io.akkord</groupId>
-    <artifactId>akkord</artifactId>
+    <artifactId>akkord-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
   </parent>
 

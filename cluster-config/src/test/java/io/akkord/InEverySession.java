@@ -7,6 +7,7 @@ import io.akkord.cluster.node.OwningSession;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -22,9 +23,11 @@ abstract class InEverySession {
 
     private static AkkordNode node;
     private static Session client;
+    static Path data;
 
     @BeforeAll
     static void start(@TempDir Path directory) {
+        data = directory;
         node = AkkordNode.start(
                 ConfigFactory.parseMap(Map.of("akkord.directory", directory.toString(), "akkord.worker.slots", 4))
                         .withFallback(ConfigFactory.load()));
@@ -46,5 +49,10 @@ abstract class InEverySession {
 
     static Stream<Named<Session>> all() {
         return Stream.concat(Stream.of(Named.of("inline", Akkord.inline())), withWorkers());
+    }
+
+    /** A name that no other test has. */
+    static String newName() {
+        return "n" + UUID.randomUUID();
     }
 }

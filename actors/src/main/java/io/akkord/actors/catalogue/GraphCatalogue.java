@@ -227,9 +227,9 @@ final class GraphCatalogue extends EventSourcedBehavior<CatalogueCommand, Catalo
 
     private Effect<CatalogueEvent, CatalogueState> onGone(CatalogueState state, CatalogueCommand.GraphGone gone) {
         pruning.answered(gone.graph());
-        if (damage.isEmpty() && state.closed().containsKey(gone.graph())) {
-            gathered.putIfAbsent(
-                    gone.graph(), new CatalogueEvent.GraphForgotten(gone.graph(), System.currentTimeMillis()));
+        boolean isClosed = state.closed().containsKey(gone.graph()) || gathered.containsKey(gone.graph());
+        if (damage.isEmpty() && isClosed) {
+            gathered.put(gone.graph(), new CatalogueEvent.GraphForgotten(gone.graph(), System.currentTimeMillis()));
         }
         return Effect().none();
     }

@@ -19,8 +19,10 @@ import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.OpenGraph;
 import io.akkord.api.Results;
+import io.akkord.api.Schedule;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.core.await.ScheduleState;
 import io.akkord.core.explain.Explanation;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.ProgramCode;
@@ -34,6 +36,7 @@ import io.akkord.execution.operation.ProgramClasses;
 import io.akkord.execution.transfer.TransferClient;
 import io.akkord.execution.value.ValueCodec;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -65,6 +68,7 @@ public final class GatewaySession implements ClusterSession {
     private volatile Supplier<ValueEncoder> encoders;
     private final ResultFetcher fetcher;
     private final Submitter submitter;
+    private final GraphRequests requests;
     private final BooleanSupplier isInTask;
     private final GraphNames names = new GraphNames();
     private final PendingCalls calls = new PendingCalls();
@@ -76,6 +80,7 @@ public final class GatewaySession implements ClusterSession {
         this.encoders = () -> encoder;
         this.fetcher = new ResultFetcher(gateway, transfer, codec, ProgramClasses.ofThisThread());
         this.submitter = new Submitter(gateway);
+        this.requests = new GraphRequests(this, gateway, submitter);
         this.isInTask = isInTask;
     }
 
@@ -247,6 +252,26 @@ public final class GatewaySession implements ClusterSession {
     public OpenGraph open(GraphOptions options) {
         GraphId id = names.of(options, "open-");
         return new ClusterOpenGraph(gateway, fetcher, submitter, calls, encoders.get(), id, names.life(id), options);
+    }
+
+    @Override
+    public void delete(GraphId graph) {
+        requests.delete(graph);
+    }
+
+    @Override
+    public void signal(GraphId graph, String name, Object value) {
+        requests.signal(graph, name, value, encoder);
+    }
+
+    @Override
+    public GraphHandle<Void> schedule(String name, Schedule times, Function<Task<Instant>, Task<?>> run) {
+        return requests.schedule(name, times, ScheduleState.compile(run, encoders.get()));
+    }
+
+    @Override
+    public <T> Task<T> scatter(T value) {
+        return requests.scatter(value, encoder);
     }
 
     @Override

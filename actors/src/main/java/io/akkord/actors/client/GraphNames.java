@@ -27,4 +27,9 @@ final class GraphNames {
         // A graph without a journal has an id that says so.
         return options.durability() == Durability.NONE && !id.isTransient() ? new GraphId("~" + id.value()) : id;
     }
+
+    /** A number that nobody else has drawn. */
+    static long unique() {
+        return RANDOM.nextLong();
+    }
 }

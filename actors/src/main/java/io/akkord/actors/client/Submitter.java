@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Sends a graph, or an extension of one, in parts of at most 128 KiB, and closes it. Everything may be repeated. */
+/** Sends a graph, an extension or a signal in parts of at most 128 KiB, and closes it. Everything may be repeated. */
 final class Submitter {
 
     private static final int PART_BYTES = 128 * 1024;
@@ -19,10 +19,13 @@ final class Submitter {
     /** Parts under way at a time. */
     private static final int WINDOW = 8;
 
-    /** An encoded segment with its digest. */
+    /** An encoded segment or value with its digest. */
     record Encoded(List<byte[]> parts, long digest) {
         static Encoded of(GraphSegment segment) {
-            byte[] bytes = SegmentCodec.encode(segment);
+            return of(SegmentCodec.encode(segment));
+        }
+
+        static Encoded of(byte[] bytes) {
             return new Encoded(SegmentCodec.parts(bytes, PART_BYTES), SegmentCodec.digest(bytes));
         }
     }
@@ -38,21 +41,34 @@ final class Submitter {
         GraphCommand command(byte[] lastPart, ActorRef<ClientReply> client);
     }
 
+    /** Makes the command that carries another part. */
+    interface Carrier {
+        GraphCommand command(int index, byte[] part, ActorRef<ClientReply> client);
+    }
+
     /** Sends what has a sequence number: all parts but the last, then that one; the status once the journal has it. */
     CompletionStage<GraphStatus> send(String graph, long sequence, Encoded encoded, Closing closing) {
-        return sendFrom(0, graph, sequence, encoded, closing);
+        return send(
+                graph,
+                (index, part, client) -> new GraphCommand.SubmitPart(sequence, index, part, client),
+                encoded,
+                closing);
+    }
+
+    CompletionStage<GraphStatus> send(String graph, Carrier carrier, Encoded encoded, Closing closing) {
+        return sendFrom(0, graph, carrier, encoded, closing);
     }
 
     /** The supervisor may want parts again of a graph that it has, to compare them. */
     private CompletionStage<GraphStatus> sendFrom(
-            int part, String graph, long sequence, Encoded encoded, Closing closing) {
+            int part, String graph, Carrier carrier, Encoded encoded, Closing closing) {
         int before = encoded.parts().size() - 1;
         byte[] last = encoded.parts().get(before);
-        return parts(graph, sequence, encoded.parts().subList(0, before), part)
+        return parts(graph, carrier, encoded.parts().subList(0, before), part)
                 .thenCompose(done -> gateway.ask(graph, client -> closing.command(last, client)))
                 .thenCompose(reply -> {
                     if (reply instanceof ClientReply.PartTaken wanted) {
-                        return sendFrom(wanted.next(), graph, sequence, encoded, closing);
+                        return sendFrom(wanted.next(), graph, carrier, encoded, closing);
                     }
                     return reply instanceof ClientReply.Accepted accepted
                             ? CompletableFuture.completedFuture(accepted.status())
@@ -60,7 +76,7 @@ final class Submitter {
                 });
     }
 
-    private CompletionStage<Void> parts(String graph, long sequence, List<byte[]> parts, int from) {
+    private CompletionStage<Void> parts(String graph, Carrier carrier, List<byte[]> parts, int from) {
         if (from >= parts.size()) {
             return CompletableFuture.completedFuture(null);
         }
@@ -68,12 +84,11 @@ final class Submitter {
         List<CompletableFuture<ClientReply>> answers = new ArrayList<>();
         for (int i = from; i < to; i++) {
             int index = i;
-            answers.add(
-                    gateway.ask(graph, client -> new GraphCommand.SubmitPart(sequence, index, parts.get(index), client))
-                            .toCompletableFuture());
+            answers.add(gateway.ask(graph, client -> carrier.command(index, parts.get(index), client))
+                    .toCompletableFuture());
         }
         return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
-                .thenCompose(all -> parts(graph, sequence, parts, next(answers, to)));
+                .thenCompose(all -> parts(graph, carrier, parts, next(answers, to)));
     }
 
     /** Where to go on: the supervisor says what it wants next; an earlier part than we thought after its restart. */

@@ -13,6 +13,7 @@ import io.akkord.actors.protocol.CatalogueReply;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.DirectoryCommand;
 import io.akkord.actors.protocol.GatewayCommand;
+import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.actors.supervisor.RefusingReplies;
 import io.akkord.actors.supervisor.Supervisors;
 import io.akkord.api.GraphId;
@@ -57,6 +58,7 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
     public Receive<GatewayCommand> createReceive() {
         return newReceiveBuilder()
                 .onMessage(GatewayCommand.ToGraph.class, this::onToGraph)
+                .onMessage(GatewayCommand.DeleteGraph.class, this::onDelete)
                 .onMessage(GatewayCommand.ListAll.class, this::onList)
                 .onMessage(GatewayCommand.ListIds.class, this::onListIds)
                 .onMessage(GatewayCommand.ConnectBack.class, this::onConnectBack)
@@ -76,6 +78,27 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
             return this;
         }
         supervisors.tell(id.value(), to.command());
+        return this;
+    }
+
+    /** Without an answer of the graph the client asks again. */
+    private Behavior<GatewayCommand> onDelete(GatewayCommand.DeleteGraph delete) {
+        AskPattern.<GatewayCommand, CatalogueCommand>ask(
+                        getContext().getSelf(),
+                        told -> new GatewayCommand.ToGraph(delete.graph(), new GraphCommand.PruneGraph(told)),
+                        Duration.ofSeconds(30),
+                        getContext().getSystem().scheduler())
+                .thenAccept(answer -> {
+                    if (answer instanceof CatalogueCommand.GraphGone) {
+                        catalogue.tell(answer);
+                        delete.replyTo().tell(new ClientReply.Deleted());
+                    } else {
+                        delete.replyTo()
+                                .tell(new ClientReply.Refused("graph " + delete.graph()
+                                        + " cannot be deleted: it has begun anew, has no journal, or its disk is full; see: akkord status "
+                                        + delete.graph()));
+                    }
+                });
         return this;
     }
 

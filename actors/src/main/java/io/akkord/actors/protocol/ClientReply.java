@@ -39,6 +39,12 @@ public sealed interface ClientReply {
     /** The result is to be fetched from a transfer server. */
     record ResultAt(String host, int port, String graph, int task) implements ClientReply {}
 
+    /** The result is in the checkpoint store, with this CRC32C. */
+    record ResultStored(int task, int digest) implements ClientReply {}
+
+    /** Nothing of the graph is there. */
+    record Deleted() implements ClientReply {}
+
     /** The task failed, and so did what depends on it. */
     record ResultFailed(String key, String node, int attempt, List<String> inputs, Failure failure)
             implements ClientReply {}

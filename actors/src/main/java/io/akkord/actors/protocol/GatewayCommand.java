@@ -10,6 +10,9 @@ public sealed interface GatewayCommand {
     /** Passes a command to the supervisor of a graph, wherever it is. */
     record ToGraph(String graph, GraphCommand command) implements GatewayCommand {}
 
+    /** Deletes a graph that has ended. Answer: {@link ClientReply.Deleted}, or Refused. */
+    record DeleteGraph(String graph, ActorRef<ClientReply> replyTo) implements GatewayCommand {}
+
     /** Answer: {@link ClientReply.Graphs}. */
     record ListAll(ActorRef<ClientReply> replyTo) implements GatewayCommand {}
 

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorRef;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.akkord.api.GraphOptions;
+import java.util.List;
 
 /** What the supervisor of a graph understands. Commands travel inside of {@link GatewayCommand}, so they name their kind. */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
@@ -24,6 +25,10 @@ import io.akkord.api.GraphOptions;
     @JsonSubTypes.Type(value = GraphCommand.RetryTask.class, name = "RetryTask"),
     @JsonSubTypes.Type(value = GraphCommand.GetTask.class, name = "GetTask"),
     @JsonSubTypes.Type(value = GraphCommand.GetTasks.class, name = "GetTasks"),
+    @JsonSubTypes.Type(value = GraphCommand.SignalPart.class, name = "SignalPart"),
+    @JsonSubTypes.Type(value = GraphCommand.SendSignal.class, name = "SendSignal"),
+    @JsonSubTypes.Type(value = GraphCommand.SetSchedule.class, name = "SetSchedule"),
+    @JsonSubTypes.Type(value = GraphCommand.GetStored.class, name = "GetStored"),
     @JsonSubTypes.Type(value = GraphCommand.WakeGraph.class, name = "WakeGraph"),
     @JsonSubTypes.Type(value = GraphCommand.PruneGraph.class, name = "PruneGraph")
 })
@@ -111,6 +116,34 @@ public sealed interface GraphCommand {
 
     /** From a client: the tasks from a number on, as many as fit. Answer: {@link ClientReply.TaskStates}. */
     record GetTasks(int from, ActorRef<ClientReply> replyTo) implements GraphCommand {}
+
+    /** From a client: a part of the value of a signal, but the last. Answer: {@link ClientReply.PartTaken}. */
+    record SignalPart(long id, int index, byte[] bytes, ActorRef<ClientReply> replyTo) implements GraphCommand {}
+
+    /**
+     * From a client: a signal, with the last part of its value. Answer as for {@link SubmitGraph}; a status of epoch 0 if there is no
+     * such graph.
+     *
+     * @param types names of the value's class and of all that this extends
+     */
+    record SendSignal(
+            long id,
+            String name,
+            List<String> types,
+            int parts,
+            long digest,
+            byte[] lastPart,
+            ActorRef<ClientReply> replyTo)
+            implements GraphCommand {}
+
+    /** From a client: the times of a schedule, and the encoded segment of its runs. Answer as for {@link SubmitGraph}. */
+    record SetSchedule(String cron, String zone, byte[] run, ActorRef<ClientReply> replyTo) implements GraphCommand {}
+
+    /**
+     * From another graph, of a result that is not in the journal. Answer: {@link ClientReply.ResultStored}, Refused, or none while it is
+     * being stored.
+     */
+    record GetStored(String key, ActorRef<ClientReply> replyTo) implements GraphCommand {}
 
     /** Messages that stay on the node. */
     non-sealed interface Local extends GraphCommand {}

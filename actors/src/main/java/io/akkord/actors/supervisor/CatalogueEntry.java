@@ -9,10 +9,12 @@ import io.akkord.actors.protocol.CatalogueReply;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;
+import io.akkord.api.StandingGraphs;
 import io.akkord.core.space.SpaceLevel;
 import io.akkord.core.supervisor.GraphScheduler;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The graph's entry in the catalogue. A submission is acknowledged once the catalogue will wake the graph after every
@@ -21,6 +23,7 @@ import java.util.List;
 final class CatalogueEntry {
 
     private static final int SECONDS_BETWEEN_ENTRIES = 30;
+    private static final long MILLIS_BETWEEN_USES = TimeUnit.HOURS.toMillis(1);
 
     private final GraphId id;
     private final GraphScheduler scheduler;
@@ -32,6 +35,7 @@ final class CatalogueEntry {
     private boolean entered;
     private int seconds;
     private boolean left;
+    private long usedMillis;
 
     CatalogueEntry(
             ActorContext<GraphCommand> context,
@@ -102,13 +106,29 @@ final class CatalogueEntry {
         }
     }
 
+    /** A scattered value is kept for some time after its last use: in the catalogue it ends anew. */
+    void used() {
+        if (StandingGraphs.isScattered(id.value())
+                && scheduler.isEnded()
+                && System.currentTimeMillis() - endedMillis() > MILLIS_BETWEEN_USES) {
+            usedMillis = System.currentTimeMillis();
+            left = false;
+            enter();
+            leave();
+        }
+    }
+
+    private long endedMillis() {
+        return Math.max(usedMillis, scheduler.endedMillis());
+    }
+
     /** The end is recorded: nobody needs to wake the graph, so who still waits for its entry has what it waits for. */
     void leave() {
         acceptWaiting();
         if (!left && !id.isTransient() && !space.isAtLeast(SpaceLevel.NO_WRITES)) {
             left = true;
             String outcome = scheduler.status(id).state().name();
-            catalogue.tell(new CatalogueCommand.LeaveGraph(id.value(), outcome, scheduler.endedMillis(), self));
+            catalogue.tell(new CatalogueCommand.LeaveGraph(id.value(), outcome, endedMillis(), self));
         }
     }
 }

@@ -86,6 +86,7 @@ final class ClientRequests {
         }
         if (question(command) || submission(command) || change(command) || ofOneTask(command)) {
             clients.seen(AwakeClock.nanoTime());
+            entry.used();
             return true;
         }
         return false;
@@ -187,7 +188,7 @@ final class ClientRequests {
             afterRecord(() -> accept(cancel.replyTo()));
         } else if (command instanceof GraphCommand.AcceptChanged accept) {
             Optional<String> refusal = scheduler.acceptChangedCode(accept.by(), System.currentTimeMillis());
-            answer(SubmissionReply.of(refusal), accept.replyTo(), () -> accept(accept.replyTo()));
+            answer(refusal, accept.replyTo());
         } else {
             return false;
         }
@@ -201,10 +202,7 @@ final class ClientRequests {
             scheduler.futures().cancel(cancel.task());
             tellState(cancel.task(), cancel.replyTo());
         } else if (command instanceof GraphCommand.RetryTask retry) {
-            answer(
-                    SubmissionReply.of(scheduler.futures().retry(retry.task())),
-                    retry.replyTo(),
-                    () -> accept(retry.replyTo()));
+            answer(scheduler.futures().retry(retry.task()), retry.replyTo());
         } else {
             return false;
         }
@@ -215,6 +213,11 @@ final class ClientRequests {
     private void tellState(String task, ActorRef<ClientReply> client) {
         ClientReply state = new ClientReply.TaskStates(scheduler.progress().named(task));
         afterRecord(() -> lines.send(client, state));
+    }
+
+    /** Tells the refusal, or else that the journal holds what was asked for, once it does. */
+    void answer(Optional<String> refusal, ActorRef<ClientReply> client) {
+        answer(SubmissionReply.of(refusal), client, () -> accept(client));
     }
 
     private void answer(SubmissionReply reception, ActorRef<ClientReply> client, Runnable accept) {

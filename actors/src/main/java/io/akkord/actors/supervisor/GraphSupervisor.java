@@ -169,6 +169,9 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
             erasure.tellGone(prune.replyTo());
             return Effect().none();
         }
+        if (live.mayHaveBodies()) {
+            return Effect().none();
+        }
         Optional<Decision> decision = live.prune();
         if (decision.isEmpty()) {
             prune.replyTo().tell(new CatalogueCommand.GraphStays(id.value()));

@@ -40,6 +40,14 @@ public final class RefusingReplies {
             get.replyTo().tell(reply);
         } else if (command instanceof GraphCommand.GetTasks get) {
             get.replyTo().tell(reply);
+        } else if (command instanceof GraphCommand.SignalPart part) {
+            part.replyTo().tell(reply);
+        } else if (command instanceof GraphCommand.SendSignal signal) {
+            signal.replyTo().tell(reply);
+        } else if (command instanceof GraphCommand.SetSchedule set) {
+            set.replyTo().tell(reply);
+        } else if (command instanceof GraphCommand.GetStored get) {
+            get.replyTo().tell(reply);
         } else if (command instanceof GraphCommand.PruneGraph prune) {
             prune.replyTo().tell(new CatalogueCommand.GraphStays(graph));
         } else if (command instanceof GraphCommand.WakeGraph wake) {

@@ -31,6 +31,9 @@ public sealed interface SupervisorMessage extends GraphCommand.Local {
     record LocalFrame(String workerId, long epoch, long registration, long number, Payload payload, long acknowledged)
             implements SupervisorMessage {}
 
+    /** Something that was done for the graph elsewhere has ended; what follows from it runs in the supervisor's thread. */
+    record ErrandDone(Runnable then) implements SupervisorMessage {}
+
     /** An inline result was read for a client; empty values if it is not where it was recorded. */
     record ResultRead(InlineResults.Values values, ActorRef<ClientReply> client) implements SupervisorMessage {}
 

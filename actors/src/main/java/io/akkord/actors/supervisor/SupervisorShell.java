@@ -2,6 +2,7 @@ package io.akkord.actors.supervisor;
 
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
+import io.akkord.actors.errand.Errands;
 import io.akkord.actors.inline.InlineResults;
 import io.akkord.actors.line.Lines;
 import io.akkord.actors.link.Payload;
@@ -19,6 +20,7 @@ import io.akkord.core.supervisor.decision.Instruction;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.persistence.checkpoint.CheckpointStore;
+import io.akkord.persistence.checkpoint.GivenValues;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -56,6 +58,7 @@ final class SupervisorShell {
     private final KnownDead knownDead;
     private final JournalCutting cutting;
     private final Expiry expiry;
+    private final Errands errands;
     private boolean resting;
     private boolean outlived;
     private boolean decideAsked;
@@ -83,6 +86,8 @@ final class SupervisorShell {
                 id,
                 environment.scheduling(),
                 environment.settings().storage().backend().readJournal());
+        CheckpointStore checkpoints =
+                new CheckpointStore(environment.settings().storage().checkpoints());
         this.requests = new ClientRequests(
                 id,
                 scheduler,
@@ -92,7 +97,12 @@ final class SupervisorShell {
                 explanations,
                 this::askDecide,
                 Lines.get(context.getSystem()),
-                new CheckpointStore(environment.settings().storage().checkpoints()));
+                checkpoints);
+        this.errands = new Errands(
+                context,
+                scheduler,
+                new ErrandPort(context.getSelf(), context.getSystem(), requests),
+                new GivenValues(checkpoints, id));
         this.expiry =
                 new Expiry(timers, environment.lingering(), () -> id.isTransient() && !results.haveGivenOutputs());
         this.supply = new InputSupply(context, scheduler, inline, links);
@@ -200,7 +210,7 @@ final class SupervisorShell {
         } else if (command instanceof GraphCommand.PruneGraph prune) {
             prune.replyTo().tell(new CatalogueCommand.GraphStays(id.value()));
         } else {
-            return false;
+            return errands.take(command);
         }
         return true;
     }
@@ -231,6 +241,9 @@ final class SupervisorShell {
             askDecide();
         } else if (message instanceof SupervisorMessage.CatalogueAnswered answered) {
             entry.answered(answered.reply());
+        } else if (message instanceof SupervisorMessage.ErrandDone done) {
+            done.then().run();
+            askDecide();
         } else {
             return false;
         }
@@ -287,13 +300,14 @@ final class SupervisorShell {
             scheduler.pauseDispatch(space.isAtLeast(SpaceLevel.NO_DISPATCH) ? space.pause() : "");
             eachSecond();
         }
-        if (decidePostponed || workers.isThereNews()) {
+        if (decidePostponed || workers.isThereNews() || scheduler.nextDueMillis() <= System.currentTimeMillis()) {
             askDecide();
         }
     }
 
     private void eachSecond() {
         entry.eachSecond();
+        errands.eachSecond();
         if (!scheduler.isSubmitted() || scheduler.isEnded()) {
             expireIfIdle();
             return;
@@ -326,6 +340,17 @@ final class SupervisorShell {
         return scheduler.isBegun();
     }
 
+    /** Whether bodies may not have noticed its end yet: what they give would pass for results of the next graph of its name. */
+    boolean mayHaveBodies() {
+        long sinceEnd = System.currentTimeMillis() - scheduler.endedMillis();
+        Duration grace = environment
+                .settings()
+                .coordinator()
+                .lease()
+                .plus(environment.settings().worker().interruptGrace());
+        return Math.abs(sinceEnd) < grace.toMillis() && scheduler.status(id).dispatched() > 0;
+    }
+
     /** Gives up a graph that has ended; empty if it has not, or if nothing may be written now. */
     Optional<Decision> prune() {
         return space.isAtLeast(SpaceLevel.NO_WRITES) ? Optional.empty() : scheduler.prune(System.currentTimeMillis());
@@ -344,6 +369,8 @@ final class SupervisorShell {
                 supply.supply(wanted.worker(), wanted.tasks());
             } else if (instruction instanceof Instruction.Warn warn) {
                 context.getLog().warn("graph {}: {}", id, warn.text());
+            } else {
+                errands.carryOut(instruction);
             }
         }
         links.flush();
@@ -352,6 +379,7 @@ final class SupervisorShell {
         boolean ended = news && scheduler.isEnded();
         if (ended) {
             entry.leave();
+            errands.end();
         }
         requests.recorded(news);
         if (ended) {

@@ -86,7 +86,7 @@ public final class TransientSupervisor extends AbstractBehavior<GraphCommand> {
                 }
             }
         }
-        return false;
+        return event instanceof GraphEvent.ResultTaken || event instanceof GraphEvent.SignalReceived;
     }
 
     private Behavior<GraphCommand> onCommand(GraphCommand command) {

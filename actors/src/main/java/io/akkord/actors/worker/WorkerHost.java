@@ -6,6 +6,7 @@ import io.akkord.actors.membership.WorkerIdentity;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.SpaceGauge;
 import io.akkord.actors.node.TransferChannel;
+import io.akkord.api.GraphId;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
@@ -230,7 +231,9 @@ public final class WorkerHost implements AutoCloseable {
 
     /** The bodies of a graph, made if this is the first that is heard of it. */
     TaskBodies openBodies(String graph, ProgramCode program) {
-        return bodies.computeIfAbsent(graph, g -> new TaskBodies(code.of(program)));
+        return bodies.computeIfAbsent(
+                graph,
+                g -> new TaskBodies(code.of(program), number -> checkpoints().read(new GraphId(graph), number)));
     }
 
     /** The bodies of a graph; empty once the graph is forgotten. */

@@ -93,6 +93,7 @@ public final class RemoteMessages {
                 new CatalogueReply.Unusable("damaged at event 2"),
                 new CatalogueReply.Listing(List.of("a", "b"), List.of("c"))));
         all.add(new GatewayCommand.ListAll(ref(refs, "client")));
+        all.add(new GatewayCommand.DeleteGraph("report", ref(refs, "client")));
         all.add(new GatewayCommand.ListIds("report-", true, "report-7", ref(refs, "client")));
         all.add(new GatewayCommand.OfferCode(List.of("ab", "cd"), ref(refs, "client")));
         all.add(new GatewayCommand.StoreCode(new CodeStore.Part("ab", -7, 2, true, bytes(9)), ref(refs, "client")));
@@ -131,6 +132,11 @@ public final class RemoteMessages {
                 new GraphCommand.GetResult("key", client),
                 new GraphCommand.CancelTask("blur#7", client),
                 new GraphCommand.RetryTask("blur#7", client),
+                new GraphCommand.SignalPart(-5, 1, new byte[] {1, 2}, client),
+                new GraphCommand.SendSignal(
+                        -5, "approved", List.of("java.lang.Boolean"), 3, 77, new byte[] {3}, client),
+                new GraphCommand.SetSchedule("0 3 * * *", "Europe/Berlin", new byte[] {6, 0}, client),
+                new GraphCommand.GetStored("model", client),
                 new GraphCommand.GetTask("blur#7", client),
                 new GraphCommand.GetTasks(3, client),
                 new GraphCommand.ExplainTask("blur#7", client),
@@ -185,6 +191,8 @@ public final class RemoteMessages {
                 new ClientReply.Refused("the id is taken"),
                 new ClientReply.Status(status()),
                 new ClientReply.Outputs(3, List.of("a", "b")),
+                new ClientReply.ResultStored(7, -9),
+                new ClientReply.Deleted(),
                 new ClientReply.ResultCancelled("task a was cancelled"),
                 new ClientReply.TaskStates(List.of(
                         new TaskStatus("a", TaskStatus.State.RUNNING, Optional.of("host:1")),

@@ -1,6 +1,7 @@
 package io.akkord.persistence.checkpoint;
 
 import io.akkord.api.GraphId;
+import io.akkord.core.await.Given;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -52,8 +53,9 @@ record CheckpointHeader(int graph, int task, long length, int digest) {
                 : Optional.empty();
     }
 
+    /** What a graph was {@link Given} may be another graph's file: its digest in the journal says whether it is the right one. */
     boolean isOf(GraphId name, int number) {
-        return graph == nameOf(name) && task == number;
+        return number >= Given.FIRST_STORED || (graph == nameOf(name) && task == number);
     }
 
     static int crc(byte[] bytes, int from, int length) {

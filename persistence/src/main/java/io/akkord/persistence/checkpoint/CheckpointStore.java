@@ -275,11 +275,11 @@ public final class CheckpointStore {
     }
 
     /** A graph's id has no separators and does not begin with a dot, so it stays within the directory. */
-    private Path folderOf(GraphId graph) {
+    Path folderOf(GraphId graph) {
         return directory.resolve(graph.value());
     }
 
-    private static String nameOf(int task) {
+    static String nameOf(int task) {
         if (task < 0) {
             throw new IllegalArgumentException("the task is " + task + "; task numbers are not negative");
         }

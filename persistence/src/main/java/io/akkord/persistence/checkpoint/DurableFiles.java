@@ -93,7 +93,7 @@ public final class DurableFiles {
     }
 
     /** Makes missing directories, each synced into the one above it. */
-    private static void makeFolder(Path folder) throws IOException {
+    static void makeFolder(Path folder) throws IOException {
         Path above = folder.getParent();
         if (Files.isDirectory(folder) || above == null) {
             return;

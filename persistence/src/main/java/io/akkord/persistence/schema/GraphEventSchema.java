@@ -27,6 +27,7 @@ public final class GraphEventSchema {
         RestatementsV1.addTo(table);
         TaskFactsV1.addTo(table);
         FutureFactsV1.addTo(table);
+        WaitFactsV1.addTo(table);
         WorkerFactsV1.addTo(table);
         DeathFactsV1.addTo(table);
         return table;

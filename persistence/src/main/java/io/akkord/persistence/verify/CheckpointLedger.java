@@ -1,5 +1,6 @@
 package io.akkord.persistence.verify;
 
+import io.akkord.core.await.Given;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -24,6 +25,12 @@ public final class CheckpointLedger {
             for (int task : missing.results()) {
                 digests.remove(task);
             }
+        } else if (event instanceof GraphEvent.SignalReceived signal) {
+            note(signal.value());
+        } else if (event instanceof GraphEvent.ResultTaken taken) {
+            note(taken.value());
+        } else if (event instanceof GraphEvent.GraphCompleted) {
+            digests.keySet().removeIf(number -> number >= Given.FIRST_STORED);
         } else if (event instanceof GraphEvent.GraphRestated restated) {
             restate(restated);
         } else if (event instanceof GraphEvent.GraphPruned) {
@@ -37,6 +44,12 @@ public final class CheckpointLedger {
             digests.clear();
             digests.putAll(GraphState.fromSnapshot(state.toByteArray()).checkpointed());
             state.reset();
+        }
+    }
+
+    private void note(Given value) {
+        if (value.stored() != 0) {
+            digests.put(value.stored(), value.digest());
         }
     }
 

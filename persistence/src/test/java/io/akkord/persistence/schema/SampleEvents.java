@@ -4,11 +4,14 @@ import io.akkord.api.Durability;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Ordering;
+import io.akkord.api.Schedule;
 import io.akkord.api.ShardingStrategy;
+import io.akkord.core.await.Given;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.Failure;
 import io.akkord.core.supervisor.event.GraphEvent;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -59,6 +62,17 @@ public final class SampleEvents {
                 new GraphEvent.WorkerLeaving(3),
                 new GraphEvent.TaskCancelled(7, new int[] {-2, 5, 9}),
                 new GraphEvent.TasksRevived(new int[] {-2, 5, 7}),
+                new GraphEvent.TimersSet(new int[] {0, 9}, new long[] {1_767_225_600_000L, -1}),
+                new GraphEvent.SignalReceived(
+                        Long.MIN_VALUE, "approved", Given.of(new byte[] {1, -1}), 1_767_225_600_789L),
+                new GraphEvent.SignalTaken(9),
+                new GraphEvent.ResultTaken(4, Given.inStore(Given.FIRST_STORED + 1, -7)),
+                new GraphEvent.ScheduleSet(
+                        Schedule.every("0 3 * * MON").in(ZoneId.of("Europe/Berlin")),
+                        new byte[] {6, 0},
+                        1_767_225_600_790L),
+                new GraphEvent.RunDue(1_767_578_400_000L),
+                new GraphEvent.RunSubmitted("the disk is full"),
                 new GraphEvent.ResultsCarried(
                         1_000_000_000_001L,
                         900_000_000_000L,

@@ -1,10 +1,12 @@
 package io.akkord.api;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * Where graphs are run: inline, in this JVM or on a cluster. The same program runs in each; only the line that makes
@@ -76,7 +78,7 @@ public interface Session extends AutoCloseable {
      * @throws GraphRejectedException if other work has the name
      */
     default <T> T compute(String name, Task<T> task) {
-        return Results.await(submit(name, task).result());
+        return submit(name, task).await();
     }
 
     /** As {@link #compute(List)}, under a name: see {@link #compute(String, Task)}. */
@@ -135,6 +137,91 @@ public interface Session extends AutoCloseable {
      */
     default CompletionStage<List<GraphStatus>> graphs(GraphFilter filter) {
         throw new UnsupportedOperationException(getClass().getName() + " lists no graphs; implement graphs(filter)");
+    }
+
+    /**
+     * Cancels a graph if it still runs, and deletes it with its results: its name is free again. Graphs that have taken results of it
+     * keep them. If there is no such graph nothing happens.
+     */
+    default void delete(GraphId graph) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement delete");
+    }
+
+    /**
+     * Gives a value to the task of a graph that is {@linkplain Task#awaiting(String, Class) awaiting} it, or to the next that will.
+     * Returns when the journal holds it. Each call is one signal.
+     *
+     * @throws GraphNotFoundException if there is no such graph
+     * @throws GraphRejectedException if it has ended, or waits for another type; it has not got the signal then
+     */
+    default void signal(GraphId graph, String name, Object value) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement signal");
+    }
+
+    /** As {@link #signal(GraphId, String, Object)}. */
+    default void signal(String graph, String name, Object value) {
+        signal(new GraphId(graph), name, value);
+    }
+
+    /**
+     * Has a task run at each time of a schedule, without this program, as a {@linkplain Schedule#runOf graph of its own}. Of times that
+     * pass while no coordinator runs, the last is made up for. The same name again replaces times and task for all later runs, so a
+     * service may call this whenever it starts.
+     *
+     * @return the schedule, a graph of this name that never ends by itself: cancel it, and no further run begins
+     */
+    default GraphHandle<Void> schedule(String name, Schedule times, Task<?> task) {
+        return schedule(name, times, due -> task);
+    }
+
+    /**
+     * As {@link #schedule(String, Schedule, Task)}, for runs that need their time.
+     *
+     * @param run is called once, here, with a task whose value is the time at which a run was due
+     */
+    default GraphHandle<Void> schedule(String name, Schedule times, Function<Task<Instant>, Task<?>> run) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement schedule");
+    }
+
+    /**
+     * Stores a value durably, unless an equal one is there, and gives a task that stands for it in any graph. It stays until it is
+     * {@linkplain #release released}, or has not been used for a week.
+     */
+    default <T> Task<T> scatter(T value) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement scatter");
+    }
+
+    /** Deletes a {@linkplain #scatter scattered} value, for all who have scattered it. */
+    default void release(Task<?> scattered) {
+        delete(StandingGraphs.scatteredBy(scattered));
+    }
+
+    /**
+     * Starts a graph whose result is kept for all programs, until it is {@linkplain #unpublish unpublished}.
+     *
+     * @return as {@link #published(String)}
+     * @throws GraphRejectedException if other work is published under the name
+     */
+    default <T> Task<T> publish(String name, Task<T> task) {
+        submit(
+                new Graph(Map.of(StandingGraphs.VALUE, task)),
+                GraphOptions.DEFAULT.withId(StandingGraphs.published(name).value()));
+        return published(name);
+    }
+
+    /** What is published under a name when the graph that reads it runs: see {@link Task#of(GraphId, String, Class)}. */
+    default <T> Task<T> published(String name, Class<T> type) {
+        return Task.of(StandingGraphs.published(name), StandingGraphs.VALUE, type);
+    }
+
+    /** As {@link #published(String, Class)}, for a type that no class stands for. */
+    default <T> Task<T> published(String name) {
+        return Task.of(StandingGraphs.published(name), StandingGraphs.VALUE);
+    }
+
+    /** {@linkplain #delete Deletes} what is published under a name. */
+    default void unpublish(String name) {
+        delete(StandingGraphs.published(name));
     }
 
     /** A graph to which its client adds tasks while it runs. */

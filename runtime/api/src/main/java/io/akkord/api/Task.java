@@ -1,6 +1,8 @@
 package io.akkord.api;
 
+import java.lang.invoke.MethodType;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +34,9 @@ public final class Task<T> {
         /** As {@link #CALL}, but the operation returns a task, whose result is the result: see {@link Task#flatMap}. */
         GROW,
         /** One of the {@link Parts} that its only input gives; there is no operation. */
-        PART
+        PART,
+        /** It takes no slot until something outside of its graph has happened: see {@link Awaited}. */
+        AWAIT
     }
 
     /**
@@ -340,6 +344,68 @@ public final class Task<T> {
     }
 
     /**
+     * A timer that begins when it joins its graph, and outlives every process; its value is the time at which it was due. No slot is
+     * taken meanwhile. Each call makes a timer of its own.
+     */
+    public static Task<Instant> after(Duration delay) {
+        return Task.<Instant>awaiting(new Awaited.Delay(delay)).impure();
+    }
+
+    /** As {@link #after}, due at a time by the coordinator's clock, rounded up to a millisecond; at once if that is past. */
+    public static Task<Instant> at(Instant time) {
+        return awaiting(new Awaited.Time(time));
+    }
+
+    /** The result of this task, so long after it was there: see {@link #after}. */
+    public Task<T> delayedBy(Duration delay) {
+        return Task.<T>awaiting(new Awaited.Delay(delay), this).impure();
+    }
+
+    /**
+     * The value of a {@linkplain Session#signal signal} to its graph, however long that takes; no slot is taken meanwhile. Each call
+     * makes a task that takes one signal of the name: the oldest that no other has taken, which may have come before the task.
+     */
+    public static <T> Task<T> awaiting(String signal, Class<T> type) {
+        return Task.<T>awaiting(new Awaited.Signal(signal, nameOf(type), Optional.empty()))
+                .impure();
+    }
+
+    /** As {@link #awaiting(String, Class)}; empty if none has come so long after the task joined its graph. */
+    public static <T> Task<Optional<T>> awaiting(String signal, Class<T> type, Duration limit) {
+        return Task.<Optional<T>>awaiting(new Awaited.Signal(signal, nameOf(type), Optional.of(limit)))
+                .impure();
+    }
+
+    /**
+     * A result of another graph, waited for without a slot. Once taken it stays with the graph that reads it, whatever becomes of the
+     * other. This task fails if that one does, if its graph is unknown, or if the value has another type.
+     *
+     * @param key of a {@link #checkpointed()} task, or the name of an output: {@code result} for a single one without a key
+     */
+    public static <T> Task<T> of(GraphId graph, String key, Class<T> type) {
+        return awaiting(new Awaited.Result(graph, key, nameOf(type)));
+    }
+
+    /** As {@link #of(GraphId, String, Class)}, for a type that no class stands for, such as {@code List<String>}. */
+    public static <T> Task<T> of(GraphId graph, String key) {
+        return awaiting(new Awaited.Result(graph, key, Object.class.getName()));
+    }
+
+    static <T> Task<T> awaiting(Awaited what, Task<?>... inputs) {
+        return new Task<>(
+                Kind.AWAIT,
+                Optional.empty(),
+                List.of(inputs),
+                Optional.of(what),
+                Optional.empty(),
+                TaskOptions.DEFAULT);
+    }
+
+    private static String nameOf(Class<?> type) {
+        return MethodType.methodType(type).wrap().returnType().getName();
+    }
+
+    /**
      * The same task under a key of the user's: unique in its graph, never fused away, and the name by which errors,
      * {@code akkord result} and {@code explain} know it.
      */
@@ -398,7 +464,7 @@ public final class Task<T> {
         return kind;
     }
 
-    /** The user's function; empty for {@link Kind#GATHER}, {@link Kind#LITERAL} and {@link Kind#PART}. */
+    /** The user's function; empty for kinds that have none. */
     public Optional<Operation> operation() {
         return operation;
     }
@@ -410,7 +476,12 @@ public final class Task<T> {
 
     /** The value of a {@link Kind#LITERAL}, or the index of a {@link Kind#PART}. */
     public Optional<Object> literalValue() {
-        return literal;
+        return kind == Kind.AWAIT ? Optional.empty() : literal;
+    }
+
+    /** What a task of kind {@link Kind#AWAIT} waits for. */
+    public Optional<Awaited> awaited() {
+        return kind == Kind.AWAIT ? literal.map(Awaited.class::cast) : Optional.empty();
     }
 
     /** The key given by the user, if any. */

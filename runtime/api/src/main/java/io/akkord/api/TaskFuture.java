@@ -32,8 +32,7 @@ public interface TaskFuture<T> {
      */
     default T await(Duration limit) {
         if (TaskFutures.awaitAny(List.of(this), limit).done().isEmpty()) {
-            throw new WaitTimeoutException(
-                    "task " + key() + " was not done within " + limit + " and goes on; wait again, or cancel it");
+            throw WaitTimeoutException.ofTask(key(), limit);
         }
         return await();
     }

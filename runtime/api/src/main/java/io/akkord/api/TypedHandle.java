@@ -13,6 +13,11 @@ record TypedHandle<T>(GraphHandle<Map<String, Object>> graph, Class<T> type) imp
         return graph.result().thenApply(this::only);
     }
 
+    @Override
+    public T await() {
+        return only(graph.await());
+    }
+
     @SuppressWarnings("unchecked") // checked, a primitive type by its box
     private T only(Map<String, Object> outputs) {
         if (outputs.size() != 1) {

@@ -15,4 +15,10 @@ public final class WaitTimeoutException extends AkkordException {
         return new WaitTimeoutException("graph " + graph + " had no result within " + limit
                 + " and is cancelled; give it more time, or submit it, so that it goes on without its caller");
     }
+
+    /** For runtimes: of a future, whose task goes on. */
+    public static WaitTimeoutException ofTask(String key, Duration limit) {
+        return new WaitTimeoutException(
+                "task " + key + " was not done within " + limit + " and goes on; wait again, or cancel it");
+    }
 }

@@ -25,7 +25,18 @@ class SoakTest {
     /** A worker is seldom lost just while a body of it has run for long, so a few seeds more may be needed for that. */
     private static final int MOST_SEEDS = 5000;
 
-    /** Simulated journals are deleted by nobody, and keep their end. */
+    /** Simulated journals are deleted by nobody, and keep their end; simulated graphs wait for nothing outside. */
+    private static final Set<Class<?>> NOT_SIMULATED = Set.of(
+            GraphEvent.GraphPruned.class,
+            GraphEvent.EventsLost.class,
+            GraphEvent.TimersSet.class,
+            GraphEvent.SignalReceived.class,
+            GraphEvent.SignalTaken.class,
+            GraphEvent.ResultTaken.class,
+            GraphEvent.ScheduleSet.class,
+            GraphEvent.RunDue.class,
+            GraphEvent.RunSubmitted.class);
+
     @Test
     void randomGraphsSurviveRandomFaultsAndNothingThatMustHoldIsEverBroken() {
         Soak soak = new Soak(FaultSet.ALL);
@@ -48,7 +59,7 @@ class SoakTest {
         assertThat(happened)
                 .as("facts that some seed led to; if one is missing the simulation is too tame")
                 .containsExactlyInAnyOrderElementsOf(Arrays.stream(GraphEvent.class.getPermittedSubclasses())
-                        .filter(type -> type != GraphEvent.GraphPruned.class && type != GraphEvent.EventsLost.class)
+                        .filter(type -> !NOT_SIMULATED.contains(type))
                         .toList());
     }
 

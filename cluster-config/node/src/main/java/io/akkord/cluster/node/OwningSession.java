@@ -7,13 +7,16 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.OpenGraph;
+import io.akkord.api.Schedule;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** A session that ends, when it is closed, what was started for it. */
@@ -74,6 +77,26 @@ public final class OwningSession implements Session {
     @Override
     public CompletionStage<List<GraphStatus>> graphs(GraphFilter filter) {
         return session.get().graphs(filter);
+    }
+
+    @Override
+    public void delete(GraphId graph) {
+        session.get().delete(graph);
+    }
+
+    @Override
+    public void signal(GraphId graph, String name, Object value) {
+        session.get().signal(graph, name, value);
+    }
+
+    @Override
+    public GraphHandle<Void> schedule(String name, Schedule times, Function<Task<Instant>, Task<?>> run) {
+        return session.get().schedule(name, times, run);
+    }
+
+    @Override
+    public <T> Task<T> scatter(T value) {
+        return session.get().scatter(value);
     }
 
     private static <T> GraphHandle<T> noted(GraphHandle<T> handle) {

@@ -185,6 +185,9 @@ public final class Explainer {
         if (state == State.DISPATCHED) {
             return "all its inputs are recorded; it runs at its worker, or waits for a slot there";
         }
+        if (state == State.WAITING && past.waits().awaits(task) && !past.waits().hasTaken(task)) {
+            return "waits " + past.waits().describe(task);
+        }
         return past.adoptedWorkers() == 0
                 ? "no worker could be given tasks when the journal ended"
                 : "all its inputs are recorded; no worker has taken it yet"
@@ -220,6 +223,9 @@ public final class Explainer {
             all.add(
                     "the journal begins at event " + begin
                             + ": what happened before was deleted (akkord.journal.keep-events), and is not in this explanation");
+        }
+        if (attempts.count() > 0 && past.waits().awaits(task)) {
+            all.add("before it was dispatched it waited " + past.waits().describe(task));
         }
         long lastRecorded = inputs.stream().mapToLong(Input::event).max().orElse(0);
         if (timeline.ran(task) && lastRecorded > 0 && lastRecorded == timeline.event(task)) {

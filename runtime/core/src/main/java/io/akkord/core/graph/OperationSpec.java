@@ -1,5 +1,7 @@
 package io.akkord.core.graph;
 
+import io.akkord.api.Awaited;
+
 /**
  * An operation as it travels: by name. One row of the graph's operation table; tasks refer to it by number.
  *
@@ -66,7 +68,9 @@ public record OperationSpec(
         /** As {@link #CALL}, but what it returns are tasks, one of which stands for the result: see {@code growth}. */
         GROW,
         /** The result is the only input, which names a part. */
-        PART
+        PART,
+        /** It is dispatched when something has happened that its first literal names: see {@link AwaitedCodec}. */
+        AWAIT
     }
 
     /** The operation of tasks that gather. */
@@ -77,6 +81,11 @@ public record OperationSpec(
 
     /** The operation of parts that are tasks. */
     public static final OperationSpec TAKING_PART = ofRuntime(Kind.PART, new int[0]);
+
+    /** The operation of tasks that wait for such a thing. */
+    public static OperationSpec awaiting(Awaited awaited) {
+        return new OperationSpec(Kind.AWAIT, "", AwaitedCodec.noun(awaited), "", 0, new byte[0], 0L, false, new int[0]);
+    }
 
     /** Operations of the table, run one after the other. */
     public static OperationSpec fused(int[] steps) {
@@ -109,6 +118,7 @@ public record OperationSpec(
             case FUSED -> "fused";
             case PART -> "part";
             case CONSTANT -> "constant";
+            case AWAIT -> methodName;
             default -> {
                 String simple =
                         className.substring(Math.max(className.lastIndexOf('.'), className.lastIndexOf('$')) + 1);

@@ -1,5 +1,6 @@
 package io.akkord.core.graph;
 
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -105,7 +106,7 @@ public final class SegmentCheck {
         return switch (kind) {
             case CALL -> true;
             case FOLD, GATHER -> step == 0;
-            case FUSED, CONSTANT, GROW, PART -> false;
+            case FUSED, CONSTANT, GROW, PART, AWAIT -> false;
         };
     }
 
@@ -152,6 +153,9 @@ public final class SegmentCheck {
             require(!constant || (count == 1 && inputs == 0), "a constant has inputs or several literals");
         } else {
             require(!constant, "a constant has no literal");
+        }
+        if (spec != null && spec.kind() == OperationSpec.Kind.AWAIT) {
+            AwaitedCodec.decode(Arrays.copyOfRange(segment.literals(), from, to));
         }
     }
 

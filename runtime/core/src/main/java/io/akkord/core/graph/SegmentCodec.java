@@ -55,7 +55,8 @@ public final class SegmentCodec {
     }
 
     private static int versionOf(GraphSegment segment) {
-        if (segment.inputParts().length > 0) {
+        if (segment.inputParts().length > 0
+                || segment.operationTable().stream().anyMatch(row -> row.kind() == OperationSpec.Kind.AWAIT)) {
             return VERSION;
         }
         if (segment.optionsTable().stream().anyMatch(TableCodec::retriesByType)

@@ -1,19 +1,25 @@
 package io.akkord.core.space;
 
+import io.akkord.api.StandingGraphs;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 
 /**
- * Which graphs that have ended are kept. Those that have not are never touched.
+ * Which graphs that have ended are kept. Those that have not are never touched, nor are published results; a scattered
+ * value, which ends anew when it is used, stays for a week.
  *
  * @param keepGraphs how many ended graphs are kept, the latest ones
  * @param keepMillis how long an ended graph is kept, milliseconds
  */
 public record RetentionPolicy(int keepGraphs, long keepMillis) {
 
-    /** Keeps everything. */
+    /** Keeps every graph. */
     public static final RetentionPolicy EVERYTHING = new RetentionPolicy(Integer.MAX_VALUE, Long.MAX_VALUE);
+
+    private static final long SCATTERED_MILLIS = Duration.ofDays(7).toMillis();
 
     /** A graph that has ended, and when, by the wall clock in milliseconds since 1970. */
     public record Ended(String id, long endedMillis) {}
@@ -28,12 +34,25 @@ public record RetentionPolicy(int keepGraphs, long keepMillis) {
         List<Ended> newestFirst = new ArrayList<>(ended);
         newestFirst.sort(Comparator.comparingLong(Ended::endedMillis).reversed().thenComparing(Ended::id));
         List<String> expired = new ArrayList<>();
-        for (int i = newestFirst.size() - 1; i >= 0; i--) {
-            Ended graph = newestFirst.get(i);
-            if (i >= keepGraphs || nowMillis - graph.endedMillis() > keepMillis) {
+        int counted = 0;
+        for (Ended graph : newestFirst) {
+            if ((counts(graph.id()) && counted++ >= keepGraphs)
+                    || nowMillis - graph.endedMillis() > keepMillis(graph.id())) {
                 expired.add(graph.id());
             }
         }
+        Collections.reverse(expired);
         return expired;
+    }
+
+    private static boolean counts(String graph) {
+        return !StandingGraphs.isPublished(graph) && !StandingGraphs.isScattered(graph);
+    }
+
+    private long keepMillis(String graph) {
+        if (StandingGraphs.isScattered(graph)) {
+            return SCATTERED_MILLIS;
+        }
+        return counts(graph) ? keepMillis : Long.MAX_VALUE;
     }
 }

@@ -23,6 +23,8 @@ import io.akkord.core.supervisor.status.ResultQueries;
 import io.akkord.core.supervisor.status.StallReason;
 import io.akkord.core.supervisor.status.TaskProgress;
 import io.akkord.core.supervisor.status.UninterruptibleBodies;
+import io.akkord.core.supervisor.waits.ScheduleRuns;
+import io.akkord.core.supervisor.waits.WaitGate;
 import io.akkord.core.supervisor.workers.Adoption;
 import io.akkord.core.supervisor.workers.BrokenLinks;
 import io.akkord.core.supervisor.workers.ChangedCode;
@@ -40,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The decisions of one graph's supervisor. What arrives is told by the methods below, in any number; {@link #decide}
  * then gives the facts to record and the effects to carry out behind them. Starts no thread, reads no clock: wall time
- * is for display, monotonic nanoseconds for patience, both given by the caller. One writer.
+ * is for display and timers, monotonic nanoseconds for patience, both given by the caller. One writer.
  */
 public final class GraphScheduler {
 
@@ -70,6 +72,8 @@ public final class GraphScheduler {
     private final BodyCalls calls;
     private final Inbox inbox;
     private final FutureChanges futures;
+    private final WaitGate waits;
+    private final ScheduleRuns runs;
     private final List<WorkerDeath> deaths = new ArrayList<>();
     private List<WorkerInfo> present = List.of();
     private @Nullable Cancellation cancellation;
@@ -93,8 +97,10 @@ public final class GraphScheduler {
         this.quarantine = new Quarantine(state, recorder, reports, settings);
         this.leaving = new WorkerDrain(state, sessions, recorder);
         this.changedCode = new ChangedCode(state, sessions, recorder);
-        this.dispatcher =
-                new Dispatcher(state, sessions, recorder, reports, stealing, changedCode, links, List.of(), settings);
+        this.waits = new WaitGate(state, recorder, reports);
+        this.runs = new ScheduleRuns(state, recorder);
+        this.dispatcher = new Dispatcher(
+                state, sessions, recorder, reports, stealing, changedCode, links, List.of(waits), settings);
         this.speculation = new Speculation(state, sessions, dispatcher);
         this.futures = new FutureChanges(state, recorder, reports);
         this.calls = new BodyCalls(state, sessions, recorder, dispatcher, reports, futures);
@@ -292,6 +298,8 @@ public final class GraphScheduler {
             reports.irreplaceable(task);
         }
         dispatcher.failUnsatisfiable(nowNanos);
+        waits.advance(wallMillis);
+        runs.advance(wallMillis);
         for (int call : truth.pending().drainAdvanced()) {
             calls.advance(call);
         }
@@ -308,6 +316,23 @@ public final class GraphScheduler {
     /** Cancels and retries single tasks. */
     public FutureChanges futures() {
         return futures;
+    }
+
+    /** Takes signals, and results of other graphs. */
+    public WaitGate waits() {
+        return waits;
+    }
+
+    /** Takes what concerns a graph that is a schedule. */
+    public ScheduleRuns runs() {
+        return runs;
+    }
+
+    /** The wall time at which there is something to decide although nothing has arrived; {@link Long#MAX_VALUE} for never. */
+    public long nextDueMillis() {
+        return state.isEnded()
+                ? Long.MAX_VALUE
+                : Math.min(waits.nextDueMillis(), state.schedule().nextDueMillis());
     }
 
     /** Where single tasks stand. */
@@ -386,10 +411,10 @@ public final class GraphScheduler {
 
     public GraphStatus status(GraphId id) {
         return StatusReport.of(
-                state, id, sessions.adoptedCount(), uninterruptible.behind(StatusReport.message(state, waits())));
+                state, id, sessions.adoptedCount(), uninterruptible.behind(StatusReport.message(state, hindrance())));
     }
 
-    private Optional<String> waits() {
+    private Optional<String> hindrance() {
         if (state.isEnded()) {
             return Optional.empty();
         }

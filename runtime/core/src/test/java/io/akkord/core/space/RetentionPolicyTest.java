@@ -3,6 +3,7 @@ package io.akkord.core.space;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.core.space.RetentionPolicy.Ended;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -32,5 +33,17 @@ class RetentionPolicyTest {
     @Test
     void everythingIsEverything() {
         assertThat(RetentionPolicy.EVERYTHING.expired(GRAPHS, Long.MAX_VALUE)).isEmpty();
+    }
+
+    @Test
+    void whatIsPublishedStaysAndWhatIsScatteredForAWeekAndNeitherCounts() {
+        long week = Duration.ofDays(7).toMillis();
+        List<RetentionPolicy.Ended> ended = List.of(
+                new RetentionPolicy.Ended("published.model", 0),
+                new RetentionPolicy.Ended("scattered.old", 0),
+                new RetentionPolicy.Ended("report", week - 1),
+                new RetentionPolicy.Ended("scattered.new", week));
+
+        assertThat(new RetentionPolicy(1, 1000).expired(ended, week + 1)).containsExactly("scattered.old");
     }
 }

@@ -38,6 +38,7 @@ public final class SchedulerBench {
     public GraphState state = new GraphState();
     public GraphScheduler scheduler;
     public long now;
+    public long wallMillis;
     private long registrations = 1;
     private int window = 1000;
 
@@ -172,7 +173,7 @@ public final class SchedulerBench {
         return submit(segment(0, inputs, outputs, task), graph, open);
     }
 
-    private SchedulerBench submit(GraphSegment segment, GraphOptions graph, boolean open) {
+    public SchedulerBench submit(GraphSegment segment, GraphOptions graph, boolean open) {
         byte[] bytes = SegmentCodec.encode(segment);
         scheduler.part(0, 0, bytes);
         SubmissionReply reception = scheduler.submit(1, SegmentCodec.digest(bytes), graph, open, 0, 0);
@@ -192,7 +193,7 @@ public final class SchedulerBench {
     }
 
     public Decision decide() {
-        Decision decision = scheduler.decide(now, 0);
+        Decision decision = scheduler.decide(now, wallMillis);
         journal.addAll(decision.events());
         instructions.clear();
         instructions.addAll(decision.instructions());

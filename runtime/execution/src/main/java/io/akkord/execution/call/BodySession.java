@@ -10,6 +10,7 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.OpenGraph;
+import io.akkord.api.Schedule;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
@@ -24,11 +25,13 @@ import io.akkord.execution.value.ValueCodec;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -178,6 +181,26 @@ public final class BodySession implements Session {
     @Override
     public CompletionStage<List<GraphStatus>> graphs(GraphFilter filter) {
         return outer().graphs(filter);
+    }
+
+    @Override
+    public void delete(GraphId other) {
+        outer().delete(other);
+    }
+
+    @Override
+    public void signal(GraphId other, String name, Object value) {
+        outer().signal(other, name, value);
+    }
+
+    @Override
+    public GraphHandle<Void> schedule(String name, Schedule times, Function<Task<Instant>, Task<?>> run) {
+        return outer().schedule(name, times, run);
+    }
+
+    @Override
+    public <T> Task<T> scatter(T value) {
+        return outer().scatter(value);
     }
 
     private static GraphRejectedException noOtherGraph() {

@@ -24,20 +24,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CallingBody implements BodyWait.Suspended {
 
-    /** Thrown through the user's code where its wait has no end in this thread. What the body makes of it counts for nothing. */
-    private static final class Unwinding extends Error {
-
-        private static final long serialVersionUID = 1L;
-
-        Unwinding() {
-            super(
-                    "the task does not go on from here: it begins again later, or is not wanted any more",
-                    null,
-                    false,
-                    false);
-        }
-    }
-
     private final TaskRow row;
     private final ValueCodec codec;
     private final ParkedBodies parked;

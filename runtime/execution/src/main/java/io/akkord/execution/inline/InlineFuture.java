@@ -4,11 +4,13 @@ import io.akkord.api.Results;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFuture;
 import io.akkord.api.TaskStatus;
+import io.akkord.api.WaitTimeoutException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A task that has run already. Each that asks has the result for itself.
+ * A task that has run already, unless it waits. Each that asks has the result for itself.
  *
  * @param taken the name to ask the graph by, or why that has refused the task
  */
@@ -22,20 +24,31 @@ record InlineFuture<T>(InlineGraph graph, String key, Task<T> task, CompletionSt
     }
 
     @Override
+    public T await() {
+        return graph.await(result());
+    }
+
+    @Override
+    public T await(Duration limit) {
+        if (!graph.await(result(), limit)) {
+            throw WaitTimeoutException.ofTask(key, limit);
+        }
+        return await();
+    }
+
+    @Override
     public CompletionStage<TaskStatus> status() {
         return taken.thenApply(name -> new TaskStatus(key, graph.state(name), Optional.empty()));
     }
 
     @Override
     public boolean cancel() {
-        return false;
+        return !taken.toCompletableFuture().isCompletedExceptionally() && graph.cancelTask(Results.await(taken));
     }
 
     @Override
     public TaskFuture<T> retry() {
-        synchronized (graph) {
-            graph.retry(Results.await(taken));
-        }
+        graph.retry(Results.await(taken));
         return this;
     }
 }

@@ -1,421 +1,298 @@
 package io.akkord.execution.inline;
 
-import io.akkord.api.EffectToken;
+import io.akkord.api.AkkordException;
+import io.akkord.api.GraphCancelledException;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
-import io.akkord.api.TaskFailedException;
+import io.akkord.api.Results;
+import io.akkord.api.Schedule;
 import io.akkord.api.TaskStatus;
-import io.akkord.core.graph.CallId;
-import io.akkord.core.graph.CompiledGraph;
+import io.akkord.api.WaitTimeoutException;
 import io.akkord.core.graph.GraphSegment;
-import io.akkord.core.graph.PartColumn;
 import io.akkord.core.graph.SegmentComparison;
-import io.akkord.core.graph.growth.CallTable;
-import io.akkord.core.graph.growth.GrowingGraph;
 import io.akkord.core.graph.growth.NamedTask;
-import io.akkord.core.graph.growth.NextSegment;
-import io.akkord.execution.call.BodySession;
-import io.akkord.execution.result.Kept;
-import io.akkord.execution.task.TaskBodies;
-import io.akkord.execution.task.TaskBody;
-import io.akkord.execution.value.ValueCodec;
+import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.BitSet;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntPredicate;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A graph whose tasks run in the caller's thread, in the order of their numbers. A result is dropped after its last
- * dependent, unless it is an output or has a key. Used by one thread at a time.
+ * A graph whose tasks run in the thread that submits them; those that have to wait, in the thread that ends the wait. Safe for use by
+ * several threads, which take turns.
  */
 final class InlineGraph {
 
-    private static final int SHOWN_INPUTS = 20;
+    /** Somebody waits for what is not there yet. */
+    private record Promise<T>(Supplier<Optional<CompletionStage<T>>> outcome, CompletableFuture<T> future) {
 
-    /** Calls within calls share one stack. */
-    private static final int DEEPEST_CALL = 200;
+        /** What keeps it, if it can be kept by now. */
+        Optional<Runnable> keeping() {
+            return outcome.get()
+                    .map(done -> () -> done.handle((value, error) ->
+                            error == null ? future.complete(value) : future.completeExceptionally(error)));
+        }
+    }
 
     private final GraphId id;
-    private final ValueCodec codec;
-    private final TaskBodies bodies;
-    private boolean keepsAll;
-    private volatile boolean open;
-    private final CompiledGraph graph = new CompiledGraph();
-    private final GrowingGraph growth = new GrowingGraph(graph);
+    private final InlineGraphs world;
+    private final InlineTasks tasks;
+    private final InlineWaits waits;
+    private final InlineRunner runner;
+    private final Turns turns = new Turns(this::rest);
     private final List<GraphSegment> segments = new ArrayList<>();
-    private @Nullable Kept[] values = new Kept[0];
-    private @Nullable TaskFailedException[] failures = new TaskFailedException[0];
-    private int[] usesLeft = new int[0];
-    /** The first of each call that has one. */
-    private final Map<Integer, TaskFailedException> failedCalls = new HashMap<>();
+    private final List<Promise<?>> promises = new ArrayList<>();
+    private final List<Consumer<GraphStatus>> listeners = new ArrayList<>();
 
-    private final BitSet begun = new BitSet();
-    private final BitSet answers = new BitSet();
-    private int depth;
+    /** The status at the end of the last turn, and how many promises could not be kept then. */
+    private @Nullable GraphStatus told;
 
-    /** Tasks whose failure is their own. */
-    private final BitSet threw = new BitSet();
+    private int promisesSeen;
+    private volatile boolean open;
+    private volatile Optional<String> cancelled = Optional.empty();
+    private volatile Optional<String> waitsFor = Optional.empty();
 
-    /** How often a client had a task that threw run again. */
-    private final Map<Integer, Integer> retries = new HashMap<>();
-
-    private final Set<Integer> revivedCalls = new HashSet<>();
-
-    private boolean stopped;
-    private BooleanSupplier givenUp = () -> false;
-    private int succeeded;
-    private int failed;
-    private @Nullable TaskFailedException firstFailure;
-
-    /**
-     * An empty graph.
-     *
-     * @param keepsAll whether every result may be asked for, or used by later segments
-     */
-    InlineGraph(GraphId id, ValueCodec codec, TaskBodies bodies, boolean keepsAll) {
+    /** @param runMillis when it was due, if it is a run of a schedule */
+    InlineGraph(GraphId id, InlineGraphs world, boolean open, long runMillis) {
         this.id = id;
-        this.codec = codec;
-        this.bodies = bodies;
-        this.keepsAll = keepsAll;
-        this.open = keepsAll;
+        this.world = world;
+        this.open = open;
+        this.tasks = new InlineTasks(world.codec, open);
+        this.waits = new InlineWaits(this, world, tasks, runMillis);
+        this.runner = new InlineRunner(id, world, tasks, waits);
     }
 
     GraphId id() {
         return id;
     }
 
-    /** How many submissions it is made of. */
-    int segmentCount() {
-        return segments.size();
+    boolean isSubmitted() {
+        return !segments.isEmpty();
     }
 
-    /** Why this is not what was submitted in its place before; empty if it is. */
-    Optional<String> refusal(int place, GraphSegment again) {
-        return SegmentComparison.refusal(growth.asSent(segments), segments.get(place), again);
-    }
-
-    /** Whether it ended with its first failure: what has not run by then never does. */
-    boolean isStopped() {
-        return stopped;
+    boolean hasEnded() {
+        return runner.isStopped() || (!open && tasks.allHaveEnded());
     }
 
     /** From when this holds, no task and no try begins. */
     void giveUpWhen(BooleanSupplier condition) {
-        givenUp = condition;
+        runner.giveUpWhen(condition);
     }
 
-    /** Adds the segment and runs its tasks. */
-    void run(GraphSegment segment, boolean failFast) {
-        int first = graph.taskCount();
-        add(growth.sent(segment));
-        segments.add(segment);
-        for (int task = first; task < graph.taskCount() && !stopped; task = begun.nextClearBit(task)) {
-            runTask(task);
-            stopped = (failFast && firstFailure != null) || givenUp.getAsBoolean();
-        }
+    /** Runs a segment as far as it goes, unless the graph has one in that place; the refusal, if there is one. */
+    Optional<String> submit(int place, GraphSegment segment, boolean failFast) {
+        return turns.call(() -> {
+            if (place < segments.size()) {
+                return SegmentComparison.refusal(tasks.growth.asSent(segments), segments.get(place), segment);
+            }
+            if (runner.isStopped()) {
+                return Optional.of("the graph has ended and takes no further tasks; open another one");
+            }
+            int first = runner.add(segment, failFast);
+            segments.add(segment);
+            runner.runFrom(first);
+            return Optional.empty();
+        });
     }
 
-    /** Runs what a body calls for before anything else, unless an earlier try has called for it. */
-    private @Nullable Object answer(CallId id, byte[] tasks) {
-        if (growth.calls().find(id) == CallTable.NONE) {
-            runCall(id, tasks);
-        }
-        int call = growth.calls().find(id);
-        if (revivedCalls.remove(call)) {
-            runRest(task -> growth.calls().of(task) == call);
-        }
-        TaskFailedException failure = failedCalls.get(call);
-        if (failure != null) {
-            throw failure;
-        }
-        return Objects.requireNonNull(values[growth.calls().answer(call)]).read(codec, false);
+    void signal(String name, Object value, byte[] encoded) {
+        turns.run(() -> waits.signal(name, value, encoded));
     }
 
-    private void runCall(CallId id, byte[] tasks) {
-        if (depth == DEEPEST_CALL) {
-            throw new GraphRejectedException("an inline session has one stack, for calls that are " + DEEPEST_CALL
-                    + " deep at most; return the tasks by flatMap instead of waiting for them, or use Akkord.local()");
-        }
-        int first = graph.taskCount();
-        try {
-            add(growth.called(id, tasks));
-        } catch (IllegalArgumentException unfit) {
-            throw new GraphRejectedException(String.valueOf(unfit.getMessage()));
-        }
-        depth++;
-        for (int task = first; task < graph.taskCount(); task = begun.nextClearBit(task)) {
-            runTask(task);
-        }
-        depth--;
+    void schedule(Schedule times, byte[] run) {
+        turns.run(() -> waits.schedule(times, run));
     }
 
     /** Runs again what threw of a task and of all that it needs, and then what could not run without; for an open graph. */
     void retry(String name) {
-        if (!open || stopped) {
+        if (!open || runner.isStopped()) {
             throw new GraphRejectedException("the graph " + (open ? "has ended" : "is sealed")
                     + " and runs nothing again; submit the task to another one");
         }
-        BitSet obstacles = Obstacles.of(vertex(name), growth, task -> failures[task] != null);
-        int[] again = IntStream.range(0, graph.taskCount())
-                .filter(task ->
-                        failures[task] != null && (obstacles.get(task) || (isOfClient(task) && !threw.get(task))))
-                .toArray();
-        for (int task : again) {
-            if (threw.get(task)) {
-                retries.merge(task, 1, Integer::sum);
+        turns.run(() -> runner.retry(name));
+    }
+
+    /** Cancels a task that waits and has its number; whether it is cancelled now. */
+    boolean cancelTask(String name) {
+        return turns.call(() -> {
+            if (state(name) == TaskStatus.State.WAITING && tasks.vertex(name) >= 0) {
+                runner.cancel(tasks.vertex(name));
             }
-            threw.clear(task);
-            begun.clear(task);
-            if (failedCalls.remove(growth.calls().of(task)) != null) {
-                revivedCalls.add(growth.calls().of(task));
+            return state(name) == TaskStatus.State.CANCELLED;
+        });
+    }
+
+    /** Ends the graph if it waits; what runs in another thread comes that far first. */
+    CompletionStage<GraphStatus> cancel(String reason) {
+        CompletableFuture<GraphStatus> done = new CompletableFuture<>();
+        post(() -> {
+            if (!hasEnded() && !tasks.allHaveEnded()) {
+                cancelled = Optional.of(reason);
+                runner.stop();
             }
-            failures[task] = null;
-            failed--;
-        }
-        firstFailure = threw.stream()
-                .filter(this::isOfClient)
-                .mapToObj(task -> Objects.requireNonNull(failures[task]))
-                .findFirst()
-                .orElse(null);
-        runRest(task -> true);
+            promises.add(new Promise<>(() -> Optional.of(CompletableFuture.completedStage(status())), done));
+        });
+        return done;
     }
 
-    private boolean isOfClient(int task) {
-        return growth.calls().of(task) == CallTable.NONE;
+    /** Completes when every task has ended. */
+    CompletionStage<GraphStatus> seal() {
+        open = false;
+        return promise(() -> hasEnded() ? Optional.of(CompletableFuture.completedStage(status())) : Optional.empty());
     }
 
-    private void runRest(IntPredicate wanted) {
-        for (int task = begun.nextClearBit(0); task < graph.taskCount(); task = begun.nextClearBit(task + 1)) {
-            if (wanted.test(task)) {
-                runTask(task);
-            }
-        }
+    /** Has work done in a turn, without waiting for one. */
+    void post(Runnable work) {
+        turns.post(work);
     }
 
-    private int vertex(String name) {
-        NamedTask found = growth.find(name, task -> false);
-        return found instanceof NamedTask.Late late ? late.vertex() : ((NamedTask.Known) found).task();
+    /** In a turn: the wait of a task is over. */
+    void wake(int task) {
+        runner.wake(task);
     }
 
-    private void add(NextSegment added) {
-        GraphSegment segment = added.segment();
-        graph.append(segment);
-        bodies.define(segment.firstOperation(), segment.operationTable());
-        if (graph.taskCount() > values.length) {
-            int room = Math.max(graph.taskCount(), values.length + values.length / 2);
-            values = Arrays.copyOf(values, room);
-            failures = Arrays.copyOf(failures, room);
-            usesLeft = Arrays.copyOf(usesLeft, room);
+    /** Ends a turn: runs what can run, and gives what is to be told of that. */
+    private List<Runnable> rest() {
+        runner.runRest();
+        waits.setAlarm();
+        waitsFor = waits.status();
+        world.rests(this, !hasEnded() && !tasks.allHaveEnded());
+        GraphStatus status = status();
+        List<Runnable> news = new ArrayList<>();
+        int first = status.equals(told) ? promisesSeen : 0;
+        if (!status.equals(told)) {
+            listeners.forEach(listener -> news.add(() -> listener.accept(status)));
         }
-        for (int[] read : new int[][] {segment.inputs(), added.held()}) {
-            Arrays.stream(read).forEach(input -> usesLeft[input]++);
-        }
-        Arrays.stream(added.answers()).forEach(answers::set);
-        Arrays.stream(added.letGo()).forEach(this::close);
+        promises.subList(first, promises.size())
+                .removeIf(promise -> promise.keeping().map(news::add).isPresent());
+        promisesSeen = promises.size();
+        told = status;
+        return news;
     }
 
-    /** One reader less. */
-    private void close(int input) {
-        if (--usesLeft[input] == 0 && !isKept(input)) {
-            values[input] = null;
-        }
+    private <T> CompletionStage<T> promise(Supplier<Optional<CompletionStage<T>>> outcome) {
+        return turns.call(() -> outcome.get().orElseGet(() -> {
+            Promise<T> promise = new Promise<>(outcome, new CompletableFuture<>());
+            promises.add(promise);
+            return promise.future();
+        }));
     }
 
-    private void runTask(int task) {
-        begun.set(task);
-        TaskFailedException inherited = failureOfInput(task);
-        if (inherited == null) {
-            attempt(task);
-        } else {
-            fail(task, inherited);
-        }
-        for (int place = graph.inputStart(task); place < graph.inputEnd(task); place++) {
-            close(graph.input(place));
-        }
+    /** Tells the status now, and whenever the graph has come further. */
+    void onProgress(Consumer<GraphStatus> listener) {
+        turns.run(() -> listeners.add(listener));
+        listener.accept(status());
     }
 
-    private @Nullable TaskFailedException failureOfInput(int task) {
-        for (int place = graph.inputStart(task); place < graph.inputEnd(task); place++) {
-            TaskFailedException failure = failures[graph.input(place)];
-            if (failure != null) {
-                return failure;
-            }
+    /** Waits by the session's clock. */
+    <T> T await(CompletionStage<T> result) {
+        if (!await(result, InlineClock.FOR_EVER)) {
+            throw new WaitTimeoutException(
+                    "graph " + id + " would wait for ever: " + waitsFor.orElse("it is not sealed")
+                            + "; submit it, give it what it waits for, and ask for its result then");
         }
-        return null;
+        return Results.await(result);
     }
 
-    private void attempt(int task) {
-        TaskRunner.Outcome outcome =
-                TaskRunner.run(() -> run(task), graph.options(task).retry(), givenUp);
-        Throwable thrown = outcome.thrown();
-        if (thrown == null) {
-            values[task] = outcome.value();
-            succeeded++;
-            if (growth.grows(task)) {
-                // Who asks for a key of it asks for what stands for its result, and nobody knows yet what that will be.
-                keepsAll |= graph.hasKey(task);
-                add(growth.grew(task, codec.encode(value(task))));
-            }
-        } else {
-            threw.set(task);
-            fail(
-                    task,
-                    new TaskFailedException(
-                            graph.key(task),
-                            InlineSession.NODE,
-                            retries.getOrDefault(task, 0) + outcome.tries(),
-                            inputKeys(task),
-                            thrown));
-        }
+    boolean await(CompletionStage<?> result, Duration limit) {
+        return world.clock.await(result, limit);
     }
 
-    private Kept run(int task) throws Throwable {
-        TaskBody body = bodies.body(graph.operationRow(task));
-        @Nullable Object[] inputs = new Object[graph.inputCount(task)];
-        for (int i = 0; i < inputs.length; i++) {
-            inputs[i] = read(graph.inputAt(task, i), graph.partAt(task, i), body.sharesInputs());
-        }
-        Object result = new BodySession(task, codec, this::answer)
-                .run(() -> graph.options(task).effect()
-                        ? runEffect(task, body, inputs)
-                        : body.run(graph.literalBlock(task), inputs));
-        if (body.grows()) {
-            growth.refusal(task, codec.encode(result)).ifPresent(refusal -> {
-                throw new GraphRejectedException("the tasks that were returned are refused: " + refusal);
-            });
-        }
-        Kept kept = body.sharesResult() ? Kept.shared(result) : Kept.returned(result, codec);
-        kept.digest(codec); // refuses what could not travel
-        return kept;
-    }
-
-    private @Nullable Object runEffect(int task, TaskBody body, @Nullable Object[] inputs) throws Throwable {
-        try (EffectToken.Binding bound = new EffectToken(id.value(), task).bind()) {
-            return body.run(graph.literalBlock(task), inputs);
-        }
-    }
-
-    private void fail(int task, TaskFailedException failure) {
-        failures[task] = failure;
-        failed++;
-        int call = growth.calls().of(task);
-        if (call != CallTable.NONE) {
-            failedCalls.putIfAbsent(call, failure);
-        } else if (firstFailure == null) {
-            firstFailure = failure;
-        }
-    }
-
-    private List<String> inputKeys(int task) {
-        List<String> keys = new ArrayList<>();
-        for (int i = 0; i < Math.min(SHOWN_INPUTS, graph.inputCount(task)); i++) {
-            keys.add(graph.key(graph.inputAt(task, i)));
-        }
-        return keys;
-    }
-
-    private boolean isKept(int task) {
-        return keepsAll || graph.isOutput(task) || graph.hasKey(task) || answers.get(task);
-    }
-
-    /** What became of the task of an output's name, a key or a client's number. */
+    /** What becomes of the task of an output's name, a key or a client's number. */
     CompletionStage<Object> result(String name) {
-        NamedTask found = growth.find(name, task -> failures[task] != null);
-        if (found instanceof NamedTask.Known known && isKept(known.task())) {
-            return result(known.task());
+        return promise(() -> outcome(name));
+    }
+
+    /** As {@link #result}, for another graph, which must not wait for a turn. */
+    CompletionStage<Object> share(String name) {
+        Promise<Object> promise = new Promise<>(() -> outcome(name), new CompletableFuture<>());
+        post(() -> promises.add(promise));
+        return promise.future();
+    }
+
+    private Optional<CompletionStage<Object>> outcome(String name) {
+        NamedTask found = tasks.find(name);
+        if (found instanceof NamedTask.Known known && tasks.isKept(known.task())) {
+            return tasks.hasEnded(known.task())
+                    ? Optional.of(tasks.result(known.task()))
+                    : unfinished(tasks.graph.key(known.task()));
         }
         if (found instanceof NamedTask.Late late) {
             return late.failed().isPresent()
-                    ? result(late.failed().getAsInt())
-                    : CompletableFuture.failedStage(
-                            new GraphNotFoundException("the graph ended before " + name + " was computed"));
+                    ? Optional.of(tasks.result(late.failed().getAsInt()))
+                    : unfinished(name);
         }
-        return CompletableFuture.failedStage(
+        return failed(
                 new GraphNotFoundException("graph " + id + " has no output and no task with the key \"" + name + "\""));
     }
 
-    /** The result of a task, which belongs to the caller; null if there is none. */
-    @Nullable
-    Object value(int task) {
-        return read(task, PartColumn.WHOLE, false);
+    /** The values of all outputs by name, or the first failure. */
+    CompletionStage<Map<String, Object>> outputs() {
+        return promise(() -> {
+            AkkordException failure = tasks.firstFailure();
+            if (failure != null) {
+                return failed(failure);
+            }
+            int wanted = segments.stream()
+                    .mapToInt(segment -> segment.outputs().length)
+                    .sum();
+            return tasks.outputs(wanted).or(() -> unfinished("its result"));
+        });
     }
 
-    private @Nullable Object read(int task, int part, boolean shares) {
-        Kept kept = values[task];
-        return kept == null ? null : kept.select(part).read(codec, shares);
-    }
-
-    private CompletionStage<Object> result(int task) {
-        if (failures[task] != null) {
-            return CompletableFuture.failedStage(failures[task]);
+    private <T> Optional<CompletionStage<T>> unfinished(String what) {
+        if (cancelled.isPresent()) {
+            return failed(new GraphCancelledException("graph " + id + " was cancelled: " + cancelled.get()));
         }
-        if (!begun.get(task)) {
-            return CompletableFuture.failedStage(
-                    new GraphNotFoundException("the graph ended before " + graph.key(task) + " was computed"));
-        }
-        CompletableFuture<@Nullable Object> value = CompletableFuture.completedFuture(value(task));
-        @SuppressWarnings("NullAway") // a result may be null, which the api does not say
-        CompletionStage<Object> known = value;
-        return known;
+        return hasEnded()
+                ? failed(new GraphNotFoundException("the graph ended before " + what + " was computed"))
+                : Optional.empty();
     }
 
-    /** The failure of the task with the smallest number. */
-    @Nullable
-    TaskFailedException firstFailure() {
-        return firstFailure;
+    private static <T> Optional<CompletionStage<T>> failed(AkkordException why) {
+        return Optional.of(CompletableFuture.failedStage(why));
     }
 
-    List<String> outputNames() {
-        return graph.outputNames();
-    }
-
-    int output(int i) {
-        return graph.outputs()[i];
-    }
-
-    void seal() {
-        open = false;
-    }
-
+    /** Waits for no turn. */
     GraphStatus status() {
-        GraphStatus.State state = open && !stopped
-                ? GraphStatus.State.IDLE
-                : firstFailure == null ? GraphStatus.State.COMPLETED : GraphStatus.State.FAILED;
-        Optional<String> message = Optional.ofNullable(firstFailure).map(Throwable::getMessage);
-        return new GraphStatus(id, state, graph.taskCount(), succeeded, 0, failed, 0, 0, 1, 1, message);
+        Optional<String> failure = Optional.ofNullable(tasks.firstFailure()).map(Throwable::getMessage);
+        if (cancelled.isPresent()) {
+            return tasks.status(id, GraphStatus.State.CANCELLED, cancelled);
+        }
+        if (hasEnded()) {
+            return tasks.status(
+                    id, failure.isEmpty() ? GraphStatus.State.COMPLETED : GraphStatus.State.FAILED, failure);
+        }
+        return tasks.status(
+                id,
+                tasks.allHaveEnded() ? GraphStatus.State.IDLE : GraphStatus.State.RUNNING,
+                waitsFor.or(() -> failure));
     }
 
     TaskStatus.State state(String name) {
-        return state(vertex(name));
+        return turns.call(() ->
+                tasks.find(name) instanceof NamedTask.Late late && late.failed().isPresent()
+                        ? TaskStatus.State.SKIPPED
+                        : state(tasks.vertex(name)));
     }
 
     private TaskStatus.State state(int vertex) {
-        if (vertex < 0 || !begun.get(vertex)) {
-            return TaskStatus.State.SKIPPED;
-        }
-        if (failures[vertex] == null) {
-            return TaskStatus.State.COMPLETED;
-        }
-        return threw.get(vertex) ? TaskStatus.State.FAILED : TaskStatus.State.SKIPPED;
+        TaskStatus.State state = vertex < 0 ? TaskStatus.State.WAITING : tasks.state(vertex);
+        return state == TaskStatus.State.WAITING && hasEnded() ? TaskStatus.State.SKIPPED : state;
     }
 
     List<TaskStatus> tasks() {
-        return IntStream.range(0, graph.taskCount())
-                .mapToObj(task -> new TaskStatus(graph.key(task), state(task), Optional.empty()))
-                .toList();
+        return turns.call(() -> IntStream.range(0, tasks.graph.taskCount())
+                .mapToObj(task -> new TaskStatus(tasks.graph.key(task), state(task), Optional.empty()))
+                .toList());
     }
 }

@@ -4,19 +4,15 @@ import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
-import io.akkord.api.TaskFailedException;
 import io.akkord.api.TaskStatus;
-import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
-/** A graph that has run already: every stage it gives is completed. */
+/** A graph that has run as far as it can: unless it waits, every stage it gives is completed. */
 final class InlineHandle<T> implements GraphHandle<T> {
 
     private final InlineGraph graph;
@@ -47,28 +43,20 @@ final class InlineHandle<T> implements GraphHandle<T> {
         return CompletableFuture.completedStage(graph.tasks());
     }
 
-    /** Calls the listener once, here and now. */
+    /** Calls the listener here and now, and behind each wait. */
     @Override
     public void onProgress(Consumer<GraphStatus> listener) {
-        listener.accept(graph.status());
+        graph.onProgress(listener);
     }
 
     @Override
     public CompletionStage<T> result() {
-        TaskFailedException failure = graph.firstFailure();
-        return failure == null
-                ? CompletableFuture.completedStage(view.apply(outputs()))
-                : CompletableFuture.failedStage(failure);
+        return graph.outputs().thenApply(view);
     }
 
-    private Map<String, Object> outputs() {
-        Map<String, @Nullable Object> outputs = new LinkedHashMap<>();
-        for (int i = 0; i < graph.outputNames().size(); i++) {
-            outputs.put(graph.outputNames().get(i), graph.value(graph.output(i)));
-        }
-        @SuppressWarnings("NullAway") // a result may be null, which the api does not say
-        Map<String, Object> all = Collections.unmodifiableMap(outputs);
-        return all;
+    @Override
+    public T await() {
+        return graph.await(result());
     }
 
     @Override
@@ -83,9 +71,8 @@ final class InlineHandle<T> implements GraphHandle<T> {
                 new GraphRejectedException("graph " + id() + " ran in this JVM at once: its code cannot have changed"));
     }
 
-    /** Has nothing to end. */
     @Override
     public CompletionStage<GraphStatus> cancel(String reason) {
-        return status();
+        return graph.cancel(reason);
     }
 }

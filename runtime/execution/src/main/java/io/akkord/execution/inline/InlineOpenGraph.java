@@ -12,11 +12,10 @@ import io.akkord.core.graph.TaskNames;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** A growing graph: what is submitted has run when submit returns. */
+/** A growing graph: what is submitted has run when submit returns, unless it waits. */
 final class InlineOpenGraph implements OpenGraph {
 
     private final InlineGraph graph;
@@ -48,36 +47,20 @@ final class InlineOpenGraph implements OpenGraph {
                 graph,
                 name,
                 task,
-                add(submitted++, segment)
+                graph.submit(submitted++, segment, options.failFast())
                         .<CompletionStage<String>>map(
                                 refusal -> CompletableFuture.failedStage(new GraphRejectedException(refusal)))
                         .orElse(CompletableFuture.completedStage(number)));
     }
 
-    /** The refusal, if there is one. */
-    private Optional<String> add(int place, GraphSegment segment) {
-        synchronized (graph) {
-            if (place < graph.segmentCount()) {
-                return graph.refusal(place, segment);
-            }
-            if (graph.isStopped()) {
-                return Optional.of("the graph has ended and takes no further tasks; open another one");
-            }
-            graph.run(segment, options.failFast());
-            return Optional.empty();
-        }
-    }
-
     @Override
     public synchronized CompletionStage<GraphStatus> seal() {
         sealed = true;
-        graph.seal();
-        return CompletableFuture.completedStage(graph.status());
+        return graph.seal();
     }
 
     @Override
     public synchronized void close() {
-        sealed = true;
-        graph.seal();
+        seal();
     }
 }

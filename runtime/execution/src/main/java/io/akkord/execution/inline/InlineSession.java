@@ -1,5 +1,6 @@
 package io.akkord.execution.inline;
 
+import io.akkord.api.AkkordException;
 import io.akkord.api.Durability;
 import io.akkord.api.Graph;
 import io.akkord.api.GraphFilter;
@@ -10,53 +11,43 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.OpenGraph;
-import io.akkord.api.Results;
+import io.akkord.api.Schedule;
 import io.akkord.api.Session;
+import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.api.WaitTimeoutException;
+import io.akkord.core.await.OutsideValues;
+import io.akkord.core.await.ScheduleState;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.compiler.GraphCompiler;
-import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.operation.OperationEncoder;
-import io.akkord.execution.operation.OperationResolver;
 import io.akkord.execution.operation.ProgramClasses;
-import io.akkord.execution.task.TaskBodies;
-import io.akkord.execution.value.ValueCodec;
 import java.time.Duration;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 
 /**
  * Runs graphs in the caller's thread, for debugging: breakpoints hit where they are set, the order is that of the task
  * numbers, and stack traces lead to the call of {@link #compute}. Graphs are compiled, operations found and results
  * checked as on a cluster, so what cannot travel is refused here too. Nothing is journaled; deadlines, priorities and
- * placement have no effect; retries wait for their back-off in the caller's thread.
+ * placement have no effect; retries wait for their back-off in the caller's thread. What follows a timer, a signal or the
+ * result of another graph runs in the thread that ends the wait.
  *
  * <p>Safe for use by several threads, each of which runs its own graphs.
  */
-public final class InlineSession implements Session {
+public class InlineSession implements Session {
 
     /** Name of the node in errors. */
     static final String NODE = "inline";
 
-    private static final int REMEMBERED_GRAPHS = 100;
+    private static final String CALL_ENDED = "its caller does not wait any more";
 
-    private final ValueCodec codec;
+    private final InlineGraphs graphs;
     private final OperationEncoder encoder;
-    private final OperationResolver resolver;
-    private final Map<GraphId, InlineGraph> latest = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<GraphId, InlineGraph> eldest) {
-            return size() > REMEMBERED_GRAPHS;
-        }
-    };
     private int submitted;
 
     /** A session that finds operations where this thread and the operations themselves find their classes. */
@@ -66,14 +57,24 @@ public final class InlineSession implements Session {
 
     /** A session that finds operations by a loader. */
     public InlineSession(ClassLoader loader) {
-        this.codec = new ValueCodec(AllowList.everything(), loader);
-        this.encoder = new OperationEncoder(codec);
-        this.resolver = new OperationResolver(AllowList.everything(), loader, codec);
+        this(loader, new SystemClock(), new InlineFaults());
+    }
+
+    /** A session with another time, and with faults. */
+    protected InlineSession(ClassLoader loader, InlineClock clock, InlineFaults faults) {
+        this.graphs = new InlineGraphs(this, loader, clock, faults);
+        this.encoder = new OperationEncoder(graphs.codec);
     }
 
     @Override
     public <T> T compute(Task<T> task) {
-        return Results.await(submit(task, GraphOptions.DEFAULT).result());
+        GraphHandle<T> graph = submit(task, GraphOptions.DEFAULT);
+        try {
+            return graph.await();
+        } catch (AkkordException givenUp) {
+            graph.cancel(CALL_ENDED);
+            throw givenUp;
+        }
     }
 
     @Override
@@ -85,20 +86,31 @@ public final class InlineSession implements Session {
     @Override
     @SuppressWarnings("unchecked") // the task says what it returns
     public <T> T compute(Task<T> task, Duration limit) {
-        InlineGraph graph = newGraph(idOf(GraphOptions.DEFAULT, "g-"), false);
+
         GraphSegment segment = new GraphCompiler(encoder, GraphOptions.DEFAULT)
                 .extend(Graph.of(task).outputs());
-        try (TimeLimit time = new TimeLimit(limit)) {
-            graph.giveUpWhen(time::isOver);
-            graph.run(segment, false);
-            if (time.isOver()) {
+        InlineGraph graph = graphs.findOrMake(idOf(GraphOptions.DEFAULT, "g-"), false, 0);
+        long began = graphs.clock.millis();
+        try {
+            if (!runWithin(limit, graph, segment)
+                    || !graph.await(graph.outputs(), limit.minusMillis(graphs.clock.millis() - began))) {
                 throw WaitTimeoutException.ofCall(graph.id(), limit);
             }
+        } catch (AkkordException givenUp) {
+            delete(graph.id());
+            throw givenUp;
         }
-        remember(graph);
         return new InlineHandle<>(
                         graph, outputs -> (T) outputs.values().iterator().next())
                 .await();
+    }
+
+    private static boolean runWithin(Duration limit, InlineGraph graph, GraphSegment segment) {
+        try (TimeLimit time = new TimeLimit(limit)) {
+            graph.giveUpWhen(time::isOver);
+            run(graph, segment, false);
+            return !time.isOver();
+        }
     }
 
     @Override
@@ -117,22 +129,14 @@ public final class InlineSession implements Session {
 
     private InlineGraph run(Graph graph, GraphOptions options) {
         GraphSegment segment = new GraphCompiler(encoder, options).extend(graph.outputs());
-        GraphId id = idOf(options, "g-");
-        InlineGraph known = find(id);
-        if (known != null) {
-            known.refusal(0, segment).ifPresent(refusal -> {
-                throw new GraphRejectedException(refusal);
-            });
-            return known;
-        }
-        InlineGraph run = newGraph(id, false);
-        run.run(segment, options.failFast());
-        remember(run);
-        return run;
+        return run(graphs.findOrMake(idOf(options, "g-"), false, 0), segment, options.failFast());
     }
 
-    private InlineGraph newGraph(GraphId id, boolean keepsAll) {
-        return new InlineGraph(id, codec, new TaskBodies(resolver, codec), keepsAll);
+    private static InlineGraph run(InlineGraph graph, GraphSegment segment, boolean failFast) {
+        graph.submit(0, segment, failFast).ifPresent(refusal -> {
+            throw new GraphRejectedException(refusal);
+        });
+        return graph;
     }
 
     private GraphId idOf(GraphOptions options, String prefix) {
@@ -145,48 +149,65 @@ public final class InlineSession implements Session {
         return ++submitted;
     }
 
-    private synchronized @Nullable InlineGraph find(GraphId id) {
-        return latest.get(id);
-    }
-
-    private synchronized void remember(InlineGraph graph) {
-        latest.put(graph.id(), graph);
+    private InlineGraph require(GraphId id) {
+        return graphs.find(id)
+                .orElseThrow(() -> new GraphNotFoundException("this session has run no graph " + id
+                        + "; an inline session knows only its own last " + InlineGraphs.REMEMBERED + " graphs"));
     }
 
     /** Finds one of the last hundred graphs of this session. */
     @Override
     public GraphHandle<Map<String, Object>> attach(GraphId id) {
-        InlineGraph known = find(id);
-        if (known == null) {
-            throw new GraphNotFoundException("this session has run no graph " + id
-                    + "; an inline session knows only its own last " + REMEMBERED_GRAPHS + " graphs");
-        }
-        return new InlineHandle<>(known, outputs -> outputs);
+        return new InlineHandle<>(require(id), outputs -> outputs);
     }
 
     @Override
     public OpenGraph open(GraphOptions options) {
-        GraphId id = idOf(options, "open-");
-        InlineGraph known = find(id);
-        InlineGraph graph = known == null ? newGraph(id, true) : known;
-        remember(graph);
-        return new InlineOpenGraph(graph, options, encoder);
+        return new InlineOpenGraph(graphs.findOrMake(idOf(options, "open-"), true, 0), options, encoder);
+    }
+
+    @Override
+    public void delete(GraphId id) {
+        graphs.find(id).ifPresent(graph -> graph.cancel("it was deleted"));
+        graphs.forget(id);
+    }
+
+    @Override
+    public void signal(GraphId graph, String name, Object value) {
+        require(graph).signal(name, value, OutsideValues.signal(name, value, encoder));
+    }
+
+    @Override
+    public GraphHandle<Void> schedule(String name, Schedule times, Function<Task<Instant>, Task<?>> run) {
+        byte[] segment = ScheduleState.compile(run, encoder);
+        GraphHandle<Void> schedule = StandingGraphs.openSchedule(this, name);
+        require(schedule.id()).schedule(times, segment);
+        return schedule;
+    }
+
+    @Override
+    public <T> Task<T> scatter(T value) {
+        GraphId id = OutsideValues.scatteredAs(OutsideValues.scattered(value, encoder));
+        submit(id.value(), Task.literal(value));
+        return Task.of(id, StandingGraphs.VALUE);
     }
 
     /** Of the last hundred graphs of this session. */
     @Override
-    public synchronized CompletionStage<List<GraphStatus>> graphs(GraphFilter filter) {
-        return CompletableFuture.completedStage(latest.values().stream()
-                .filter(graph -> !graph.id().isTransient() && graph.segmentCount() > 0)
+    public CompletionStage<List<GraphStatus>> graphs(GraphFilter filter) {
+        return CompletableFuture.completedStage(graphs.all().stream()
+                .filter(graph -> !graph.id().isTransient() && graph.isSubmitted())
                 .map(InlineGraph::status)
                 .filter(filter::accepts)
-                .sorted(Comparator.comparing(GraphStatus::id))
                 .toList());
     }
 
-    /** Forgets the graphs. */
+    /** Forgets the graphs, and ends those that wait. */
     @Override
-    public synchronized void close() {
-        latest.clear();
+    public void close() {
+        for (InlineGraph graph : graphs.all()) {
+            graph.cancel("its session is closed");
+            graphs.forget(graph.id());
+        }
     }
 }

@@ -3,7 +3,6 @@ package io.akkord.execution.inline;
 import io.akkord.api.RetryPolicy;
 import io.akkord.execution.result.Kept;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +25,7 @@ final class TaskRunner {
 
     private TaskRunner() {}
 
-    static Outcome run(Body body, RetryPolicy policy, BooleanSupplier givenUp) {
+    static Outcome run(Body body, RetryPolicy policy, BooleanSupplier givenUp, InlineClock clock) {
         Throwable thrown = null;
         for (int tries = 1; tries <= policy.maxTries(); tries++) {
             try {
@@ -34,7 +33,7 @@ final class TaskRunner {
                     throw new TimeoutException("the time of the call is over");
                 }
                 if (tries > 1) {
-                    TimeUnit.NANOSECONDS.sleep(TimeUnit.NANOSECONDS.convert(policy.backoffAfter(tries - 1)));
+                    clock.sleep(policy.backoffAfter(tries - 1));
                 }
                 return new Outcome(body.run(), tries, null);
             } catch (InterruptedException e) {

@@ -47,7 +47,7 @@ public final class OperationEncoder implements ValueEncoder {
                     case CALL -> OperationSpec.Kind.CALL;
                     case FOLD -> OperationSpec.Kind.FOLD;
                     case GROW -> OperationSpec.Kind.GROW;
-                    case GATHER, LITERAL, PART -> throw new IllegalArgumentException(kind + " has no operation");
+                    case GATHER, LITERAL, PART, AWAIT -> throw new IllegalArgumentException(kind + " has no operation");
                 };
         LambdaSource source = LambdaSource.of(operation);
         OperationSpec known = source.known(row);

@@ -8,6 +8,8 @@ import io.akkord.execution.value.ValueCodec;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +29,7 @@ public final class TaskBodies {
 
     private final GraphCode code;
     private final ValueCodec codec;
+    private final IntFunction<Optional<byte[]>> stored;
     private volatile @Nullable Row[] rows = new Row[0];
 
     /**
@@ -35,11 +38,16 @@ public final class TaskBodies {
      * @param codec decodes literals
      */
     public TaskBodies(OperationResolver resolver, ValueCodec codec) {
-        this(GraphCode.installed(resolver, codec));
+        this(GraphCode.installed(resolver, codec), number -> Optional.empty());
     }
 
-    /** An empty table of a graph with these classes. */
-    public TaskBodies(GraphCode code) {
+    /**
+     * An empty table of a graph with these classes.
+     *
+     * @param stored reads a value of the graph from the checkpoint store
+     */
+    public TaskBodies(GraphCode code, IntFunction<Optional<byte[]>> stored) {
+        this.stored = stored;
         this.code = code;
         this.codec = code.codec();
     }
@@ -110,6 +118,7 @@ public final class TaskBodies {
             case FOLD -> new Bodies.Fold(requireTwo(code.resolve(spec)), codec);
             case GATHER -> new Bodies.Gather(codec);
             case CONSTANT, PART -> new Bodies.Constant(codec);
+            case AWAIT -> new AwaitingBody(codec, stored);
             case FUSED -> new Bodies.Fused(steps(spec), codec);
             case GROW -> new GrowingBody(new Bodies.Call(code.resolve(spec), codec), codec);
         };

@@ -45,6 +45,7 @@ final class OperationTable {
             case GROW -> rowOf(task, growing);
             case GATHER -> rowOfGathering();
             case PART -> intern(OperationSpec.TAKING_PART);
+            case AWAIT -> intern(OperationSpec.awaiting(task.awaited().orElseThrow()));
             case LITERAL -> intern(OperationSpec.GIVEN);
         };
     }

@@ -2,6 +2,7 @@ package io.akkord.core.graph.compiler;
 
 import io.akkord.api.Task;
 import io.akkord.api.TaskOptions;
+import io.akkord.core.graph.AwaitedCodec;
 import io.akkord.core.graph.OperationSpec;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -57,6 +58,9 @@ final class TaskDrafter implements TaskWalk.Visitor {
         int operation = operations.rowOf(task);
         List<Task<?>> inputs = task.inputs();
         arguments.clear();
+        if (task.kind() == Task.Kind.AWAIT) {
+            arguments.addLiteral(AwaitedCodec.encode(task.awaited().orElseThrow()));
+        }
         for (int position = 0; position < inputs.size(); position++) {
             addArgument(inputs.get(position), operation, position);
         }

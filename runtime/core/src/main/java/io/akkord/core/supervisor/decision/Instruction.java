@@ -1,5 +1,6 @@
 package io.akkord.core.supervisor.decision;
 
+import io.akkord.api.Awaited;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.ToWorker;
 
@@ -17,6 +18,12 @@ public sealed interface Instruction {
 
     /** Reads inline results from the journal and sends them to a worker. */
     record Supply(int worker, int[] tasks) implements Instruction {}
+
+    /** Asks another graph for the result that a task waits for, until there is an answer. */
+    record TakeResult(int task, Awaited.Result result) implements Instruction {}
+
+    /** Submits a run of the schedule, until there is an answer. */
+    record SubmitRun(long dueMillis, byte[] segment) implements Instruction {}
 
     /** Tells the operator something that does not change the outcome. */
     record Warn(String text) implements Instruction {}

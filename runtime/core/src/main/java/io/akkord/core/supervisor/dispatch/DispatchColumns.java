@@ -51,11 +51,12 @@ final class DispatchColumns {
             inputs.add(input);
             sources.add(ResultSources.of(state.tasks(), input));
         }
-        int length = graph.literalLength(task);
-        literalLengths.add(length);
-        if (length > 0) {
-            literals.addAll(graph.literalBlock(task), 0, length);
+        int before = literals.size();
+        if (graph.literalLength(task) > 0) {
+            byte[] block = state.waits().literals(task);
+            literals.addAll(block, 0, block.length);
         }
+        literalLengths.add(literals.size() - before);
     }
 
     boolean isFull() {

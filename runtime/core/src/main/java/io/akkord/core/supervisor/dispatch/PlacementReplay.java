@@ -2,6 +2,7 @@ package io.akkord.core.supervisor.dispatch;
 
 import io.akkord.api.ShardingStrategy;
 import io.akkord.api.TaskOptions;
+import io.akkord.core.await.WaitTable;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.placement.Placement;
@@ -253,6 +254,10 @@ public final class PlacementReplay {
     /** All restrictions of a task, for people; empty if it may run anywhere. */
     public String restrictions(int task) {
         return Restrictions.describe(state.graph().options(task));
+    }
+
+    public WaitTable waits() {
+        return state.waits();
     }
 
     public boolean isEnded() {

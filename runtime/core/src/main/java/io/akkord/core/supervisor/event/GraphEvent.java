@@ -2,6 +2,8 @@ package io.akkord.core.supervisor.event;
 
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.Schedule;
+import io.akkord.core.await.Given;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.Failure;
@@ -10,7 +12,7 @@ import java.util.Map;
 
 /**
  * A fact of one graph. Facts are applied in order and never refused; the journal holds them in a schema of its own.
- * Columns of one event have equal lengths. Wall times are milliseconds since 1970 and for display only.
+ * Columns of one event have equal lengths. Wall times are milliseconds since 1970 and, but for timers and schedules, for display only.
  */
 public sealed interface GraphEvent {
 
@@ -171,6 +173,39 @@ public sealed interface GraphEvent {
 
     /** Tasks that had failed, were cancelled or skipped are to run after all; named as in {@link TaskCancelled}. */
     record TasksRevived(int[] tasks) implements GraphEvent {}
+
+    /** Tasks began to wait, each until a wall time at the latest. */
+    record TimersSet(int[] tasks, long[] dueMillis) implements GraphEvent {}
+
+    /**
+     * A client sent a signal, which the graph keeps until a task takes it.
+     *
+     * @param id by which it is known if it is sent again
+     */
+    record SignalReceived(long id, String name, Given value, long wallMillis) implements GraphEvent {}
+
+    /** A task took the oldest signal of the name that it waits for; or none, as there was none in its time. */
+    record SignalTaken(int task) implements GraphEvent {}
+
+    /** A task took the result of another graph that it waits for: this graph has a hold of its own on it. */
+    record ResultTaken(int task, Given value) implements GraphEvent {}
+
+    /**
+     * The graph is a schedule, from now on with these times and this work.
+     *
+     * @param run an encoded segment, which each run is submitted with
+     */
+    record ScheduleSet(Schedule times, byte[] run, long wallMillis) implements GraphEvent {}
+
+    /** The run of this wall time is to be submitted; earlier ones that were not never are. */
+    record RunDue(long dueMillis) implements GraphEvent {}
+
+    /**
+     * The run that was due is not submitted again.
+     *
+     * @param refusal why it was not accepted; empty if it was
+     */
+    record RunSubmitted(String refusal) implements GraphEvent {}
 
     /** A client asked for the end. */
     record GraphCancelled(String reason, long wallMillis) implements GraphEvent {}

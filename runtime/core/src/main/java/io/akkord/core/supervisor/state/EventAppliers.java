@@ -53,6 +53,14 @@ final class EventAppliers {
         on(GraphEvent.ResultsAdopted.class, losses::adopt);
         on(GraphEvent.ExecutingDied.class, truth.deaths::record);
 
+        on(GraphEvent.TimersSet.class, set -> truth.waits.setTimers(set.tasks(), set.dueMillis()));
+        on(GraphEvent.SignalReceived.class, signal -> truth.waits.receive(signal.id(), signal.name(), signal.value()));
+        on(GraphEvent.SignalTaken.class, taken -> truth.waits.takeSignal(taken.task()));
+        on(GraphEvent.ResultTaken.class, taken -> truth.waits.take(taken.task(), taken.value()));
+        on(GraphEvent.ScheduleSet.class, set -> truth.schedule.set(set.times(), set.run(), set.wallMillis()));
+        on(GraphEvent.RunDue.class, due -> truth.schedule.due(due.dueMillis()));
+        on(GraphEvent.RunSubmitted.class, run -> truth.schedule.submitted(run.refusal()));
+
         on(GraphEvent.WorkerSeen.class, truth.workers::seen);
         on(GraphEvent.WorkerAdopted.class, truth.workers::adopted);
         on(GraphEvent.WorkerLeaving.class, truth.workers::leaving);

@@ -78,9 +78,9 @@ public final class GraphState {
         return truth.historyStart.first();
     }
 
-    /** Tasks whose results are in the checkpoint store, with their digests. */
+    /** Tasks whose results are in the checkpoint store, and values that were given, with their digests. */
     public Map<Integer, Integer> checkpointed() {
-        Map<Integer, Integer> digests = new TreeMap<>();
+        Map<Integer, Integer> digests = truth.isEnded() ? new TreeMap<>() : new TreeMap<>(truth.waits.stored());
         for (int task = 0; task < truth.tasks.count; task++) {
             if (truth.tasks.places[task] == TaskTable.PLACE_CHECKPOINT) {
                 digests.put(task, truth.tasks.digests[task]);

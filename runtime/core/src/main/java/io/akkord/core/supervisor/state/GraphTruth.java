@@ -2,6 +2,8 @@ package io.akkord.core.supervisor.state;
 
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
+import io.akkord.core.await.ScheduleState;
+import io.akkord.core.await.WaitTable;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.graph.growth.GrowingGraph;
@@ -28,6 +30,8 @@ final class GraphTruth implements GraphView {
     final DeathsByTask deaths = new DeathsByTask();
     final TaskFailures failures = new TaskFailures();
     final HistoryStart historyStart = new HistoryStart();
+    final WaitTable waits = new WaitTable(graph);
+    final ScheduleState schedule = new ScheduleState();
 
     /** The flags of late tasks that are not to run, by vertex. */
     final TreeMap<Integer, Integer> haltedLate = new TreeMap<>();
@@ -151,6 +155,16 @@ final class GraphTruth implements GraphView {
     @Override
     public HistoryStart historyStart() {
         return historyStart;
+    }
+
+    @Override
+    public WaitTable waits() {
+        return waits;
+    }
+
+    @Override
+    public ScheduleState schedule() {
+        return schedule;
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.akkord.core.supervisor.state;
 
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
+import io.akkord.core.await.ScheduleState;
+import io.akkord.core.await.WaitTable;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.graph.growth.LateTasks;
@@ -12,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The truth about one graph as decisions see it: read only. What it gives is live and changes with the next event that is
- * applied; nothing of it can be changed from outside of this package. For the scheduler's thread.
+ * applied; nothing else may change it. For the scheduler's thread.
  */
 public interface GraphView {
 
@@ -63,6 +65,12 @@ public interface GraphView {
 
     /** Where the history may begin. */
     HistoryStart historyStart();
+
+    /** Timers, and what has come from outside. */
+    WaitTable waits();
+
+    /** Its times and runs, if the graph is a schedule. */
+    ScheduleState schedule();
 
     /** Number of the last event. */
     long eventNumber();

@@ -18,8 +18,11 @@ import java.util.Optional;
 /** The state of a graph as bytes: every field in a fixed order, columns as differences. */
 final class SnapshotCodec {
 
+    /** As version 7, with more in its {@link SnapshotTail}. */
+    private static final int VERSION = 8;
+
     /** As version 6, with what tasks returned and called for in a graph that grows. */
-    private static final int VERSION = 7;
+    private static final int WITH_GROWTH = 7;
 
     /** What has not grown is written as before that was known: other builds can read it. */
     private static final int WITHOUT_GROWTH = 6;
@@ -31,11 +34,9 @@ final class SnapshotCodec {
 
     static byte[] encode(GraphTruth truth) {
         PackedWriter out = new PackedWriter();
-        boolean grows = truth.growth.isGrowing();
-        out.oneByte(grows ? VERSION : WITHOUT_GROWTH)
-                .unsigned(truth.eventNumber)
-                .unsigned(truth.epoch)
-                .unsigned(truth.endedEpoch);
+        int version =
+                SnapshotTail.needsVersion8(truth) ? VERSION : truth.growth.isGrowing() ? WITH_GROWTH : WITHOUT_GROWTH;
+        out.oneByte(version).unsigned(truth.eventNumber).unsigned(truth.epoch).unsigned(truth.endedEpoch);
         out.unsigned(truth.submission.partsSequence).unsigned(truth.submission.parts.size());
         truth.submission.parts.forEach(out::bytes);
         out.fixedLong(truth.submission.digest).unsigned(truth.submission.lastExtension);
@@ -45,13 +46,13 @@ final class SnapshotCodec {
         out.unsigned(truth.submittedMillis).unsigned(truth.endedMillis);
         out.unsigned(truth.submission.segments.size());
         truth.submission.segments.forEach(segment -> out.bytes(SegmentCodec.encode(segment)));
-        if (grows) {
+        if (version >= WITH_GROWTH) {
             GrowthSnapshot.write(out, truth);
         }
         workers(out, truth.workers);
         tasks(out, truth);
         failure(out, truth);
-        SnapshotTail.write(out, truth);
+        SnapshotTail.write(out, truth, version);
         return out.toBytes();
     }
 

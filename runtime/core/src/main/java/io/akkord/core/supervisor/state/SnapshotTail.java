@@ -9,7 +9,11 @@ final class SnapshotTail {
 
     private SnapshotTail() {}
 
-    static void write(PackedWriter out, GraphTruth truth) {
+    static boolean needsVersion8(GraphTruth truth) {
+        return !truth.waits.isEmpty() || truth.schedule.isSet();
+    }
+
+    static void write(PackedWriter out, GraphTruth truth, int version) {
         out.unsigned(truth.code.all().size());
         truth.code.all().forEach((operation, fingerprint) -> out.unsigned(operation)
                 .fixedLong(fingerprint));
@@ -26,9 +30,13 @@ final class SnapshotTail {
         out.unsigned(truth.historyStart.last())
                 .unsigned(truth.historyStart.first())
                 .fixedLong(truth.life);
-        if (!truth.haltedLate.isEmpty()) {
+        if (version >= 8 || !truth.haltedLate.isEmpty()) {
             out.unsigned(truth.haltedLate.size());
             truth.haltedLate.forEach((vertex, flags) -> out.signed(vertex).unsigned(flags));
+        }
+        if (version >= 8) {
+            truth.waits.writeTo(out);
+            truth.schedule.writeTo(out);
         }
     }
 
@@ -69,6 +77,10 @@ final class SnapshotTail {
         }
         for (int n = version >= 7 && !in.atEnd() ? in.unsignedInt() : 0; n > 0; n--) {
             truth.haltedLate.put((int) in.signed(), in.unsignedInt());
+        }
+        if (version >= 8) {
+            truth.waits.readFrom(in);
+            truth.schedule.readFrom(in);
         }
     }
 

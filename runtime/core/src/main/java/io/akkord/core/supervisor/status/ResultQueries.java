@@ -40,6 +40,11 @@ public final class ResultQueries {
                 : 0;
     }
 
+    /** CRC32C of the result of a recorded task. */
+    public int digest(int task) {
+        return state.tasks().digest(task);
+    }
+
     /** Whether the result of a task is requested. */
     public boolean isOutput(int task) {
         return state.tasks().has(task, TaskTable.OUTPUT);

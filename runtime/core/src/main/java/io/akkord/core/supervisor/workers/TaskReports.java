@@ -272,7 +272,7 @@ public final class TaskReports {
         }
     }
 
-    /** A task fails whatever its attempts do: no worker may run it, or what it has submitted is refused. */
+    /** A task fails whatever its attempts do: what it needs will not come, or what it has submitted is refused. */
     public void unsatisfiable(int task, Failure failure) {
         record(new GraphEvent.TaskFailed(task, tasks.attempt(task), TaskTable.NO_WORKER, 0, failure));
     }

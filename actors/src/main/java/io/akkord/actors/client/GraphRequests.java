@@ -1,0 +1,81 @@
+package io.akkord.actors.client;
+
+import io.akkord.actors.protocol.ClientReply;
+import io.akkord.actors.protocol.GatewayCommand;
+import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphStatus;
+import io.akkord.api.Results;
+import io.akkord.api.Schedule;
+import io.akkord.api.Session;
+import io.akkord.api.StandingGraphs;
+import io.akkord.api.Task;
+import io.akkord.core.await.OutsideValues;
+import io.akkord.core.graph.compiler.ValueEncoder;
+import io.akkord.execution.value.type.Supertypes;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/** What a session asks of graphs that it need not have submitted. Each returns when the journal holds it. Thread-safe. */
+record GraphRequests(Session session, GatewayClient gateway, Submitter submitter) {
+
+    /** Whoever scatters an equal value sends the same signal. */
+    private static final long SCATTERING = 0;
+
+    void signal(GraphId graph, String name, Object value, ValueEncoder encoder) {
+        send(graph, GraphNames.unique(), name, value, OutsideValues.signal(name, value, encoder));
+    }
+
+    <T> Task<T> scatter(T value, ValueEncoder encoder) {
+        byte[] encoded = OutsideValues.scattered(value, encoder);
+        GraphId id = OutsideValues.scatteredAs(encoded);
+        if (StandingGraphs.openScattered(session, id)) {
+            send(id, SCATTERING, StandingGraphs.VALUE, value, encoded);
+        }
+        return Task.of(id, StandingGraphs.VALUE);
+    }
+
+    private void send(GraphId graph, long id, String name, Object value, byte[] bytes) {
+        Submitter.Encoded encoded = Submitter.Encoded.of(bytes);
+        List<String> types = Supertypes.of(value);
+        GraphStatus status = Results.await(submitter.send(
+                graph.value(),
+                (index, part, client) -> new GraphCommand.SignalPart(id, index, part, client),
+                encoded,
+                (last, client) -> new GraphCommand.SendSignal(
+                        id, name, types, encoded.parts().size(), encoded.digest(), last, client)));
+        if (status.epoch() == 0) {
+            throw ResultFetcher.unknown(graph);
+        }
+    }
+
+    GraphHandle<Void> schedule(String name, Schedule times, byte[] run) {
+        GraphHandle<Void> schedule = StandingGraphs.openSchedule(session, name);
+        expect(
+                ClientReply.Accepted.class,
+                gateway.ask(
+                        name,
+                        client -> new GraphCommand.SetSchedule(
+                                times.cron(), times.zone().getId(), run, client)));
+        return schedule;
+    }
+
+    void delete(GraphId graph) {
+        expect(
+                ClientReply.Accepted.class,
+                gateway.ask(graph.value(), client -> new GraphCommand.CancelGraph("it was deleted", client)));
+        expect(
+                ClientReply.Deleted.class,
+                gateway.askGateway(
+                        client -> new GatewayCommand.DeleteGraph(graph.value(), client), Duration.ofSeconds(3)));
+    }
+
+    private static void expect(Class<? extends ClientReply> kind, CompletionStage<ClientReply> answer) {
+        ClientReply reply = Results.await(answer);
+        if (!kind.isInstance(reply)) {
+            throw ResultFetcher.exception(reply);
+        }
+    }
+}

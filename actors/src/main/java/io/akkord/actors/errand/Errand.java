@@ -1,0 +1,44 @@
+package io.akkord.actors.errand;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.Behaviors;
+import io.akkord.actors.protocol.ClientReply;
+import io.akkord.actors.protocol.GraphCommand;
+import java.time.Duration;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** A child of a supervisor that asks another graph as a client would, again and again until it has its answer. */
+abstract class Errand {
+
+    private static final Duration AGAIN = Duration.ofSeconds(3);
+
+    private record Again() {}
+
+    /** What is asked first, and whenever no answer has come. */
+    abstract GraphCommand question(ActorRef<ClientReply> self);
+
+    /**
+     * Takes an answer; whether the errand is done. May block.
+     *
+     * @param ask asks a further question
+     */
+    abstract boolean take(ClientReply reply, Consumer<Function<ActorRef<ClientReply>, GraphCommand>> ask);
+
+    /** @param other reaches the supervisor of the other graph */
+    final Behavior<Object> behavior(Consumer<GraphCommand> other) {
+        return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
+            ActorRef<ClientReply> self = context.getSelf().narrow();
+            timers.startTimerWithFixedDelay(new Again(), AGAIN);
+            other.accept(question(self));
+            return Behaviors.receiveMessage(message -> {
+                if (message instanceof ClientReply reply) {
+                    return take(reply, next -> other.accept(next.apply(self))) ? Behaviors.stopped() : Behaviors.same();
+                }
+                other.accept(question(self));
+                return Behaviors.same();
+            });
+        }));
+    }
+}

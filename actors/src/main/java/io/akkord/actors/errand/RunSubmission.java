@@ -1,0 +1,45 @@
+package io.akkord.actors.errand;
+
+import akka.actor.typed.ActorRef;
+import io.akkord.actors.protocol.ClientReply;
+import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.api.GraphOptions;
+import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.supervisor.decision.Instruction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Submits one run of a schedule. Its time is its {@linkplain io.akkord.core.graph.GraphLife life}, from which its tasks have it. */
+final class RunSubmission extends Errand {
+
+    private final Instruction.SubmitRun run;
+    private final Consumer<String> done;
+
+    /** @param done is told the refusal; an empty one if the run is accepted */
+    RunSubmission(Instruction.SubmitRun run, Consumer<String> done) {
+        this.run = run;
+        this.done = done;
+    }
+
+    @Override
+    GraphCommand question(ActorRef<ClientReply> self) {
+        return new GraphCommand.SubmitGraph(
+                1,
+                SegmentCodec.digest(run.segment()),
+                GraphOptions.DEFAULT,
+                false,
+                run.dueMillis(),
+                run.segment(),
+                self);
+    }
+
+    @Override
+    boolean take(ClientReply reply, Consumer<Function<ActorRef<ClientReply>, GraphCommand>> ask) {
+        if (reply instanceof ClientReply.Refused refused) {
+            done.accept(refused.message());
+        } else {
+            done.accept(reply instanceof ClientReply.Accepted ? "" : reply.toString());
+        }
+        return true;
+    }
+}

@@ -1,0 +1,115 @@
+package io.akkord;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.akkord.api.EffectToken;
+import io.akkord.api.GraphHandle;
+import io.akkord.api.Results;
+import io.akkord.api.RetryPolicy;
+import io.akkord.api.Schedule;
+import io.akkord.api.Task;
+import io.akkord.api.WaitTimeoutException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+@Timeout(60)
+class TestSessionTest {
+
+    private static final List<String> CALLS = new ArrayList<>();
+
+    private final TestSession akkord = TestSession.start();
+    private final Instant start = akkord.now();
+
+    @AfterEach
+    void forget() {
+        CALLS.clear();
+        akkord.close();
+    }
+
+    public static int post(Object any) {
+        CALLS.add(EffectToken.current().text());
+        return CALLS.size();
+    }
+
+    @Test
+    void timeStandsUntilItIsAdvanced() {
+        GraphHandle<Integer> graph = akkord.submit(
+                Task.after(Duration.ofDays(2)).map(TestSessionTest::post).effect());
+
+        akkord.advance(Duration.ofDays(2).minusMillis(1));
+        assertThat(CALLS).isEmpty();
+        akkord.advance(Duration.ofMillis(1));
+
+        assertThat(graph.result()).isCompletedWithValue(1);
+    }
+
+    @Test
+    void waitingJumpsOverTimersAndThePausesOfRetries() {
+        RetryPolicy hourly = new RetryPolicy(3, Duration.ofHours(1), 1.0, Duration.ofHours(1));
+
+        assertThat(akkord.compute(new Gates.Gate().failing(2).withRetry(hourly).delayedBy(Duration.ofHours(10))))
+                .isEqualTo(1);
+
+        assertThat(Duration.between(start, akkord.now())).hasHours(12);
+        assertThatThrownBy(() -> akkord.compute(Task.after(Duration.ofDays(2)), Duration.ofDays(1)))
+                .isInstanceOf(WaitTimeoutException.class);
+    }
+
+    @Test
+    void aWaitThatNothingEndsFailsAtOnceAlsoBesideASchedule() {
+        akkord.schedule("tick", Schedule.every("@hourly"), Task.literal(1));
+
+        assertThatThrownBy(() -> akkord.compute(Task.awaiting("approved", Boolean.class)))
+                .hasMessageContaining("would wait for ever")
+                .hasMessageContaining("approved");
+    }
+
+    @Test
+    void eachRunOfAScheduleIsDoneAndAWaitingGraphOutlastsThemAll() {
+        GraphHandle<String> waiting = akkord.submit("old", Task.awaiting("word", String.class));
+        akkord.schedule("tick", Schedule.every("@daily"), due -> due.map(TestSessionTest::post)
+                .effect());
+
+        akkord.advance(Duration.ofDays(365));
+        akkord.signal("old", "word", "here");
+
+        assertThat(CALLS).hasSize(365).doesNotHaveDuplicates();
+        assertThat(waiting.await()).isEqualTo("here");
+    }
+
+    @Test
+    void theTaskOfAKilledWorkerRunsAgainWithItsToken() {
+        akkord.killWorker();
+
+        GraphHandle<Integer> graph = akkord.submit(
+                "g",
+                Task.call(TestSessionTest::post, 0)
+                        .effect()
+                        .map(TestSessionTest::post)
+                        .effect());
+
+        assertThat(CALLS).containsExactly("g-0", "g-0", "g-1");
+        assertThat(Results.await(graph.status()).attemptsLost()).isEqualTo(1);
+    }
+
+    @Test
+    void aWorkerIsKilledOnceInEachTaskThatIsNamed() {
+        akkord.killWorkerIn("second"::equals);
+
+        akkord.compute(
+                "g",
+                Task.call(TestSessionTest::post, 0)
+                        .effect()
+                        .map(TestSessionTest::post)
+                        .effect()
+                        .withKey("second"));
+
+        assertThat(CALLS).containsExactly("g-0", "g-1", "g-1");
+    }
+}

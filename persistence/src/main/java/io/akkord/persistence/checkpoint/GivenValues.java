@@ -1,0 +1,59 @@
+package io.akkord.persistence.checkpoint;
+
+import io.akkord.api.GraphId;
+import io.akkord.core.await.Given;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The large values that one graph was {@link Given}, as files beside its results. Safe for use by several threads. */
+public record GivenValues(CheckpointStore store, GraphId graph) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(GivenValues.class);
+
+    /**
+     * Stores a value durably.
+     *
+     * @throws CheckpointException if that fails
+     */
+    public Given put(int number, byte[] encoded) {
+        return Given.inStore(number, store.store(graph, number, encoded));
+    }
+
+    /**
+     * Takes a durable hold on a stored result of another graph: a hard link, or a copy where there can be none.
+     *
+     * @return empty if the result with this digest is not there
+     * @throws CheckpointException if nothing can be written
+     */
+    public Optional<Given> hold(int number, GraphId owner, int task, int digest) {
+        Path file = fileOf(graph, number);
+        try {
+            DurableFiles.makeFolder(store.folderOf(graph));
+            Files.deleteIfExists(file);
+            Files.createLink(file, fileOf(owner, task));
+            DurableFiles.sync(store.folderOf(graph));
+        } catch (IOException | UnsupportedOperationException noLink) {
+            store.read(owner, task).ifPresent(encoded -> put(number, encoded));
+        }
+        return ResultFolder.header(file)
+                .filter(header -> header.digest() == digest)
+                .map(header -> Given.inStore(number, digest));
+    }
+
+    /** What cannot be deleted now goes with the graph. */
+    public void release(int number) {
+        try {
+            Files.deleteIfExists(fileOf(graph, number));
+        } catch (IOException e) {
+            LOG.warn("{} stays until its graph is deleted: {}", fileOf(graph, number), e.toString());
+        }
+    }
+
+    private Path fileOf(GraphId of, int number) {
+        return store.folderOf(of).resolve(CheckpointStore.nameOf(number));
+    }
+}

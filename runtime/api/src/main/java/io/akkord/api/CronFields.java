@@ -1,0 +1,149 @@
+package io.akkord.api;
+
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** A cron expression as the values that each field allows, a bit each. It knows no zones. */
+final class CronFields {
+
+    /** From one 29 February on a certain weekday to the next. */
+    private static final int MOST_YEARS = 40;
+
+    private static final Map<String, String> SHORT = Map.of(
+            "@hourly",
+            "0 * * * *",
+            "@daily",
+            "0 0 * * *",
+            "@weekly",
+            "0 0 * * 0",
+            "@monthly",
+            "0 0 1 * *",
+            "@yearly",
+            "0 0 1 1 *");
+
+    private static final Pattern ITEM = Pattern.compile("(?:[*?]|(\\w+)(?:-(\\w+))?)(?:/([1-9]\\d?))?");
+
+    private enum Field {
+        SECOND(0, 59, ""),
+        MINUTE(0, 59, ""),
+        HOUR(0, 23, ""),
+        DAY(1, 31, ""),
+        MONTH(1, 12, "JAN FEB MAR APR MAY JUN JUL AUG SEP OCT NOV DEC"),
+        WEEKDAY(0, 7, "SUN MON TUE WED THU FRI SAT");
+
+        final int least;
+        final int most;
+        final List<String> names;
+
+        Field(int least, int most, String names) {
+            this.least = least;
+            this.most = most;
+            this.names = List.of(names.split(" "));
+        }
+    }
+
+    private final String text;
+    private final long[] allowed = new long[Field.values().length];
+
+    /** As in cron: where both days and weekdays are named, either is enough. */
+    private final boolean eitherDay;
+
+    CronFields(String text) {
+        this.text = text;
+        List<String> fields = new ArrayList<>(
+                List.of(SHORT.getOrDefault(text.strip(), text.strip()).split("\\s+")));
+        if (fields.size() == 5) {
+            fields.add(0, "0");
+        }
+        if (fields.size() != 6) {
+            throw refusal("give five fields, minute hour day month weekday, or six with the second first");
+        }
+        for (Field field : Field.values()) {
+            for (String item : fields.get(field.ordinal()).split(",", -1)) {
+                allow(field, item);
+            }
+        }
+        this.eitherDay = Stream.of(Field.DAY, Field.WEEKDAY)
+                .noneMatch(field -> fields.get(field.ordinal()).matches("[*?].*"));
+    }
+
+    private void allow(Field field, String item) {
+        Matcher parts = ITEM.matcher(item);
+        if (!parts.matches()) {
+            throw unfit(field, item);
+        }
+        boolean isOne = parts.group(1) != null && parts.group(3) == null;
+        int from = parts.group(1) == null ? field.least : number(field, parts.group(1));
+        int to = parts.group(2) != null ? number(field, parts.group(2)) : isOne ? from : field.most;
+        if (field == Field.WEEKDAY && to == 0 && from > 0) {
+            to = 7;
+        }
+        int step = parts.group(3) == null ? 1 : Integer.parseInt(parts.group(3));
+        if (from > to || step > field.most + 1) {
+            throw unfit(field, item);
+        }
+        for (int value = from; value <= to; value += step) {
+            allowed[field.ordinal()] |= 1L << (field == Field.WEEKDAY ? value % 7 : value);
+        }
+    }
+
+    private int number(Field field, String word) {
+        int value = word.matches("\\d{1,2}")
+                ? Integer.parseInt(word)
+                : field.least + field.names.indexOf(word.toUpperCase(Locale.ROOT));
+        if (value < field.least || value > field.most) {
+            throw unfit(field, word);
+        }
+        return value;
+    }
+
+    private IllegalArgumentException unfit(Field field, String item) {
+        return refusal("its " + field.name().toLowerCase(Locale.ROOT) + " has \"" + item + "\"; give " + field.least
+                + " to " + field.most + " as *, 5, 1-5, */2 or a list of these");
+    }
+
+    private IllegalArgumentException refusal(String advice) {
+        return new IllegalArgumentException("the schedule is \"" + text + "\": " + advice);
+    }
+
+    boolean hasEveryHour() {
+        return Long.bitCount(allowed[Field.HOUR.ordinal()]) == 24;
+    }
+
+    /** The first time that fits, from this one on. */
+    LocalDateTime first(LocalDateTime from) {
+        LocalDateTime at = from;
+        while (at.getYear() <= from.getYear() + MOST_YEARS) {
+            if (!fits(at.toLocalDate())) {
+                at = at.truncatedTo(ChronoUnit.DAYS).plusDays(1);
+            } else if (!has(Field.HOUR, at.getHour())) {
+                at = at.truncatedTo(ChronoUnit.HOURS).plusHours(1);
+            } else if (!has(Field.MINUTE, at.getMinute())) {
+                at = at.truncatedTo(ChronoUnit.MINUTES).plusMinutes(1);
+            } else if (!has(Field.SECOND, at.getSecond())) {
+                at = at.plusSeconds(1);
+            } else {
+                return at;
+            }
+        }
+        throw refusal("there is no such day; give one that the month has");
+    }
+
+    private boolean fits(LocalDate date) {
+        boolean day = has(Field.DAY, date.getDayOfMonth());
+        boolean weekday = has(Field.WEEKDAY, date.getDayOfWeek().getValue() % 7);
+        return has(Field.MONTH, date.getMonthValue()) && (eitherDay ? day || weekday : day && weekday);
+    }
+
+    private boolean has(Field field, int value) {
+        return (allowed[field.ordinal()] >>> value & 1) != 0;
+    }
+}

@@ -1,0 +1,75 @@
+package io.akkord.api;
+
+import java.time.Instant;
+import java.util.function.Function;
+
+/** For runtimes: the graphs that stand for published results, scattered values and schedules. */
+public final class StandingGraphs {
+
+    /** The name of their one output, and of the signal that brings a scattered value. */
+    public static final String VALUE = "result";
+
+    private static final String PUBLISHED = "published.";
+    private static final String SCATTERED = "scattered.";
+    private static final int LONGEST_SCHEDULE = 80;
+
+    private StandingGraphs() {}
+
+    static GraphId published(String name) {
+        return new GraphId(PUBLISHED + name);
+    }
+
+    public static boolean isPublished(String graph) {
+        return graph.startsWith(PUBLISHED);
+    }
+
+    /** The graph of the value with this hash. */
+    public static GraphId scattered(String hash) {
+        return new GraphId(SCATTERED + hash);
+    }
+
+    public static boolean isScattered(String graph) {
+        return graph.startsWith(SCATTERED);
+    }
+
+    static GraphId scatteredBy(Task<?> task) {
+        if (task.awaited().orElse(null) instanceof Awaited.Result result
+                && isScattered(result.graph().value())) {
+            return result.graph();
+        }
+        throw new IllegalArgumentException(task + " is no scattered value; give what scatter has returned");
+    }
+
+    /** Sees to it that the graph of a scattered value is there; whether it may still lack the value. */
+    public static boolean openScattered(Session session, GraphId id) {
+        return !Results.await(open(session, id.value(), Task.awaiting(VALUE, Object.class))
+                        .status())
+                .state()
+                .isFinal();
+    }
+
+    /** Sees to it that the graph of a schedule is there. */
+    public static GraphHandle<Void> openSchedule(Session session, String name) {
+        if (name.length() > LONGEST_SCHEDULE || new GraphId(name).isTransient()) {
+            throw new IllegalArgumentException("the schedule's name is \"" + name + "\"; give at most "
+                    + LONGEST_SCHEDULE + " characters, a letter or digit first");
+        }
+        return open(session, name, Task.awaiting(new Awaited.Runs()));
+    }
+
+    /** What each run of a schedule is. */
+    public static Graph run(Function<Task<Instant>, Task<?>> run) {
+        return Graph.of(run.apply(Task.awaiting(new Awaited.RunTime())));
+    }
+
+    /** One that has failed or was cancelled begins anew; other work under the name is refused before anything is deleted. */
+    private static <T> GraphHandle<T> open(Session session, String name, Task<T> task) {
+        GraphHandle<T> graph = session.submit(name, task);
+        GraphStatus.State state = Results.await(graph.status()).state();
+        if (state != GraphStatus.State.FAILED && state != GraphStatus.State.CANCELLED) {
+            return graph;
+        }
+        session.delete(graph.id());
+        return session.submit(name, task);
+    }
+}

@@ -1,0 +1,77 @@
+package io.akkord.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ScheduleTimesTest {
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            0 3 * * *         | Z             | 2027-01-01T03:00:00Z | 2027-01-02T03:00:00Z
+            */20 * * * * *    | Z             | 2027-01-01T00:00:41Z | 2027-01-01T00:01:00Z
+            5/30 8-9 * * *    | Z             | 2027-01-01T09:05:00Z | 2027-01-01T09:35:00Z
+            0 9 * * mon-FRI   | Z             | 2027-01-01T10:00:00Z | 2027-01-04T09:00:00Z
+            0 9 ? * SAT-SUN   | Z             | 2027-01-02T10:00:00Z | 2027-01-03T09:00:00Z
+            0 0 * * 7         | Z             | 2027-01-01T10:00:00Z | 2027-01-03T00:00:00Z
+            0 0 13 * FRI      | Z             | 2027-01-08T00:00:00Z | 2027-01-13T00:00:00Z
+            0 0 29 FEB *      | Z             | 2096-03-01T00:00:00Z | 2104-02-29T00:00:00Z
+            @monthly          | Asia/Kolkata  | 2027-01-01T00:00:00Z | 2027-01-31T18:30:00Z
+            30 2 * * *        | Europe/Berlin | 2027-03-27T12:00:00Z | 2027-03-28T01:00:00Z
+            30 2 * * *        | Europe/Berlin | 2027-03-28T01:00:00Z | 2027-03-29T00:30:00Z
+            30 2 * * *        | Europe/Berlin | 2027-10-31T00:30:00Z | 2027-11-01T01:30:00Z
+            30 * * * *        | Europe/Berlin | 2027-10-31T00:30:00Z | 2027-10-31T01:30:00Z
+            """)
+    void theNextTimeIsThatOfACrontab(String cron, ZoneId zone, Instant after, Instant next) {
+        assertThat(Schedule.every(cron).in(zone).next(after)).isEqualTo(next);
+    }
+
+    @Test
+    void theLastTimeIsTheOneThatStepsFromThePastReach() {
+        SplittableRandom random = new SplittableRandom(7);
+        for (String cron : List.of("*/7 2,3 * * *", "0 0 1 * *", "15 * * * SUN", "30 2 * * *")) {
+            Schedule schedule = Schedule.every(cron).in(ZoneId.of("Europe/Berlin"));
+            Instant due = schedule.next(Instant.parse("2027-03-20T00:00:00Z"));
+            for (int i = 0; i < 300; i++) {
+                Instant next = schedule.next(due);
+                assertThat(schedule.last(due)).isEqualTo(due);
+                assertThat(schedule.last(due.plusMillis(
+                                random.nextLong(Duration.between(due, next).toMillis()))))
+                        .isEqualTo(due);
+                due = next;
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            0 3 * *      | give five fields
+            60 * * * *   | its minute has "60"
+            */90 * * * * | its minute has "*/90"
+            */0 * * * *  | its minute has "*/0"
+            0 9-5 * * *  | its hour has "9-5"
+            0 0 L * *    | its day has "L"
+            0 0 * * 1,   | its weekday has ""
+            0 0 30 2 *   | there is no such day
+            """)
+    void whatIsNoScheduleIsRefusedByItsField(String cron, String message) {
+        assertThatThrownBy(() -> Schedule.every(cron))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining(cron)
+                .hasMessageContaining(message);
+    }
+}

@@ -1,0 +1,88 @@
+package io.akkord.core.await;
+
+import io.akkord.api.Awaited;
+import io.akkord.api.GraphId;
+import io.akkord.api.StandingGraphs;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** What is the same of waiting in every session: when a timer is due, and what people are told. */
+public final class WaitRules {
+
+    /** Signals that a graph keeps while no task takes them. */
+    public static final int MOST_UNTAKEN = 10_000;
+
+    private WaitRules() {}
+
+    /**
+     * When a wait that begins now is over at the latest; empty if it has no such time.
+     *
+     * @param runMillis when the graph was due, if it is a run of a schedule
+     */
+    public static Optional<Long> dueMillis(Awaited awaited, long nowMillis, long runMillis) {
+        if (awaited instanceof Awaited.Delay delay) {
+            return Optional.of(nowMillis + delay.length().toMillis());
+        }
+        if (awaited instanceof Awaited.Time time) {
+            return Optional.of(time.instant().toEpochMilli());
+        }
+        if (awaited instanceof Awaited.Signal signal) {
+            return signal.limit().map(limit -> nowMillis + limit.toMillis());
+        }
+        return awaited instanceof Awaited.RunTime ? Optional.of(runMillis) : Optional.empty();
+    }
+
+    /** What follows "waits", for people. */
+    public static String describe(Awaited awaited, Optional<Long> dueMillis) {
+        Optional<String> until = dueMillis.map(millis -> "until " + Instant.ofEpochMilli(millis));
+        if (awaited instanceof Awaited.Signal signal) {
+            return "for the signal \"" + signal.name() + "\""
+                    + until.map(text -> ", " + text).orElse("");
+        }
+        if (awaited instanceof Awaited.Result result) {
+            return "for " + named(result);
+        }
+        return until.orElse(awaited instanceof Awaited.Runs ? "for the times of its schedule" : "for a timer");
+    }
+
+    public static String named(Awaited.Result result) {
+        return "\"" + result.key() + "\" of graph " + result.graph();
+    }
+
+    /**
+     * Why a graph does not take a signal; empty if it does.
+     *
+     * @param types names of the value's class, and behind it of all that this extends
+     * @param taker what the task waits for that would get it now
+     * @param untaken signals that the graph keeps already
+     */
+    public static Optional<String> refusal(
+            boolean ended, List<String> types, Optional<Awaited.Signal> taker, int untaken) {
+        if (ended) {
+            return Optional.of("the graph has ended and takes no signal; submit another one");
+        }
+        if (taker.isEmpty() && untaken >= MOST_UNTAKEN) {
+            return Optional.of("the graph has " + untaken
+                    + " signals that no task has taken, and keeps no more; check their names, or send this one later");
+        }
+        return taker.filter(signal -> !types.contains(signal.type()))
+                .map(signal -> "the signal \"" + signal.name() + "\" is a " + types.get(0)
+                        + ", and the graph waits for a " + signal.type() + "; send one of that type");
+    }
+
+    /** What the reader of a result is told where there is no such graph. */
+    public static String unknown(GraphId graph) {
+        if (StandingGraphs.isScattered(graph.value())) {
+            return "the value " + graph
+                    + " was released, not used for a week, or scattered elsewhere; scatter it again";
+        }
+        return "there is no graph " + graph + "; " + (StandingGraphs.isPublished(graph.value()) ? "publish" : "submit")
+                + " it before what reads it";
+    }
+
+    /** What a graph is told that names itself. */
+    public static String itself(Awaited.Result result) {
+        return named(result) + " is of the very graph that waits for it; use the task itself as the input";
+    }
+}

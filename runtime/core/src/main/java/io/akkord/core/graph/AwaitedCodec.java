@@ -1,0 +1,81 @@
+package io.akkord.core.graph;
+
+import io.akkord.api.Awaited;
+import io.akkord.api.GraphId;
+import io.akkord.core.packed.PackedReader;
+import io.akkord.core.packed.PackedWriter;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+
+/** What a task waits for as bytes, which are its first literal: a tag, then the fields. Times are milliseconds, rounded up. */
+public final class AwaitedCodec {
+
+    private static final int DELAY = 0;
+    private static final int TIME = 1;
+    private static final int SIGNAL = 2;
+    private static final int RESULT = 3;
+    private static final int RUN_TIME = 4;
+    private static final int RUNS = 5;
+
+    private static final long ALMOST_A_MILLI = 999_999;
+
+    private AwaitedCodec() {}
+
+    public static byte[] encode(Awaited awaited) {
+        PackedWriter out = new PackedWriter();
+        if (awaited instanceof Awaited.Delay delay) {
+            out.oneByte(DELAY).unsigned(millis(delay.length()));
+        } else if (awaited instanceof Awaited.Time time) {
+            out.oneByte(TIME).signed(time.instant().plusNanos(ALMOST_A_MILLI).toEpochMilli());
+        } else if (awaited instanceof Awaited.Signal signal) {
+            out.oneByte(SIGNAL).text(signal.name()).text(signal.type());
+            signal.limit().ifPresent(limit -> out.unsigned(millis(limit)));
+        } else if (awaited instanceof Awaited.Result result) {
+            out.oneByte(RESULT).text(result.graph().value()).text(result.key()).text(result.type());
+        } else {
+            out.oneByte(awaited instanceof Awaited.RunTime ? RUN_TIME : RUNS);
+        }
+        return out.toBytes();
+    }
+
+    private static long millis(Duration length) {
+        return length.plusNanos(ALMOST_A_MILLI).toMillis();
+    }
+
+    /**
+     * What the task with this {@link LiteralBlock} waits for.
+     *
+     * @throws IllegalArgumentException if it says nothing of the kind
+     */
+    public static Awaited decode(byte[] literals) {
+        if (literals.length == 0) {
+            throw new IllegalArgumentException("a task waits, and does not say for what");
+        }
+        PackedReader in = new PackedReader(LiteralBlock.decode(literals).get(0).value());
+        int tag = in.oneByte();
+        return switch (tag) {
+            case DELAY -> new Awaited.Delay(Duration.ofMillis(in.unsigned()));
+            case TIME -> new Awaited.Time(Instant.ofEpochMilli(in.signed()));
+            case SIGNAL -> new Awaited.Signal(
+                    in.text(),
+                    in.text(),
+                    in.atEnd() ? Optional.empty() : Optional.of(Duration.ofMillis(in.unsigned())));
+            case RESULT -> new Awaited.Result(new GraphId(in.text()), in.text(), in.text());
+            case RUN_TIME -> new Awaited.RunTime();
+            case RUNS -> new Awaited.Runs();
+            default -> throw new IllegalArgumentException("a task waits for something unknown: " + tag);
+        };
+    }
+
+    /** What people know such a task by. */
+    static String noun(Awaited awaited) {
+        if (awaited instanceof Awaited.Signal) {
+            return "signal";
+        }
+        if (awaited instanceof Awaited.Result) {
+            return "shared";
+        }
+        return awaited instanceof Awaited.Runs ? "schedule" : "timer";
+    }
+}

@@ -1,0 +1,213 @@
+package io.akkord.core.supervisor.waits;
+
+import io.akkord.api.Awaited;
+import io.akkord.core.await.Given;
+import io.akkord.core.await.Waiters;
+import io.akkord.core.collection.IntList;
+import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.message.Failure;
+import io.akkord.core.supervisor.decision.Instruction;
+import io.akkord.core.supervisor.decision.Recorder;
+import io.akkord.core.supervisor.dispatch.Gate;
+import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.workers.TaskReports;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+
+/**
+ * Keeps tasks that wait for something outside of their graph from being dispatched, and records what comes for them. Then they run
+ * on a worker like all others, with what has come as a literal.
+ */
+public final class WaitGate implements Gate {
+
+    private final GraphView state;
+    private final Recorder recorder;
+    private final TaskReports reports;
+    private final Waiters waiters;
+    private final IntList beginning = new IntList();
+    private final BitSet over = new BitSet();
+    private final BitSet kept = new BitSet();
+    private final IntList opened = new IntList();
+
+    /** Whether any of the rows that were looked at waits: other graphs pay for no look at their tasks. */
+    private boolean any;
+
+    private int operationsSeen;
+    private int tasksSeen;
+    private int nextStored = Given.FIRST_STORED;
+
+    public WaitGate(GraphView state, Recorder recorder, TaskReports reports) {
+        this.state = state;
+        this.recorder = recorder;
+        this.reports = reports;
+        this.waiters = new Waiters(state.waits(), new Recording());
+    }
+
+    /** Begins the waits that can, and ends those whose time has come. */
+    public void advance(long wallMillis) {
+        lookAtNewTasks();
+        if (any) {
+            int[] tasks = Arrays.stream(beginning.drain())
+                    .filter(this::isToBegin)
+                    .sorted()
+                    .distinct()
+                    .toArray();
+            waiters.begin(tasks, wallMillis, state.life());
+            waiters.advance(wallMillis);
+        }
+    }
+
+    private void lookAtNewTasks() {
+        for (; operationsSeen < state.graph().operationCount(); operationsSeen++) {
+            any |= state.graph().operationAt(operationsSeen).kind() == OperationSpec.Kind.AWAIT;
+        }
+        for (int task = tasksSeen; any && task < state.tasks().count(); task++) {
+            if (guards(task)) {
+                beginning.add(task);
+            }
+        }
+        tasksSeen = state.tasks().count();
+    }
+
+    private boolean isToBegin(int task) {
+        return !isOver(task) && !state.tasks().isFinal(task) && state.tasks().openInputs(task) == 0;
+    }
+
+    /** A clock that is set back takes nothing back. */
+    private boolean isOver(int task) {
+        return over.get(task)
+                || state.tasks().attempt(task) > 0
+                || state.tasks().isRecorded(task);
+    }
+
+    /** The wall time of the next timer; {@link Long#MAX_VALUE} if there is none. */
+    public long nextDueMillis() {
+        return waiters.nextDueMillis();
+    }
+
+    /** Whether the graph has had this very signal. */
+    public boolean hasReceived(long id) {
+        return state.waits().hasReceived(id);
+    }
+
+    /** Takes a signal of these {@linkplain io.akkord.core.await.WaitRules#refusal types}, unless it has done so before; gives the refusal. */
+    public Optional<String> signal(GraphEvent.SignalReceived signal, List<String> types) {
+        if (hasReceived(signal.id())) {
+            return Optional.empty();
+        }
+        if (!state.isSubmitted()) {
+            return Optional.of("the graph has not arrived whole; signal it when its submission has returned");
+        }
+        if (!state.isEnded()) {
+            advance(signal.wallMillis());
+        }
+        Optional<String> refusal = waiters.refusal(state.isEnded(), signal.name(), types);
+        if (refusal.isEmpty()) {
+            recorder.record(signal);
+            waiters.deliver(signal.name());
+        }
+        return refusal;
+    }
+
+    /** A number under which a value may be stored. */
+    public int numberToStore() {
+        SortedMap<Integer, Integer> stored = state.waits().stored();
+        nextStored = Math.max(nextStored, stored.isEmpty() ? 0 : stored.lastKey() + 1);
+        return nextStored++;
+    }
+
+    /** Numbers of the stored values that the graph was given. */
+    public Set<Integer> stored() {
+        return state.waits().stored().keySet();
+    }
+
+    /** The answer to {@link Instruction.TakeResult}. */
+    public void taken(int task, Given value) {
+        if (waiters.waits(task)) {
+            recorder.record(new GraphEvent.ResultTaken(task, value));
+        }
+        waiters.end(task);
+    }
+
+    /** The other answer: there will be no such result. */
+    public void failed(int task, Failure failure) {
+        if (waiters.waits(task)) {
+            reports.unsatisfiable(task, failure);
+        }
+        waiters.end(task);
+    }
+
+    @Override
+    public boolean guards(int task) {
+        return any && state.waits().awaits(task);
+    }
+
+    @Override
+    public boolean lets(int task) {
+        kept.set(task, !isOver(task));
+        return isOver(task);
+    }
+
+    @Override
+    public int[] drainOpened() {
+        return opened.drain();
+    }
+
+    @Override
+    public Optional<String> waitsFor() {
+        return state.schedule().status().or(() -> waiters.status(state.graph()));
+    }
+
+    /** Before it is told of the first task nobody has said which became ready. */
+    @Override
+    public void appended(int first) {
+        tasksSeen = Math.min(tasksSeen, first);
+        lookAtNewTasks();
+    }
+
+    @Override
+    public void ready(int task) {
+        beginning.add(task);
+    }
+
+    @Override
+    public void revived(int task) {
+        beginning.add(task);
+    }
+
+    private final class Recording implements Waiters.Host {
+
+        @Override
+        public boolean wants(int task) {
+            return !state.isEnded() && !state.tasks().isFinal(task);
+        }
+
+        @Override
+        public void setTimers(int[] tasks, long[] dueMillis) {
+            recorder.record(new GraphEvent.TimersSet(tasks, dueMillis));
+        }
+
+        @Override
+        public void takeSignal(int task) {
+            recorder.record(new GraphEvent.SignalTaken(task));
+        }
+
+        @Override
+        public void ask(int task, Awaited.Result result) {
+            recorder.instruct(new Instruction.TakeResult(task, result));
+        }
+
+        @Override
+        public void release(int task) {
+            over.set(task);
+            if (kept.get(task)) {
+                opened.add(task);
+            }
+        }
+    }
+}

@@ -1,0 +1,293 @@
+package io.akkord.execution.inline;
+
+import io.akkord.api.AkkordException;
+import io.akkord.api.EffectToken;
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphRejectedException;
+import io.akkord.api.TaskCancelledException;
+import io.akkord.api.TaskFailedException;
+import io.akkord.core.graph.CallId;
+import io.akkord.core.graph.CompiledGraph;
+import io.akkord.core.graph.GraphSegment;
+import io.akkord.core.graph.growth.CallTable;
+import io.akkord.core.graph.growth.GrowingGraph;
+import io.akkord.core.graph.growth.NextSegment;
+import io.akkord.execution.call.BodySession;
+import io.akkord.execution.call.Unwinding;
+import io.akkord.execution.result.Kept;
+import io.akkord.execution.task.TaskBodies;
+import io.akkord.execution.task.TaskBody;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the tasks of an inline graph in the order of their numbers; what a body calls for goes first. A task that has to wait is laid
+ * aside, and so is what needs it. Used by one thread at a time.
+ */
+final class InlineRunner {
+
+    private static final int SHOWN_INPUTS = 20;
+
+    /** Calls within calls share one stack. */
+    private static final int DEEPEST_CALL = 200;
+
+    private final GraphId id;
+    private final InlineGraphs world;
+    private final InlineTasks tasks;
+    private final CompiledGraph graph;
+    private final GrowingGraph growth;
+    private final TaskBodies bodies;
+    private final InlineWaits waits;
+
+    /** Tasks that run, have ended or are laid aside. */
+    private final BitSet begun = new BitSet();
+
+    /** Those that are laid aside, by the input that they miss. */
+    private final Map<Integer, List<Integer>> behind = new HashMap<>();
+
+    /** Bodies that begin again when a call is answered, with that call. */
+    private final Map<Integer, Integer> unwound = new HashMap<>();
+
+    private final Set<Integer> revivedCalls = new HashSet<>();
+    private BooleanSupplier givenUp = () -> false;
+    private boolean failFast;
+    private boolean stopped;
+    private int depth;
+
+    InlineRunner(GraphId id, InlineGraphs world, InlineTasks tasks, InlineWaits waits) {
+        this.id = id;
+        this.world = world;
+        this.tasks = tasks;
+        this.graph = tasks.graph;
+        this.growth = tasks.growth;
+        this.bodies = world.newBodies();
+        this.waits = waits;
+    }
+
+    /** Whether it has ended early: what has not run by then never does. */
+    boolean isStopped() {
+        return stopped;
+    }
+
+    void stop() {
+        stopped = true;
+    }
+
+    /** From when this holds, no task and no try begins. */
+    void giveUpWhen(BooleanSupplier condition) {
+        givenUp = condition;
+    }
+
+    /** Adds what a client sent; gives the number of its first task. */
+    int add(GraphSegment segment, boolean failsFast) {
+        failFast = failsFast;
+        int first = graph.taskCount();
+        add(growth.sent(segment));
+        return first;
+    }
+
+    /** Runs all that can. */
+    void runRest() {
+        while (!stopped && begun.nextClearBit(0) < graph.taskCount()) {
+            runFrom(0);
+        }
+    }
+
+    void runFrom(int first) {
+        runFrom(first, task -> true);
+    }
+
+    private void runFrom(int first, IntPredicate wanted) {
+        for (int task = begun.nextClearBit(first);
+                task < graph.taskCount() && !stopped;
+                task = begun.nextClearBit(task + 1)) {
+            if (wanted.test(task)) {
+                begin(task);
+                stopped |= depth == 0 && ((failFast && tasks.firstFailure() != null) || givenUp.getAsBoolean());
+            }
+        }
+    }
+
+    /** A task that was laid aside is looked at again. */
+    void wake(int task) {
+        begun.set(task, tasks.hasEnded(task));
+    }
+
+    /** Ends a task that is laid aside. */
+    void cancel(int task) {
+        begun.set(task);
+        unwound.remove(task);
+        tasks.fail(
+                task,
+                new TaskCancelledException(
+                        "task " + graph.key(task) + " was cancelled; retry the future to have it run"),
+                true);
+        ended(task);
+    }
+
+    void retry(String name) {
+        for (int task : tasks.revive(name)) {
+            begun.clear(task);
+            revivedCalls.add(growth.calls().of(task));
+        }
+    }
+
+    private void add(NextSegment added) {
+        tasks.add(added);
+        bodies.define(added.segment().firstOperation(), added.segment().operationTable());
+    }
+
+    private void begin(int task) {
+        begun.set(task);
+        int missing = -1;
+        for (int place = graph.inputStart(task); place < graph.inputEnd(task); place++) {
+            int input = graph.input(place);
+            AkkordException inherited = tasks.failure(input);
+            if (inherited != null) {
+                tasks.fail(task, inherited, false);
+                ended(task);
+                return;
+            }
+            missing = tasks.hasEnded(input) ? missing : input;
+        }
+        if (missing >= 0) {
+            behind.computeIfAbsent(missing, input -> new ArrayList<>()).add(task);
+        } else if (waits.lets(task)) {
+            // A wait that is over at once has woken it.
+            begun.set(task);
+            attempt(task);
+        }
+    }
+
+    private void attempt(int task) {
+        TaskRunner.Outcome outcome = TaskRunner.run(
+                () -> run(task),
+                graph.options(task).retry(),
+                () -> unwound.containsKey(task) || givenUp.getAsBoolean(),
+                world.clock);
+        Throwable thrown = outcome.thrown();
+        if (unwound.containsKey(task)) {
+            return;
+        }
+        if (world.faults.losesAttempt(graph, task, tasks.restarts(task))) {
+            tasks.loseAttempt(task);
+            attempt(task);
+            return;
+        }
+        if (thrown == null) {
+            succeed(task, outcome.value());
+        } else {
+            int tries = tasks.restarts(task) + outcome.tries();
+            tasks.fail(
+                    task,
+                    new TaskFailedException(graph.key(task), InlineSession.NODE, tries, inputKeys(task), thrown),
+                    true);
+        }
+        ended(task);
+    }
+
+    private void succeed(int task, @Nullable Kept value) {
+        tasks.succeed(task, value);
+        if (growth.grows(task)) {
+            add(growth.grew(task, world.codec.encode(tasks.value(task))));
+        }
+    }
+
+    private void ended(int task) {
+        for (int place = graph.inputStart(task); place < graph.inputEnd(task); place++) {
+            tasks.close(graph.input(place));
+        }
+        if (!behind.isEmpty()) {
+            Objects.requireNonNullElse(behind.remove(task), List.<Integer>of()).forEach(this::wake);
+        }
+        int call = growth.calls().of(task);
+        if (call != CallTable.NONE
+                && tasks.isAnswered(call)
+                && unwound.remove(growth.calls().id(call).task(), call)) {
+            wake(growth.calls().id(call).task());
+        }
+    }
+
+    private Kept run(int task) throws Throwable {
+        TaskBody body = bodies.body(graph.operationRow(task));
+        @Nullable Object[] inputs = new Object[graph.inputCount(task)];
+        for (int i = 0; i < inputs.length; i++) {
+            inputs[i] = tasks.input(task, i, body.sharesInputs());
+        }
+        Object result = new BodySession(task, world.codec, this::answer, () -> world.session)
+                .run(() -> call(task, body, inputs));
+        if (body.grows()) {
+            growth.refusal(task, world.codec.encode(result)).ifPresent(refusal -> {
+                throw new GraphRejectedException("the tasks that were returned are refused: " + refusal);
+            });
+        }
+        Kept kept = body.sharesResult() ? Kept.shared(result) : Kept.returned(result, world.codec);
+        kept.digest(world.codec); // refuses what could not travel
+        return kept;
+    }
+
+    private @Nullable Object call(int task, TaskBody body, @Nullable Object[] inputs) throws Throwable {
+        if (!graph.options(task).effect()) {
+            return body.run(waits.literals(task), inputs);
+        }
+        try (EffectToken.Binding bound = new EffectToken(id.value(), task).bind()) {
+            return body.run(waits.literals(task), inputs);
+        }
+    }
+
+    /** Runs what a body calls for before anything else, unless an earlier try has called for it. */
+    private @Nullable Object answer(CallId called, byte[] segment) {
+        if (unwound.containsKey(called.task())) {
+            throw new Unwinding();
+        }
+        if (growth.calls().find(called) == CallTable.NONE) {
+            runCall(called, segment);
+        }
+        int call = growth.calls().find(called);
+        if (revivedCalls.remove(call)) {
+            runFrom(0, task -> growth.calls().of(task) == call);
+        }
+        if (tasks.isAnswered(call)) {
+            return tasks.answer(call);
+        }
+        if (graph.options(called.task()).impure()) {
+            throw new GraphRejectedException(
+                    "an inline session has no thread for a task that waits for a timer, a signal or another graph, and"
+                            + " this one cannot begin again later, as it is not pure; return the tasks by flatMap, or use Akkord.local()");
+        }
+        unwound.put(called.task(), call);
+        throw new Unwinding();
+    }
+
+    private void runCall(CallId called, byte[] segment) {
+        if (depth == DEEPEST_CALL) {
+            throw new GraphRejectedException("an inline session has one stack, for calls that are " + DEEPEST_CALL
+                    + " deep at most; return the tasks by flatMap instead of waiting for them, or use Akkord.local()");
+        }
+        int first = graph.taskCount();
+        try {
+            add(growth.called(called, segment));
+        } catch (IllegalArgumentException unfit) {
+            throw new GraphRejectedException(String.valueOf(unfit.getMessage()));
+        }
+        depth++;
+        runFrom(first);
+        depth--;
+    }
+
+    private List<String> inputKeys(int task) {
+        return IntStream.range(0, Math.min(SHOWN_INPUTS, graph.inputCount(task)))
+                .mapToObj(i -> graph.key(graph.inputAt(task, i)))
+                .toList();
+    }
+}

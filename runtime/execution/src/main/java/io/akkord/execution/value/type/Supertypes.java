@@ -1,0 +1,22 @@
+package io.akkord.execution.value.type;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The types of a value by name, for those who check it without having its class. */
+public final class Supertypes {
+
+    private Supertypes() {}
+
+    /** The name of the value's class, and behind it those of all that this extends. */
+    public static List<String> of(Object value) {
+        return from(value.getClass()).map(Class::getName).distinct().toList();
+    }
+
+    private static Stream<Class<?>> from(Class<?> type) {
+        Stream<Class<?>> direct =
+                Stream.concat(Stream.<Class<?>>ofNullable(type.getSuperclass()), Arrays.stream(type.getInterfaces()));
+        return Stream.concat(Stream.of(type), direct.flatMap(Supertypes::from));
+    }
+}
