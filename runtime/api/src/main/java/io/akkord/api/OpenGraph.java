@@ -21,6 +21,20 @@ public interface OpenGraph extends AutoCloseable {
         return values.stream().map(value -> submit(Task.call(operation, value))).toList();
     }
 
+    /**
+     * Makes an object that lives in this graph, and whose methods run on its workers.
+     *
+     * @param name unique in the graph; the keys {@code name@0}, {@code name@1} … are the object's
+     */
+    default <S> Stateful<S> stateful(String name, Operation0<S> constructor) {
+        return new Stateful<>(this, name, Task.call(constructor));
+    }
+
+    /** As {@link #stateful(String, Operation0)}, with a copy of this object as the first state. */
+    default <S> Stateful<S> statefulOf(String name, S first) {
+        return new Stateful<>(this, name, Task.literal(first));
+    }
+
     /** Says that nothing more will come; completes when every task has ended. */
     CompletionStage<GraphStatus> seal();
 

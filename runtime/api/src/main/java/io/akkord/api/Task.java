@@ -36,7 +36,11 @@ public final class Task<T> {
         /** One of the {@link Parts} that its only input gives; there is no operation. */
         PART,
         /** It takes no slot until something outside of its graph has happened: see {@link Awaited}. */
-        AWAIT
+        AWAIT,
+        /** A call of a {@link Stateful}, whose state is the first input. Its parts are the next state, the answer, and what was thrown. */
+        METHOD,
+        /** Gives the answer of a {@link #METHOD}, or throws what that threw; the operation only names it. */
+        ANSWER
     }
 
     /**
@@ -68,7 +72,7 @@ public final class Task<T> {
         this.options = options;
     }
 
-    private static <R> Task<R> of(Kind kind, Optional<Operation> operation, List<Task<?>> inputs) {
+    static <R> Task<R> of(Kind kind, Optional<Operation> operation, List<Task<?>> inputs) {
         return new Task<>(kind, operation, inputs, Optional.empty(), Optional.empty(), TaskOptions.DEFAULT);
     }
 

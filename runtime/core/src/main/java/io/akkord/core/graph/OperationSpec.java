@@ -70,7 +70,11 @@ public record OperationSpec(
         /** The result is the only input, which names a part. */
         PART,
         /** It is dispatched when something has happened that its first literal names: see {@link AwaitedCodec}. */
-        AWAIT
+        AWAIT,
+        /** As {@link #CALL}, and the result has three parts: the first argument afterwards, what was returned, and what was thrown. */
+        METHOD,
+        /** Gives or throws the last two parts of a {@link #METHOD}, which are its inputs. */
+        ANSWER
     }
 
     /** The operation of tasks that gather. */

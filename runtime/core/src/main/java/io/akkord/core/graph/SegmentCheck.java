@@ -106,7 +106,7 @@ public final class SegmentCheck {
         return switch (kind) {
             case CALL -> true;
             case FOLD, GATHER -> step == 0;
-            case FUSED, CONSTANT, GROW, PART, AWAIT -> false;
+            case FUSED, CONSTANT, GROW, PART, AWAIT, METHOD, ANSWER -> false;
         };
     }
 

@@ -47,6 +47,8 @@ public final class OperationEncoder implements ValueEncoder {
                     case CALL -> OperationSpec.Kind.CALL;
                     case FOLD -> OperationSpec.Kind.FOLD;
                     case GROW -> OperationSpec.Kind.GROW;
+                    case METHOD -> OperationSpec.Kind.METHOD;
+                    case ANSWER -> OperationSpec.Kind.ANSWER;
                     case GATHER, LITERAL, PART, AWAIT -> throw new IllegalArgumentException(kind + " has no operation");
                 };
         LambdaSource source = LambdaSource.of(operation);

@@ -67,4 +67,11 @@ class FutureExamplesTest {
         assertThat(DeepError.sum(akkord, rows)).isEqualTo("row-37 is no number: For input string: \"x\"");
         assertThat(DeepError.sum(akkord, rows.subList(0, 37))).isEqualTo("the sum is 37");
     }
+
+    @Test
+    void anAccountRefusesWhatIsNotCoveredAndBooksNothingTwice() {
+        List<Long> amounts = List.of(100L, -500L, -30L);
+        assertThat(Account.bookAll(akkord, "bank", amounts)).isEqualTo(70);
+        assertThat(Account.bookAll(akkord, "bank", amounts)).isEqualTo(70);
+    }
 }

@@ -43,6 +43,7 @@ final class OperationTable {
             case CALL -> rowOf(task, called);
             case FOLD -> rowOf(task, folded);
             case GROW -> rowOf(task, growing);
+            case METHOD, ANSWER -> intern(encoder.operation(task.operation().orElseThrow(), task.kind()));
             case GATHER -> rowOfGathering();
             case PART -> intern(OperationSpec.TAKING_PART);
             case AWAIT -> intern(OperationSpec.awaiting(task.awaited().orElseThrow()));

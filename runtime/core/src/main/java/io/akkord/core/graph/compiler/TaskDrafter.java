@@ -1,5 +1,6 @@
 package io.akkord.core.graph.compiler;
 
+import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Task;
 import io.akkord.api.TaskOptions;
 import io.akkord.core.graph.AwaitedCodec;
@@ -64,7 +65,19 @@ final class TaskDrafter implements TaskWalk.Visitor {
         for (int position = 0; position < inputs.size(); position++) {
             addArgument(inputs.get(position), operation, position);
         }
+        if (task.kind() == Task.Kind.METHOD) {
+            requireOwnObject(task);
+        }
         interner.draft(task, operation, arguments);
+    }
+
+    /** Another graph would make all calls of the object again, on an object of its own. */
+    private void requireOwnObject(Task<?> call) {
+        if (registry.number(arguments.get(0)) < 0) {
+            throw new GraphRejectedException(
+                    "the call " + call.key().orElse("")
+                            + " belongs to a stateful object of another graph; submit what reads it to that graph, or await the answer and pass the value");
+        }
     }
 
     /** Makes a task of a literal or a part that is asked for as a result. */

@@ -5,6 +5,7 @@ import io.akkord.api.GraphStatus;
 import io.akkord.core.await.ScheduleState;
 import io.akkord.core.await.WaitTable;
 import io.akkord.core.graph.CompiledGraph;
+import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.graph.growth.LateTasks;
 import io.akkord.core.graph.growth.NamedTask;
@@ -162,8 +163,11 @@ public interface GraphView {
         return tasks().worker(task) == worker && !tasks().has(task, TaskTable.DISPATCHED);
     }
 
-    /** While more tasks may come, results that the user gave a key stay with their workers: later tasks may read them. */
+    /**
+     * While more tasks may come, results that the user gave a key stay with their workers: later tasks may read them. Not so the
+     * states that a stateful object has had, which are durable.
+     */
     default boolean isKept(int task) {
-        return !isSealed() && graph().hasKey(task);
+        return !isSealed() && graph().hasKey(task) && graph().operation(task).kind() != OperationSpec.Kind.METHOD;
     }
 }
