@@ -33,11 +33,9 @@ import io.akkord.persistence.schema.CatalogueEventSchema;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -54,7 +52,7 @@ final class GraphCatalogue extends EventSourcedBehavior<CatalogueCommand, Catalo
 
     private static final String NAME = "catalogue";
     private static final Duration WAKE = Duration.ofSeconds(1);
-    private static final int SECONDS_BETWEEN_CALLS = 5;
+
     /** Closed graphs that are remembered if none is ever to be deleted. */
     private static final int CLOSED_KEPT = 1000;
 
@@ -80,13 +78,12 @@ final class GraphCatalogue extends EventSourcedBehavior<CatalogueCommand, Catalo
     private final CataloguePruning pruning;
     private final Leftovers leftovers;
     private final Watcher watcher;
-    private final Set<String> awake = new LinkedHashSet<>();
+    private final WakeCalls calls = new WakeCalls();
     private final List<CatalogueCommand.EnterGraph> entering = new ArrayList<>();
     /** Ends and deletions that are recorded with the next event, by the ids of their graphs. */
     private final Map<String, CatalogueEvent> gathered = new LinkedHashMap<>();
 
     private Optional<Damage> damage = Optional.empty();
-    private int rounds;
 
     /** Is told how the catalogue fares, on its thread. */
     interface Watcher {
@@ -163,6 +160,7 @@ final class GraphCatalogue extends EventSourcedBehavior<CatalogueCommand, Catalo
                 .onCommand(CatalogueCommand.LeaveGraph.class, this::onLeave)
                 .onCommand(CatalogueCommand.GraphAwake.class, this::onAwake)
                 .onCommand(CatalogueCommand.GraphAsleep.class, this::onAsleep)
+                .onCommand(CatalogueCommand.WakeLater.class, this::onLater)
                 .onCommand(CatalogueCommand.GraphGone.class, this::onGone)
                 .onCommand(CatalogueCommand.GraphStays.class, this::onStays)
                 .onCommand(CatalogueCommand.ListGraphs.class, this::onList)
@@ -194,11 +192,12 @@ final class GraphCatalogue extends EventSourcedBehavior<CatalogueCommand, Catalo
         if (damage.isPresent()) {
             return refuse(enter.replyTo());
         }
+        calls.awake(enter.graph());
         if (state.open().contains(enter.graph()) && !gathered.containsKey(enter.graph())) {
             tellEntered(enter);
             return Effect().none();
         }
-        awake.add(enter.graph());
+
         if (entering.isEmpty()) {
             context.getSelf().tell(new RecordEntries());
         }
@@ -286,12 +285,17 @@ final class GraphCatalogue extends EventSourcedBehavior<CatalogueCommand, Catalo
     }
 
     private Effect<CatalogueEvent, CatalogueState> onAwake(CatalogueState state, CatalogueCommand.GraphAwake answer) {
-        awake.add(answer.graph());
+        calls.awake(answer.graph());
         return Effect().none();
     }
 
     private Effect<CatalogueEvent, CatalogueState> onAsleep(CatalogueState state, CatalogueCommand.GraphAsleep asleep) {
-        awake.remove(asleep.graph());
+        calls.asleep(asleep.graph());
+        return Effect().none();
+    }
+
+    private Effect<CatalogueEvent, CatalogueState> onLater(CatalogueState state, CatalogueCommand.WakeLater later) {
+        calls.later(later.graph(), later.wallMillis());
         return Effect().none();
     }
 
@@ -309,11 +313,8 @@ final class GraphCatalogue extends EventSourcedBehavior<CatalogueCommand, Catalo
     }
 
     private void callAll(CatalogueState state) {
-        if (++rounds % SECONDS_BETWEEN_CALLS == 0) {
-            awake.clear();
-        }
-        for (String graph : state.open()) {
-            if (!awake.contains(graph) && !leftovers.isWaiting(graph)) {
+        for (String graph : calls.due(state.open(), System.currentTimeMillis())) {
+            if (!leftovers.isWaiting(graph)) {
                 Supervisors.get(context.getSystem()).tell(graph, new GraphCommand.WakeGraph(context.getSelf()));
             }
         }

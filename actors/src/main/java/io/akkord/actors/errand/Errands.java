@@ -3,6 +3,7 @@ package io.akkord.actors.errand;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
+import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.Awaited;
@@ -18,6 +19,7 @@ import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.status.TaskResult;
 import io.akkord.persistence.checkpoint.GivenValues;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -32,6 +34,7 @@ public final class Errands {
     private final SupervisorPort supervisor;
     private final GivenValues values;
     private final SignalIntake signals;
+    private long lastNanos = AwakeClock.nanoTime();
     private final List<ActorRef<Object>> taking = new ArrayList<>();
 
     public Errands(ActorContext<?> context, GraphScheduler scheduler, SupervisorPort supervisor, GivenValues values) {
@@ -58,7 +61,13 @@ public final class Errands {
         } else {
             return false;
         }
+        lastNanos = AwakeClock.nanoTime();
         return true;
+    }
+
+    /** Whether no command has come for so long, and no signal is on its way. */
+    public boolean isQuietFor(Duration time) {
+        return AwakeClock.isOver(time, lastNanos) && !signals.isStoring();
     }
 
     private Optional<String> schedule(GraphCommand.SetSchedule set) {

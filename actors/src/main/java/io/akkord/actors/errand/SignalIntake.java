@@ -111,4 +111,8 @@ final class SignalIntake {
     void eachSecond() {
         parts.dropAbandoned();
     }
+
+    boolean isStoring() {
+        return !storing.isEmpty();
+    }
 }

@@ -15,8 +15,11 @@ public sealed interface CatalogueCommand {
     /** From a supervisor that was woken. */
     record GraphAwake(String graph) implements CatalogueCommand {}
 
-    /** From a supervisor that ends before its graph does: wake it. */
+    /** From a supervisor that ends before its graph does, or whose graph is passivated no more: wake it. */
     record GraphAsleep(String graph) implements CatalogueCommand {}
+
+    /** From the supervisor of a passivated graph: it need not be woken before this wall time. */
+    record WakeLater(String graph, long wallMillis) implements CatalogueCommand {}
 
     /** From a supervisor that was told to delete its graph: nothing of it is left. */
     record GraphGone(String graph) implements CatalogueCommand {}

@@ -14,6 +14,7 @@ import io.akkord.core.space.SpaceLevel;
 import io.akkord.core.supervisor.GraphScheduler;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -33,6 +34,7 @@ final class CatalogueEntry {
     private final Lines lines;
     private final List<ActorRef<ClientReply>> waiting = new ArrayList<>();
     private boolean entered;
+    private boolean woken;
     private int seconds;
     private boolean left;
     private long usedMillis;
@@ -90,8 +92,25 @@ final class CatalogueEntry {
 
     /** The catalogue believes the graph to be open. */
     void woken(ActorRef<CatalogueCommand> by) {
-        by.tell(new CatalogueCommand.GraphAwake(id.value()));
+        by.tell(later().orElse(new CatalogueCommand.GraphAwake(id.value())));
+        woken = true;
         left = false;
+    }
+
+    /** Has the catalogue wake the graph, a passivated one when it is due. One of which only parts are here is its client's care. */
+    void haveWoken() {
+        if (scheduler.isSubmitted() && !scheduler.isEnded() && !id.isTransient()) {
+            catalogue.tell(later().orElse(new CatalogueCommand.GraphAsleep(id.value())));
+        }
+    }
+
+    private Optional<CatalogueCommand> later() {
+        return scheduler.passivation().wakeMillis().map(millis -> new CatalogueCommand.WakeLater(id.value(), millis));
+    }
+
+    /** Whether the catalogue is known to have the graph. */
+    boolean isEntered() {
+        return entered || woken;
     }
 
     /**

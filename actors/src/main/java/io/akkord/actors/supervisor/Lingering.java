@@ -41,4 +41,9 @@ public final class Lingering {
     Duration longest() {
         return longest;
     }
+
+    /** How long no client has wanted a graph before it may be passivated: longer than those who wait take to ask again. */
+    Duration untilPassivation() {
+        return longest().dividedBy(4);
+    }
 }

@@ -59,7 +59,7 @@ final class SupervisorShell {
     private final JournalCutting cutting;
     private final Expiry expiry;
     private final Errands errands;
-    private boolean resting;
+    private final Dormancy dormancy;
     private boolean outlived;
     private boolean decideAsked;
     private boolean decidePostponed;
@@ -105,6 +105,7 @@ final class SupervisorShell {
                 new GivenValues(checkpoints, id));
         this.expiry =
                 new Expiry(timers, environment.lingering(), () -> id.isTransient() && !results.haveGivenOutputs());
+        this.dormancy = new Dormancy(id, scheduler, environment.leftovers());
         this.supply = new InputSupply(context, scheduler, inline, links);
         this.workers = new WorkerNews(context, environment, id, scheduler);
         this.knownDead = new KnownDead(scheduler, 30 * TICKS_A_SECOND);
@@ -124,16 +125,10 @@ final class SupervisorShell {
         scheduler.endLost(epoch, events);
     }
 
-    /** Begins this life, unless the graph is an ended program's and nobody wants it yet: then it only answers questions. */
+    /** Begins this life, unless the supervisor is {@linkplain Dormancy dormant}. */
     void start() {
         timers.startTimerWithFixedDelay(new SupervisorMessage.Tick(), TICK);
-        if (scheduler.isBegun()
-                && !scheduler.isEnded()
-                && environment.leftovers().isWaiting(id.value())) {
-            resting = true;
-            scheduler.pauseDispatch("a program that has ended left it unfinished; it goes on when it is submitted again"
-                    + " under its name, or when somebody attaches to it and asks for a result");
-        } else {
+        if (!dormancy.begins()) {
             begin();
         }
     }
@@ -148,38 +143,20 @@ final class SupervisorShell {
         askDecide();
     }
 
-    private void rise() {
-        resting = false;
-        environment.leftovers().want(id.value());
-        scheduler.pauseDispatch("");
-        begin();
-    }
-
-    /** Who only looks, or belongs to the actor itself, wants nothing of the graph. */
-    private static boolean wantsGraph(GraphCommand command) {
-        return !(command instanceof GraphCommand.Local
-                || command instanceof GraphCommand.GetStatus
-                || command instanceof GraphCommand.GetOutputs
-                || command instanceof GraphCommand.GetTasks
-                || command instanceof GraphCommand.ExplainTask
-                || command instanceof GraphCommand.PruneGraph);
-    }
-
-    /**
-     * It ends before its graph: the catalogue, which wakes it elsewhere, need not find out. A graph of which only parts are
-     * here is not in the catalogue; its client goes on with it.
-     */
+    /** If it ends before its graph, the catalogue, which wakes it elsewhere, need not find out. */
     void stop() {
-        if (scheduler.isSubmitted() && !scheduler.isEnded() && !id.isTransient()) {
-            environment.catalogue().tell(new CatalogueCommand.GraphAsleep(id.value()));
-        }
+        entry.haveWoken();
         workers.stop();
     }
 
     /** Tells the core what has arrived. */
     Outcome onMessage(GraphCommand command) {
-        if (resting && wantsGraph(command)) {
-            rise();
+        if (dormancy.hasPassivated()) {
+            return Outcome.OUTLIVED;
+        }
+        if (dormancy.endsWith(command)) {
+            begin();
+            entry.haveWoken();
         }
         if (command instanceof SupervisorMessage.Decide) {
             decideAsked = false;
@@ -285,7 +262,7 @@ final class SupervisorShell {
 
     private void onTick() {
         ticks++;
-        if (resting) {
+        if (dormancy.isDormant()) {
             expireIfIdle();
             return;
         }
@@ -300,7 +277,9 @@ final class SupervisorShell {
             scheduler.pauseDispatch(space.isAtLeast(SpaceLevel.NO_DISPATCH) ? space.pause() : "");
             eachSecond();
         }
-        if (decidePostponed || workers.isThereNews() || scheduler.nextDueMillis() <= System.currentTimeMillis()) {
+        if (decidePostponed
+                || workers.isThereNews()
+                || scheduler.waits().nextDueMillis() <= System.currentTimeMillis()) {
             askDecide();
         }
     }
@@ -321,7 +300,7 @@ final class SupervisorShell {
 
     /** There is nothing to do for it, and the next question starts it anew from its journal. */
     private void expireIfIdle() {
-        if (expiry.isDue(requests.nanosSinceAsked())) {
+        if (expiry.isDue(requests.nanosSinceAsked()) || dormancy.hasLingered(requests.nanosSinceAsked())) {
             context.getSelf().tell(new SupervisorMessage.Expire());
         }
     }
@@ -329,6 +308,10 @@ final class SupervisorShell {
     /** Decides on everything that has arrived. */
     Decision decide() {
         workers.tell();
+        Duration quiet = environment.lingering().untilPassivation();
+        if (entry.isEntered() && requests.nanosSinceSeen() > quiet.toNanos() && errands.isQuietFor(quiet)) {
+            scheduler.passivation().propose(quiet.toMillis());
+        }
         if (scheduler.isSubmitted() && !scheduler.isEnded()) {
             knownDead.giveUp(ticks);
         }
@@ -382,6 +365,9 @@ final class SupervisorShell {
             errands.end();
         }
         requests.recorded(news);
+        if (dormancy.hasPassivated()) {
+            context.getSelf().tell(new SupervisorMessage.Expire());
+        }
         if (ended) {
             requests.publish();
         }

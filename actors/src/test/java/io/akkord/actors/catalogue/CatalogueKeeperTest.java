@@ -272,6 +272,7 @@ class CatalogueKeeperTest {
                 new CatalogueCommand.EnterGraph("a", client.ref()),
                 new CatalogueCommand.GraphAwake("a"),
                 new CatalogueCommand.GraphAsleep("a"),
+                new CatalogueCommand.WakeLater("a", 1),
                 new CatalogueCommand.GraphGone("a"),
                 new CatalogueCommand.GraphStays("a"),
                 new CatalogueCommand.LeaveGraph("a", "COMPLETED", 1, client.ref()),

@@ -244,6 +244,7 @@ public final class RemoteMessages {
                 new CatalogueCommand.LeaveGraph("g-1", "COMPLETED", 1, supervisor),
                 new CatalogueCommand.GraphAwake("g-1"),
                 new CatalogueCommand.GraphAsleep("g-1"),
+                new CatalogueCommand.WakeLater("g-1", 1_767_225_600_000L),
                 new CatalogueCommand.GraphGone("g-1"),
                 new CatalogueCommand.GraphStays("g-1"),
                 new CatalogueCommand.ListGraphs(supervisor));

@@ -176,6 +176,34 @@ class SupervisorLifeTest {
     }
 
     @Test
+    void aGraphThatOnlyWaitsHasNoLifeUntilItsSignalComes() {
+        ActorRef<GraphCommand> first = supervisor("passive", LONG, Duration.ofSeconds(4));
+        first.tell(Submission.of(Map.of("result", Task.awaiting("go", Object.class)))
+                .closing(false, client.ref()));
+        enter();
+        answer(ClientReply.Accepted.class);
+        awaitEnd(first);
+        catalogue.fishForMessage(
+                PATIENCE,
+                told -> told instanceof CatalogueCommand.WakeLater
+                        ? FishingOutcomes.complete()
+                        : FishingOutcomes.continueAndIgnore());
+
+        ActorRef<GraphCommand> second = supervisor("passive", LONG, LONG);
+        second.tell(new GraphCommand.WakeGraph(catalogue.ref()));
+        second.tell(new GraphCommand.GetStatus(client.ref()));
+        second.tell(
+                new GraphCommand.SendSignal(1, "go", List.of("java.lang.Object"), 1, 0, new byte[] {1}, client.ref()));
+
+        GraphStatus passive = answer(ClientReply.Status.class).status();
+        assertThat(passive.epoch()).isEqualTo(1);
+        assertThat(passive.message().orElseThrow()).contains("waits for the signal");
+        assertThat(answer(ClientReply.Accepted.class).status().epoch()).isEqualTo(2);
+        catalogue.expectMessageClass(CatalogueCommand.WakeLater.class, PATIENCE);
+        catalogue.expectMessageClass(CatalogueCommand.GraphAsleep.class, PATIENCE);
+    }
+
+    @Test
     void aSubmissionIsAcceptedOnceTheCatalogueHasIt() {
         ActorRef<GraphCommand> supervisor = supervisor("entered", LONG, LONG);
         submit(supervisor, one(), false);
@@ -389,7 +417,7 @@ class SupervisorLifeTest {
         all.addAll(List.of(
                 new SupervisorMessage.Decide(),
                 new SupervisorMessage.Tick(),
-                new SupervisorMessage.WorkersChanged(),
+                new SupervisorMessage.WorkersChanged(), new SupervisorMessage.ErrandDone(() -> {}),
                 new SupervisorMessage.CatalogueAnswered(new CatalogueReply.Entered("g")),
                 new SupervisorMessage.LocalFrame("w", 1, 2, 1, new Payload.Whole("x"), 0),
                 new SupervisorMessage.ResultRead(new InlineResults.Values(Map.of()), client.ref()),

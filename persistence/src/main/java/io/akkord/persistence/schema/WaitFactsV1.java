@@ -11,6 +11,12 @@ final class WaitFactsV1 {
     private WaitFactsV1() {}
 
     static void addTo(SchemaTable<GraphEvent> all) {
+        all.writes(
+                1,
+                GraphEvent.GraphPassivated.class,
+                GraphPassivated.class,
+                GraphPassivated::of,
+                GraphPassivated::event);
         all.writes(1, GraphEvent.TimersSet.class, TimersSet.class, TimersSet::of, TimersSet::event);
         all.writes(1, GraphEvent.SignalReceived.class, SignalReceived.class, SignalReceived::of, SignalReceived::event);
         all.writes(1, GraphEvent.SignalTaken.class, SignalTaken.class, SignalTaken::of, SignalTaken::event);
@@ -94,6 +100,16 @@ final class WaitFactsV1 {
 
         GraphEvent.RunSubmitted event() {
             return new GraphEvent.RunSubmitted(refusal);
+        }
+    }
+
+    record GraphPassivated(long untilMillis, String waitsFor) {
+        static GraphPassivated of(GraphEvent.GraphPassivated e) {
+            return new GraphPassivated(e.untilMillis(), e.waitsFor());
+        }
+
+        GraphEvent.GraphPassivated event() {
+            return new GraphEvent.GraphPassivated(untilMillis, waitsFor);
         }
     }
 }

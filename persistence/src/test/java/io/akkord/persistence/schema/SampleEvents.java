@@ -66,6 +66,7 @@ public final class SampleEvents {
                 new GraphEvent.SignalReceived(
                         Long.MIN_VALUE, "approved", Given.of(new byte[] {1, -1}), 1_767_225_600_789L),
                 new GraphEvent.SignalTaken(9),
+                new GraphEvent.GraphPassivated(Long.MAX_VALUE, "task a waits"),
                 new GraphEvent.ResultTaken(4, Given.inStore(Given.FIRST_STORED + 1, -7)),
                 new GraphEvent.ScheduleSet(
                         Schedule.every("0 3 * * MON").in(ZoneId.of("Europe/Berlin")),

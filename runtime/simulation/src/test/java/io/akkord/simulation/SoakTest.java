@@ -29,6 +29,7 @@ class SoakTest {
     private static final Set<Class<?>> NOT_SIMULATED = Set.of(
             GraphEvent.GraphPruned.class,
             GraphEvent.EventsLost.class,
+            GraphEvent.GraphPassivated.class,
             GraphEvent.TimersSet.class,
             GraphEvent.SignalReceived.class,
             GraphEvent.SignalTaken.class,

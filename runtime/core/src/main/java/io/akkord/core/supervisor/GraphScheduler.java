@@ -23,6 +23,7 @@ import io.akkord.core.supervisor.status.ResultQueries;
 import io.akkord.core.supervisor.status.StallReason;
 import io.akkord.core.supervisor.status.TaskProgress;
 import io.akkord.core.supervisor.status.UninterruptibleBodies;
+import io.akkord.core.supervisor.waits.Passivation;
 import io.akkord.core.supervisor.waits.ScheduleRuns;
 import io.akkord.core.supervisor.waits.WaitGate;
 import io.akkord.core.supervisor.workers.Adoption;
@@ -74,6 +75,7 @@ public final class GraphScheduler {
     private final FutureChanges futures;
     private final WaitGate waits;
     private final ScheduleRuns runs;
+    private final Passivation passivation;
     private final List<WorkerDeath> deaths = new ArrayList<>();
     private List<WorkerInfo> present = List.of();
     private @Nullable Cancellation cancellation;
@@ -99,6 +101,7 @@ public final class GraphScheduler {
         this.changedCode = new ChangedCode(state, sessions, recorder);
         this.waits = new WaitGate(state, recorder, reports);
         this.runs = new ScheduleRuns(state, recorder);
+        this.passivation = new Passivation(state, recorder, arrivals, waits);
         this.dispatcher = new Dispatcher(
                 state, sessions, recorder, reports, stealing, changedCode, links, List.of(waits), settings);
         this.speculation = new Speculation(state, sessions, dispatcher);
@@ -311,6 +314,7 @@ public final class GraphScheduler {
             speculation.copyStragglers(nowNanos);
         }
         ending.settle();
+        passivation.advance(wallMillis);
     }
 
     /** Cancels and retries single tasks. */
@@ -328,11 +332,9 @@ public final class GraphScheduler {
         return runs;
     }
 
-    /** The wall time at which there is something to decide although nothing has arrived; {@link Long#MAX_VALUE} for never. */
-    public long nextDueMillis() {
-        return state.isEnded()
-                ? Long.MAX_VALUE
-                : Math.min(waits.nextDueMillis(), state.schedule().nextDueMillis());
+    /** Lets a graph that only waits do without a supervisor. */
+    public Passivation passivation() {
+        return passivation;
     }
 
     /** Where single tasks stand. */
@@ -417,6 +419,9 @@ public final class GraphScheduler {
     private Optional<String> hindrance() {
         if (state.isEnded()) {
             return Optional.empty();
+        }
+        if (pause.isEmpty() && state.passivation().isPresent()) {
+            return state.passivation().map(GraphEvent.GraphPassivated::waitsFor);
         }
         return pause.isEmpty()
                 ? stallReason

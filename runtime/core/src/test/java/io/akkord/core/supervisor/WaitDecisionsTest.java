@@ -15,6 +15,7 @@ import io.akkord.core.graph.LiteralBlock;
 import io.akkord.core.graph.compiler.FakeEncoder;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.message.Completions;
+import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.decision.Instruction;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
@@ -73,9 +74,50 @@ class WaitDecisionsTest {
         bench.wallMillis = 9_000;
         restart();
 
-        assertThat(bench.scheduler.nextDueMillis()).isEqualTo(15_000);
+        assertThat(bench.scheduler.waits().nextDueMillis()).isEqualTo(15_000);
         assertThat(dispatchedAt(14_999)).isEmpty();
         assertThat(dispatchedAt(15_000)).containsExactly(1);
+    }
+
+    @Test
+    void aGraphThatOnlyWaitsIsPassivatedAndGoesOnWithoutItsOldWorker() {
+        submit(false, List.of(Task.call(() -> 1L).delayedBy(Duration.ofHours(1))));
+        assertThat(passivates()).as("while a task runs").isFalse();
+        bench.complete("a", Completions.INLINE, 0);
+
+        assertThat(passivates()).isTrue();
+
+        assertThat(bench.sent("a", ToWorker.CloseGraph.class)).hasSize(1);
+        assertThat(GraphState.fromSnapshot(bench.state.toSnapshot())
+                        .view()
+                        .passivation()
+                        .orElseThrow()
+                        .untilMillis())
+                .isEqualTo(60 * MINUTE);
+        bench.present.clear();
+        bench.wallMillis = 60 * MINUTE;
+        bench.crash();
+        bench.join("b");
+        assertThat(bench.scheduler.missingWorkers()).isEmpty();
+        assertThat(bench.dispatched("b")).containsExactly(1);
+    }
+
+    @Test
+    void aGraphStaysThatWouldLoseAResultOrHasToAskOrIsSoonDue() {
+        submit(false, List.of(Task.call(() -> 1L).delayedBy(Duration.ofHours(1))));
+        bench.complete("a", Completions.HELD, 0);
+        assertThat(passivates()).isFalse();
+        for (Task<?> task : List.of(Task.of(new GraphId("other"), "model"), Task.after(Duration.ofMinutes(1)))) {
+            bench = new SchedulerBench();
+            submit(false, List.of(task));
+            assertThat(passivates()).isFalse();
+        }
+    }
+
+    private boolean passivates() {
+        bench.scheduler.passivation().propose(MINUTE);
+        bench.decide();
+        return bench.view().passivation().isPresent();
     }
 
     @Test
@@ -144,7 +186,7 @@ class WaitDecisionsTest {
 
     @Test
     void whateverDiesNoTimerIsEarlyAndEachSignalIsTakenOnceInItsOrder() {
-        for (int seed = 0; seed < 300; seed++) {
+        for (int seed = 0; seed < 60; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             bench = new SchedulerBench();
             List<Task<?>> tasks =

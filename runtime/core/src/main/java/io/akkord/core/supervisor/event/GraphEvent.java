@@ -207,6 +207,14 @@ public sealed interface GraphEvent {
      */
     record RunSubmitted(String refusal) implements GraphEvent {}
 
+    /**
+     * The graph only waits, and has neither a supervisor nor anything at workers until its next epoch.
+     *
+     * @param untilMillis when it has to go on by itself; {@link Long#MAX_VALUE} for never
+     * @param waitsFor for people
+     */
+    record GraphPassivated(long untilMillis, String waitsFor) implements GraphEvent {}
+
     /** A client asked for the end. */
     record GraphCancelled(String reason, long wallMillis) implements GraphEvent {}
 

@@ -30,6 +30,7 @@ final class EventAppliers {
 
         on(GraphEvent.EpochStarted.class, lifecycle::started);
         on(GraphEvent.EventsLost.class, lifecycle::lostEvents);
+        on(GraphEvent.GraphPassivated.class, lifecycle::passivated);
         on(GraphEvent.GraphCancelled.class, lifecycle::cancelled);
         on(GraphEvent.GraphCompleted.class, lifecycle::ended);
         on(GraphEvent.GraphPruned.class, lifecycle::pruned);

@@ -9,6 +9,7 @@ import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.graph.growth.GrowingGraph;
 import io.akkord.core.graph.growth.LateTasks;
 import io.akkord.core.graph.growth.NamedTask;
+import io.akkord.core.supervisor.event.GraphEvent;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -56,6 +57,7 @@ final class GraphTruth implements GraphView {
 
     GraphStatus.@Nullable State outcome;
     String message = "";
+    Optional<GraphEvent.GraphPassivated> passivation = Optional.empty();
     long submittedMillis;
     long endedMillis;
 
@@ -165,6 +167,11 @@ final class GraphTruth implements GraphView {
     @Override
     public ScheduleState schedule() {
         return schedule;
+    }
+
+    @Override
+    public Optional<GraphEvent.GraphPassivated> passivation() {
+        return passivation;
     }
 
     @Override

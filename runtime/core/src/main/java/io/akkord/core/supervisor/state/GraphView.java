@@ -9,6 +9,7 @@ import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.graph.growth.LateTasks;
 import io.akkord.core.graph.growth.NamedTask;
+import io.akkord.core.supervisor.event.GraphEvent;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +73,9 @@ public interface GraphView {
 
     /** Its times and runs, if the graph is a schedule. */
     ScheduleState schedule();
+
+    /** Empty unless the graph is passivated now. */
+    Optional<GraphEvent.GraphPassivated> passivation();
 
     /** Number of the last event. */
     long eventNumber();

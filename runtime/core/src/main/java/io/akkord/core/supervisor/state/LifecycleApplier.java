@@ -1,6 +1,7 @@
 package io.akkord.core.supervisor.state;
 
 import io.akkord.core.supervisor.event.GraphEvent;
+import java.util.Optional;
 
 /** Applies what happens to the graph as a whole: lives of its supervisor, its end, and that it is given up. */
 final class LifecycleApplier {
@@ -15,6 +16,11 @@ final class LifecycleApplier {
     void started(GraphEvent.EpochStarted started) {
         truth.epoch = started.epoch();
         truth.workers.giveUpAll();
+        truth.passivation = Optional.empty();
+    }
+
+    void passivated(GraphEvent.GraphPassivated passivated) {
+        truth.passivation = Optional.of(passivated);
     }
 
     void lostEvents(GraphEvent.EventsLost lost) {

@@ -2,7 +2,9 @@ package io.akkord.core.supervisor.state;
 
 import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
+import io.akkord.core.supervisor.event.GraphEvent;
 import java.util.List;
+import java.util.Optional;
 
 /** What snapshots of versions from 4 on have behind what those of version 3 have. */
 final class SnapshotTail {
@@ -10,7 +12,7 @@ final class SnapshotTail {
     private SnapshotTail() {}
 
     static boolean needsVersion8(GraphTruth truth) {
-        return !truth.waits.isEmpty() || truth.schedule.isSet();
+        return !truth.waits.isEmpty() || truth.schedule.isSet() || truth.passivation.isPresent();
     }
 
     static void write(PackedWriter out, GraphTruth truth, int version) {
@@ -37,6 +39,8 @@ final class SnapshotTail {
         if (version >= 8) {
             truth.waits.writeTo(out);
             truth.schedule.writeTo(out);
+            out.oneByte(truth.passivation.isPresent() ? 1 : 0);
+            truth.passivation.ifPresent(event -> out.signed(event.untilMillis()).text(event.waitsFor()));
         }
     }
 
@@ -81,6 +85,9 @@ final class SnapshotTail {
         if (version >= 8) {
             truth.waits.readFrom(in);
             truth.schedule.readFrom(in);
+            if (in.oneByte() == 1) {
+                truth.passivation = Optional.of(new GraphEvent.GraphPassivated(in.signed(), in.text()));
+            }
         }
     }
 

@@ -85,9 +85,16 @@ public final class WaitGate implements Gate {
                 || state.tasks().isRecorded(task);
     }
 
-    /** The wall time of the next timer; {@link Long#MAX_VALUE} if there is none. */
+    /** The wall time at which there is something to decide although nothing has arrived; {@link Long#MAX_VALUE} for never. */
     public long nextDueMillis() {
-        return waiters.nextDueMillis();
+        return state.isEnded()
+                ? Long.MAX_VALUE
+                : Math.min(waiters.nextDueMillis(), state.schedule().nextDueMillis());
+    }
+
+    /** Whether a task waits for what comes without asking: a time, or a signal. */
+    boolean waitsIdly(int task) {
+        return waiters.waits(task) && !(state.waits().awaited(task) instanceof Awaited.Result);
     }
 
     /** Whether the graph has had this very signal. */

@@ -1,0 +1,86 @@
+package io.akkord.core.supervisor.waits;
+
+import io.akkord.core.supervisor.decision.Recorder;
+import io.akkord.core.supervisor.decision.TasksByWorker;
+import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.state.TaskTable;
+import io.akkord.core.supervisor.workers.WorkerArrivals;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Decides that a graph which only waits gives up its supervisor and its place at workers: then it costs nothing but its journal. */
+public final class Passivation {
+
+    /** A graph goes on so long before it is due, to have found its workers by then. */
+    private static final long LEAD_MILLIS = 2_000;
+
+    private final GraphView state;
+    private final Recorder recorder;
+    private final WorkerArrivals arrivals;
+    private final WaitGate waits;
+    private long leastMillis = -1;
+
+    /** The event behind which the tasks were looked at last. */
+    private long lookedAt;
+
+    public Passivation(GraphView state, Recorder recorder, WorkerArrivals arrivals, WaitGate waits) {
+        this.state = state;
+        this.recorder = recorder;
+        this.arrivals = arrivals;
+        this.waits = waits;
+    }
+
+    /** The next decision passivates the graph, if it has nothing to do for at least so long. */
+    public void propose(long millis) {
+        leastMillis = millis;
+    }
+
+    /** The last step of a decision; if that passivates the graph, it is the last of this life. */
+    public void advance(long wallMillis) {
+        boolean isWorthIt = leastMillis >= 0 && waits.nextDueMillis() > wallMillis + leastMillis + LEAD_MILLIS;
+        leastMillis = -1;
+        if (isWorthIt && lookedAt != state.eventNumber() && isNothingUnderWay()) {
+            lookedAt = state.eventNumber();
+            waits.waitsFor().filter(any -> onlyWaits()).ifPresent(this::passivate);
+        }
+    }
+
+    private boolean isNothingUnderWay() {
+        return IntStream.range(0, state.workers().count())
+                .allMatch(worker -> state.workers().inFlight(worker) == 0);
+    }
+
+    private boolean onlyWaits() {
+        return state.isSealed()
+                && !state.isEnded()
+                && state.schedule().submitting().isEmpty()
+                && IntStream.range(0, state.tasks().count()).allMatch(this::isAtRest);
+    }
+
+    private boolean isAtRest(int task) {
+        TaskTable tasks = state.tasks();
+        return !tasks.has(task, TaskTable.DISPATCHED | TaskTable.QUEUED)
+                && tasks.place(task) != TaskTable.PLACE_HELD
+                && (tasks.isFinal(task) || tasks.openInputs(task) > 0 || waits.waitsIdly(task));
+    }
+
+    /** What workers hold is durable; given up now, nobody waits for them in the next life. */
+    private void passivate(String waitsFor) {
+        TasksByWorker held = new TasksByWorker();
+        IntStream.range(0, state.tasks().count())
+                .filter(task -> state.tasks().worker(task) != TaskTable.NO_WORKER)
+                .forEach(task -> held.add(state.tasks().worker(task), task));
+        held.drain(
+                worker -> true,
+                (worker, results) -> recorder.record(new GraphEvent.ResultsMissing(worker, results, new int[0])));
+        recorder.record(new GraphEvent.GraphPassivated(waits.nextDueMillis(), waitsFor));
+        arrivals.closeGraph(List.of());
+    }
+
+    /** When a passivated graph has to be woken; empty if it is not passivated. */
+    public Optional<Long> wakeMillis() {
+        return state.passivation().map(passivated -> passivated.untilMillis() - LEAD_MILLIS);
+    }
+}
