@@ -2,6 +2,7 @@ package io.akkord;
 
 import akka.actor.typed.ActorSystem;
 import com.typesafe.config.ConfigFactory;
+import io.akkord.api.CurrentSession;
 import io.akkord.api.Session;
 import io.akkord.cluster.node.AkkordExtension;
 import io.akkord.cluster.node.AkkordNode;
@@ -46,12 +47,12 @@ public final class Akkord {
      * One JVM that is the whole cluster, with its journal in {@code ./.akkord}. Graphs that an earlier process left
      * unfinished there wait until they are asked for.
      * A program that forgets to close the session still ends with its main method. Other nodes
-     * and clients can reach it only if {@code akkord.port} is set.
+     * and clients can reach it only if {@code akkord.port} is set. Within a task it is {@link Session#current()}.
      *
      * @throws io.akkord.persistence.store.JournalUnavailableException if another process has the directory open
      */
     public static Session local() {
-        return local(LocalOptions.DEFAULT, CALLERS.getCallerClass());
+        return CurrentSession.isBound() ? Session.current() : local(LocalOptions.DEFAULT, CALLERS.getCallerClass());
     }
 
     /** As {@link #local()}, with another directory. */

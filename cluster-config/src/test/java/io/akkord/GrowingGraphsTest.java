@@ -6,11 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.OpenGraph;
+import io.akkord.api.Results;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.TaskFuture;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.execution.call.OutputNames;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.replay.ReplayProof;
 import io.akkord.persistence.replay.StoredEvent;
@@ -18,6 +20,9 @@ import io.akkord.persistence.schema.GraphEventSchema;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Tasks that return tasks, with a supervisor, a worker and a journal; {@code runtime/execution} has what holds inline. */
 @Timeout(120)
 class GrowingGraphsTest {
+
+    private static final Semaphore MAY_GROW = new Semaphore(0);
 
     @TempDir
     Path directory;
@@ -97,8 +104,26 @@ class GrowingGraphsTest {
                             .toCompletableFuture()
                             .join())
                     .isEqualTo(13L);
+            assertThat(session.attach("kept").await()).isEqualTo(Map.of("sum", 13L));
         }
         assertThat(events("kept")).hasSize(before);
+    }
+
+    @Test
+    void whoAttachesWhileTheOutputHasNoNumberYetWaitsForIt() {
+        try (Session session = Akkord.local(directory)) {
+            session.submit("late", Task.literal(3).flatMap(n -> {
+                MAY_GROW.acquire();
+                return countUp(n);
+            }));
+            GraphHandle<Map<String, Object>> attached = session.attach("late");
+            assertThat(Results.await(((OutputNames) attached).outputNames())).containsExactly("result");
+            CompletionStage<Map<String, Object>> result = attached.result();
+
+            MAY_GROW.release();
+
+            assertThat(Results.await(result)).isEqualTo(Map.of("result", 3));
+        }
     }
 
     @Test

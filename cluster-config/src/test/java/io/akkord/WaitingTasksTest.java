@@ -3,7 +3,6 @@ package io.akkord;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.typesafe.config.ConfigFactory;
 import io.akkord.api.EffectToken;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
@@ -13,68 +12,14 @@ import io.akkord.api.RetryPolicy;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
-import io.akkord.cluster.node.AkkordNode;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Consumer;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Tasks that compute tasks: inline, and with a journal on a worker that has one slot and two threads for bodies that wait. */
-@Timeout(180)
-class WaitingTasksTest {
-
-    private static final AtomicInteger RUNS = new AtomicInteger();
-    private static final AtomicInteger TRIES = new AtomicInteger();
-    private static final Semaphore BLOCKED = new Semaphore(0);
-    private static AkkordNode node;
-
-    @BeforeAll
-    static void start(@TempDir Path directory) {
-        node = AkkordNode.startLocal(ConfigFactory.parseMap(Map.of(
-                        "akkord.directory",
-                        directory.toString(),
-                        "akkord.worker.slots",
-                        1,
-                        "akkord.worker.waiting-limit",
-                        2))
-                .withFallback(ConfigFactory.load()));
-    }
-
-    @AfterAll
-    static void stop() {
-        node.close();
-    }
-
-    @AfterEach
-    void noThreadIsLeft() throws InterruptedException {
-        for (Thread thread : Thread.getAllStackTraces().keySet()) {
-            if (thread.getName().startsWith("akkord-waiting")) {
-                thread.join(60_000);
-                assertThat(thread.isAlive()).as(thread.getName()).isFalse();
-            }
-        }
-        BLOCKED.drainPermits();
-        RUNS.set(0);
-    }
-
-    private static void everywhere(Consumer<Session> check) {
-        for (Session session : List.of(Akkord.inline(), node.akkord())) {
-            RUNS.set(0);
-            TRIES.set(0);
-            check.accept(session);
-        }
-    }
+/** Tasks that compute tasks. */
+class WaitingTasksTest extends OnOneSlot {
 
     private static <T> T inside(Task<T> task) {
         return Session.current().compute(task);

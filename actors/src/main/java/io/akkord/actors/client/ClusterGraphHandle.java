@@ -7,6 +7,7 @@ import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.TaskStatus;
+import io.akkord.execution.call.OutputNames;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A handle on a graph of the cluster. */
-final class ClusterGraphHandle<T> implements GraphHandle<T> {
+final class ClusterGraphHandle<T> implements GraphHandle<T>, OutputNames {
 
     private final GatewayClient gateway;
     private final ResultFetcher fetcher;
@@ -93,11 +94,15 @@ final class ClusterGraphHandle<T> implements GraphHandle<T> {
 
     @Override
     public CompletionStage<T> result() {
-        CompletionStage<Map<String, Object>> all = outputs.<CompletionStage<List<String>>>map(
-                        CompletableFuture::completedFuture)
-                .orElseGet(() -> present().thenCompose(status -> outputsFrom(new ArrayList<>())))
-                .thenCompose(names -> Outputs.fetch(names, this::output));
+        CompletionStage<Map<String, Object>> all =
+                outputNames().thenCompose(names -> Outputs.fetch(names, this::output));
         return UserFuture.of(all.thenApply(shape));
+    }
+
+    @Override
+    public CompletionStage<List<String>> outputNames() {
+        return outputs.<CompletionStage<List<String>>>map(CompletableFuture::completedFuture)
+                .orElseGet(() -> present().thenCompose(status -> outputsFrom(new ArrayList<>())));
     }
 
     private CompletionStage<@Nullable Object> output(String name) {

@@ -136,13 +136,17 @@ public final class GatewaySession implements ClusterSession {
     /** A task of this node would keep the slot that a graph of its own may need: it gets one only for what its graph refuses. */
     @Override
     public <T> T compute(Task<T> task) {
+        return inOwnGraph(own -> own.compute(task), () -> computeAsGraph(task));
+    }
+
+    private <T> T inOwnGraph(Function<Session, T> call, Supplier<T> otherwise) {
         if (!isInTask.getAsBoolean()) {
-            return computeAsGraph(task);
+            return otherwise.get();
         }
         try {
-            return Session.current().compute(task);
+            return call.apply(Session.current());
         } catch (GraphRejectedException unfit) {
-            return computeAsGraph(task);
+            return otherwise.get();
         }
     }
 
@@ -153,7 +157,9 @@ public final class GatewaySession implements ClusterSession {
     @Override
     public <T> T compute(Task<T> task, Duration limit) {
         long began = System.nanoTime();
-        return call(task, submitted -> calls.result(submitted.graph(), submitted.accepted(), limit, began));
+        return inOwnGraph(
+                own -> own.compute(task, limit),
+                () -> call(task, submitted -> calls.result(submitted.graph(), submitted.accepted(), limit, began)));
     }
 
     private <T> T call(Task<T> task, Function<Submitted<T>, T> result) {

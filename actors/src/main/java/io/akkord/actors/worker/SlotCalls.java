@@ -4,8 +4,10 @@ import io.akkord.api.AkkordException;
 import io.akkord.api.EffectToken;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Session;
+import io.akkord.api.TaskCancelledException;
 import io.akkord.api.TaskFailedException;
 import io.akkord.core.message.CallFailure;
+import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.worker.state.BodyWait;
 import io.akkord.core.worker.state.TaskRow;
@@ -20,7 +22,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the bodies of one run their sessions, and goes on with those that have waited. For the thread in which the run began. */
-final class SlotCalls {
+final class SlotCalls implements CallingBody.Worker {
 
     private final WorkerHost host;
     private final BodyRun run;
@@ -36,11 +38,20 @@ final class SlotCalls {
 
     Session session() {
         if (present == null) {
-            String graph = run.row().graphId();
-            present = new CallingBody(run.row(), host.codec(graph), host.parked(), () -> host.sessions()
-                    .of(host.bodies(graph)));
+            present = new CallingBody(run.row(), host.codec(run.row().graphId()), host.parked(), this);
         }
         return present.session(run::leaveSlot);
+    }
+
+    @Override
+    public Session outerSession(TaskRow row) {
+        return host.sessions().of(host.bodies(row.graphId()));
+    }
+
+    @Override
+    public void tell(TaskRow row, ToSupervisor message) {
+        host.locked(() -> host.core().tells(row, message));
+        host.port().send(Due.NEWS);
     }
 
     /** The thread for which the slot waits; null if it runs the body itself. From any thread. */
@@ -114,6 +125,9 @@ final class SlotCalls {
     }
 
     private static AkkordException exception(CallFailure failure) {
+        if (failure.equals(CallFailure.CANCELLED)) {
+            return new TaskCancelledException(failure.cause().message());
+        }
         return failure.key().isEmpty()
                 ? new GraphRejectedException(failure.cause().message())
                 : new TaskFailedException(

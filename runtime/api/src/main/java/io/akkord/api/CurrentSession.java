@@ -19,6 +19,11 @@ public final class CurrentSession implements AutoCloseable {
         return binding;
     }
 
+    /** Whether this thread runs a task. */
+    public static boolean isBound() {
+        return BOUND.get() != null;
+    }
+
     static Session get() {
         Supplier<Session> session = BOUND.get();
         if (session == null) {

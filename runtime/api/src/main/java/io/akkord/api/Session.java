@@ -24,7 +24,8 @@ public interface Session extends AutoCloseable {
     /**
      * The session of the task that this thread runs. What it {@linkplain #compute(Task) computes} becomes part of that task's graph,
      * and the task lends its slot while it waits. A try that asks for what an earlier one asked for gets the same value or failure,
-     * and nothing runs twice. It is for this thread, and begins no other graph.
+     * and nothing runs twice. What it submits without a name joins that graph too, and stays when the task ends. Its handles wait, and
+     * lend the slot, as soon as they are asked for a result: the stage is done when it is returned. It is for this thread, and opens no graph.
      *
      * @throws IllegalStateException if this thread runs no task
      */

@@ -154,7 +154,8 @@ public final class TaskRerun {
                     : new Kept.Encoded(bytesOf(input));
             inputs[i] = whole.select(graph.partAt(task, i)).read(codec, false);
         }
-        return new BodySession(task, codec, (call, tasks) -> answer(call)).run(() -> call(task, inputs));
+        return new BodySession(task, codec, new RecordedAnswers(id, this::answer), RecordedAnswers::noOtherGraph)
+                .run(() -> call(task, inputs));
     }
 
     /** What the body was answered when it ran; nothing is computed for it. */

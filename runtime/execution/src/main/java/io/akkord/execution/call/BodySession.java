@@ -1,6 +1,5 @@
 package io.akkord.execution.call;
 
-import io.akkord.api.AkkordException;
 import io.akkord.api.CurrentSession;
 import io.akkord.api.Graph;
 import io.akkord.api.GraphFilter;
@@ -14,22 +13,11 @@ import io.akkord.api.Schedule;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
-import io.akkord.core.graph.CallId;
-import io.akkord.core.graph.GraphSegment;
-import io.akkord.core.graph.OperationSpec;
-import io.akkord.core.graph.SegmentCodec;
-import io.akkord.core.graph.compiler.GraphCompiler;
-import io.akkord.core.graph.growth.Growth;
-import io.akkord.execution.operation.OperationEncoder;
 import io.akkord.execution.value.ValueCodec;
-import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -38,45 +26,23 @@ import org.jspecify.annotations.Nullable;
 /** {@link Session#current()} for one run of a body, from its first line to its last; for the thread that made it. */
 public final class BodySession implements Session {
 
-    /** The graph of the body. */
-    public interface Callee {
-
-        /** The value of the only output of an encoded segment, when it is there; throws as {@link Session#compute(Task)} does. */
-        @Nullable
-        Object answer(CallId call, byte[] tasks);
-    }
-
     /** The user's function with its arguments. */
     public interface Code {
         @Nullable
         Object run() throws Throwable;
     }
 
-    private final Thread owner = Thread.currentThread();
-    private final int caller;
-    private final ValueCodec codec;
-    private final Callee graph;
+    private final Caller caller;
     private final Supplier<Session> outerSessions;
-    private final Map<CallId, Integer> asked = new HashMap<>();
-    private @Nullable TaskFailedException lastFailure;
-    private @Nullable Session outer;
-    private boolean ended;
 
-    /** For a body that reaches nothing but its own graph. */
-    public BodySession(int caller, ValueCodec codec, Callee graph) {
-        this(caller, codec, graph, () -> {
-            throw noOtherGraph();
-        });
-    }
+    private @Nullable Session outer;
 
     /**
-     * @param caller number of the body's task
+     * @param task number of the body's task
      * @param outer gives the session for all that lies outside its graph; asked once at most
      */
-    public BodySession(int caller, ValueCodec codec, Callee graph, Supplier<Session> outer) {
-        this.caller = caller;
-        this.codec = codec;
-        this.graph = graph;
+    public BodySession(int task, ValueCodec codec, OwnGraph graph, Supplier<Session> outer) {
+        this.caller = new Caller(task, codec, graph);
         this.outerSessions = outer;
     }
 
@@ -92,65 +58,24 @@ public final class BodySession implements Session {
         try (CurrentSession bound = CurrentSession.bind(() -> this)) {
             return body.run();
         } catch (TaskFailedException thrown) {
-            throw failure(thrown);
+            throw caller.failure(thrown);
         } finally {
-            end();
+            caller.end();
         }
+    }
+
+    Caller caller() {
+        return caller;
     }
 
     @Override
-    @SuppressWarnings({"unchecked", "NullAway"}) // the task says what it returns, which may be null
     public <T> T compute(Task<T> task) {
-        if (!owner.equals(Thread.currentThread()) || ended) {
-            throw new IllegalStateException(
-                    "Session.current() is for the thread of its task, while that runs; to have several"
-                            + " tasks computed at once, give them to compute as a list");
-        }
-        if (owner.isInterrupted()) {
-            throw new AkkordException("interrupted while waiting for a result", new InterruptedException());
-        }
-        GraphSegment segment =
-                new GraphCompiler(new OperationEncoder(codec), GraphOptions.DEFAULT).extend(Map.of("", task));
-        byte[] tasks = SegmentCodec.encode(segment);
-        if (tasks.length > Growth.MOST_BYTES) {
-            throw new GraphRejectedException("the tasks take " + tasks.length
-                    + " bytes with their literals, and a task can add at" + " most " + Growth.MOST_BYTES
-                    + " at once; compute fewer at a time, or pass large values on by flatMap");
-        }
-        try {
-            return (T) graph.answer(idOf(segment), tasks);
-        } catch (TaskFailedException failure) {
-            lastFailure = failure;
-            throw failure;
-        }
+        return caller.compute(task);
     }
 
-    /** A call stays the same when changed code is accepted; but the name of a lambda may then be that of another one. */
-    private CallId idOf(GraphSegment segment) {
-        List<OperationSpec> byName = segment.operationTable().stream()
-                .map(spec -> spec.lambda() ? spec : spec.withFingerprint(0))
-                .toList();
-        ByteBuffer hash = sha256(SegmentCodec.encode(segment.withOperationTable(byName)));
-        CallId first = new CallId(caller, hash.getLong(), hash.getLong(), 0);
-        return new CallId(caller, first.high(), first.low(), asked.merge(first, 1, Integer::sum) - 1);
-    }
-
-    private static ByteBuffer sha256(byte[] bytes) {
-        try {
-            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
-    }
-
-    /** The body has returned or thrown. */
-    void end() {
-        ended = true;
-    }
-
-    /** What the task fails with if its body throws this: a failure that it only lets pass stays as it was, however deep. */
-    Throwable failure(Throwable thrown) {
-        return thrown.equals(lastFailure) ? Objects.requireNonNullElse(thrown.getCause(), thrown) : thrown;
+    @Override
+    public <T> T compute(Task<T> task, Duration limit) {
+        return caller.compute(task, limit);
     }
 
     @Override
@@ -159,23 +84,37 @@ public final class BodySession implements Session {
     }
 
     @Override
+    @SuppressWarnings("unchecked") // the task says what it returns
     public <T> GraphHandle<T> submit(Task<T> task, GraphOptions options) {
-        throw noOtherGraph();
+        return submit(Graph.of(task), options, outputs ->
+                (T) outputs.values().iterator().next());
     }
 
     @Override
-    public GraphHandle<Map<String, Object>> submit(Graph other, GraphOptions options) {
-        throw noOtherGraph();
+    public GraphHandle<Map<String, Object>> submit(Graph graph, GraphOptions options) {
+        return submit(graph, options, outputs -> outputs);
+    }
+
+    private <T> GraphHandle<T> submit(Graph graph, GraphOptions options, Function<Map<String, Object>, T> shape) {
+        if (options.id().isPresent()) {
+            return new OtherGraphHandle<>(caller, outer().submit(graph, options), shape);
+        }
+        if (!options.equals(GraphOptions.DEFAULT)) {
+            throw new GraphRejectedException("what a task submits without a name joins its own graph, and cannot have "
+                    + options + "; give it a name by withId");
+        }
+        return new SubmissionHandle<>(caller, this::outer, graph, shape);
     }
 
     @Override
     public GraphHandle<Map<String, Object>> attach(GraphId id) {
-        throw noOtherGraph();
+        return new OtherGraphHandle<>(caller, outer().attach(id), outputs -> outputs);
     }
 
     @Override
     public OpenGraph open(GraphOptions options) {
-        throw noOtherGraph();
+        throw new GraphRejectedException(
+                "a task opens no graph, as it would keep its slot while it waits for the futures; use submit(task), which adds to its own");
     }
 
     @Override
@@ -201,11 +140,6 @@ public final class BodySession implements Session {
     @Override
     public <T> Task<T> scatter(T value) {
         return outer().scatter(value);
-    }
-
-    private static GraphRejectedException noOtherGraph() {
-        return new GraphRejectedException("Session.current() knows no graph but that of its task: use compute(task) or"
-                + " compute(tasks), or return the tasks by flatMap");
     }
 
     /** Does nothing: the session ends with its task. */

@@ -1,16 +1,22 @@
 package io.akkord.execution.call;
 
 import io.akkord.api.AkkordException;
+import io.akkord.api.GraphId;
 import io.akkord.api.Session;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.worker.state.BodyWait;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.execution.value.ValueCodec;
+import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -22,26 +28,42 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>One thread at a time: a slot's, or the body's own while a slot waits for that.
  */
-public final class CallingBody implements BodyWait.Suspended {
+public final class CallingBody implements BodyWait.Suspended, OwnGraph {
+
+    /** What a body needs of its worker. */
+    public interface Worker {
+
+        /** The session for all that lies outside its graph. */
+        Session outerSession(TaskRow row);
+
+        /** Tells the supervisor, and does not wait; from any thread. */
+        void tell(TaskRow row, ToSupervisor message);
+    }
 
     private final TaskRow row;
     private final ValueCodec codec;
     private final ParkedBodies parked;
-    private final Supplier<Session> outer;
+    private final Worker worker;
     /** Each gives a value of its own, or throws. */
     private final Map<CallId, Supplier<@Nullable Object>> answers = new HashMap<>();
 
+    private final Set<CallId> submitted = new HashSet<>();
+
     private volatile @Nullable Coroutine coroutine;
+    /** Completes when the time for its present wait is over. */
+    private volatile @Nullable CompletableFuture<Call> timer;
+
+    private Predicate<SuspendedException> leaveSlot = wait -> false;
     private @Nullable BodySession session;
     private int answersTaken;
     /** What the body ends with, whatever it does; null as long as it is not unwound. */
     private @Nullable Exception unwound;
 
-    public CallingBody(TaskRow row, ValueCodec codec, ParkedBodies parked, Supplier<Session> outer) {
+    public CallingBody(TaskRow row, ValueCodec codec, ParkedBodies parked, Worker worker) {
         this.row = row;
         this.codec = codec;
         this.parked = parked;
-        this.outer = outer;
+        this.worker = worker;
     }
 
     /**
@@ -51,28 +73,73 @@ public final class CallingBody implements BodyWait.Suspended {
      */
     public Session session(Predicate<SuspendedException> leaveSlot) {
         if (session == null) {
-            session = new BodySession(row.task(), codec, (call, tasks) -> answer(call, tasks, leaveSlot), outer);
+            this.leaveSlot = leaveSlot;
+            session = new BodySession(row.task(), codec, this, () -> worker.outerSession(row));
         }
         return session;
     }
 
-    private @Nullable Object answer(CallId call, byte[] tasks, Predicate<SuspendedException> leaveSlot) {
-        if (unwound != null) {
-            throw new Unwinding();
+    @Override
+    public GraphId id() {
+        return new GraphId(row.graphId());
+    }
+
+    @Override
+    public void submit(Call call) {
+        requireNotUnwound();
+        if (submitted.add(call.id())) {
+            worker.tell(row, new ToSupervisor.Submitted(message(call)));
         }
-        if (!answers.containsKey(call)) {
-            await(new SuspendedException(new ToSupervisor.Called(call, row.attempt(), tasks), this), leaveSlot);
+    }
+
+    /** The supervisor decides between the answer and the time, so that all tries are told the same. */
+    @Override
+    @SuppressWarnings("FutureReturnValueIgnored") // telling throws nothing
+    public @Nullable Object answer(Call call, Duration limit) {
+        requireNotUnwound();
+        if (!answers.containsKey(call.id())) {
+            CompletableFuture<Call> due = new CompletableFuture<>();
+            timer = due;
+            due.completeOnTimeout(call, TimeUnit.NANOSECONDS.convert(limit), TimeUnit.NANOSECONDS)
+                    .thenAccept(late -> worker.tell(row, new ToSupervisor.Withdrawn(message(late))));
+        }
+        return answer(call);
+    }
+
+    @Override
+    public @Nullable Object answer(Call call) {
+        requireNotUnwound();
+        if (!answers.containsKey(call.id())) {
+            await(new SuspendedException(message(call), this));
         }
         answersTaken++;
         // With a thread of its own it never begins again.
-        return Objects.requireNonNull(coroutine == null ? answers.get(call) : answers.remove(call))
+        return Objects.requireNonNull(coroutine == null ? answers.get(call.id()) : answers.remove(call.id()))
                 .get();
     }
 
-    private void await(SuspendedException wait, Predicate<SuspendedException> leaveSlot) {
+    private ToSupervisor.Called message(Call call) {
+        return new ToSupervisor.Called(call.id(), row.attempt(), call.tasks());
+    }
+
+    private void requireNotUnwound() {
+        if (unwound != null) {
+            throw new Unwinding();
+        }
+    }
+
+    private void stopTimer() {
+        CompletableFuture<Call> running = timer;
+        if (running != null) {
+            running.cancel(false);
+            timer = null;
+        }
+    }
+
+    private void await(SuspendedException wait) {
         Coroutine own = coroutine;
         if (own == null) {
-            own = keepThread(wait, leaveSlot);
+            own = keepThread(wait);
         } else {
             own.handBack(null, wait);
         }
@@ -81,7 +148,7 @@ public final class CallingBody implements BodyWait.Suspended {
         }
     }
 
-    private Coroutine keepThread(SuspendedException wait, Predicate<SuspendedException> leaveSlot) {
+    private Coroutine keepThread(SuspendedException wait) {
         // One that asks for something else each time would begin again for ever.
         boolean impure = row.isImpure() || answersTaken < answers.size();
         Coroutine own = parked.admit(impure);
@@ -110,6 +177,7 @@ public final class CallingBody implements BodyWait.Suspended {
 
     /** What its last call gives: a value for the body to keep, or an exception that is thrown. */
     public void answered(CallId call, Supplier<@Nullable Object> answer) {
+        stopTimer();
         answers.put(call, answer);
     }
 
@@ -133,8 +201,8 @@ public final class CallingBody implements BodyWait.Suspended {
     public @Nullable Object ended(@Nullable Object value, @Nullable Throwable thrown) throws Throwable {
         Throwable failure = unwound == null ? thrown : unwound;
         if (session != null) {
-            session.end();
-            failure = failure == null ? null : session.failure(failure);
+            session.caller().end();
+            failure = failure == null ? null : session.caller().failure(failure);
         }
         session = null;
         unwound = null;
@@ -153,6 +221,7 @@ public final class CallingBody implements BodyWait.Suspended {
 
     @Override
     public void abandon() {
+        stopTimer();
         Coroutine own = coroutine;
         if (own != null) {
             own.abandon();

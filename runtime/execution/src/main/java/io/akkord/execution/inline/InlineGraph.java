@@ -235,17 +235,20 @@ final class InlineGraph {
                 new GraphNotFoundException("graph " + id + " has no output and no task with the key \"" + name + "\""));
     }
 
+    List<String> outputNames() {
+        return List.copyOf(segments).stream()
+                .flatMap(sent -> sent.outputNames().stream())
+                .toList();
+    }
+
     /** The values of all outputs by name, or the first failure. */
     CompletionStage<Map<String, Object>> outputs() {
         return promise(() -> {
-            AkkordException failure = tasks.firstFailure();
+            AkkordException failure = runner.isStopped() ? tasks.firstFailure() : tasks.failureOfClient();
             if (failure != null) {
                 return failed(failure);
             }
-            int wanted = segments.stream()
-                    .mapToInt(segment -> segment.outputs().length)
-                    .sum();
-            return tasks.outputs(wanted).or(() -> unfinished("its result"));
+            return tasks.outputs(outputNames().size()).or(() -> unfinished("its result"));
         });
     }
 

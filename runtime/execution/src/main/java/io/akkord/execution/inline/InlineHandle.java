@@ -5,6 +5,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.TaskStatus;
+import io.akkord.execution.call.OutputNames;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -13,7 +14,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** A graph that has run as far as it can: unless it waits, every stage it gives is completed. */
-final class InlineHandle<T> implements GraphHandle<T> {
+final class InlineHandle<T> implements GraphHandle<T>, OutputNames {
 
     private final InlineGraph graph;
     private final Function<Map<String, Object>, T> view;
@@ -52,6 +53,11 @@ final class InlineHandle<T> implements GraphHandle<T> {
     @Override
     public CompletionStage<T> result() {
         return graph.outputs().thenApply(view);
+    }
+
+    @Override
+    public CompletionStage<List<String>> outputNames() {
+        return CompletableFuture.completedStage(graph.outputNames());
     }
 
     @Override

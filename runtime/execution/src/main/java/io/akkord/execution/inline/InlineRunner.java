@@ -6,25 +6,20 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.TaskCancelledException;
 import io.akkord.api.TaskFailedException;
-import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.GraphSegment;
-import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.graph.growth.GrowingGraph;
 import io.akkord.core.graph.growth.NextSegment;
 import io.akkord.execution.call.BodySession;
-import io.akkord.execution.call.Unwinding;
 import io.akkord.execution.result.Kept;
 import io.akkord.execution.task.TaskBodies;
 import io.akkord.execution.task.TaskBody;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -38,9 +33,6 @@ final class InlineRunner {
 
     private static final int SHOWN_INPUTS = 20;
 
-    /** Calls within calls share one stack. */
-    private static final int DEEPEST_CALL = 200;
-
     private final GraphId id;
     private final InlineGraphs world;
     private final InlineTasks tasks;
@@ -48,6 +40,7 @@ final class InlineRunner {
     private final GrowingGraph growth;
     private final TaskBodies bodies;
     private final InlineWaits waits;
+    private final InlineCalls calls;
 
     /** Tasks that run, have ended or are laid aside. */
     private final BitSet begun = new BitSet();
@@ -55,14 +48,9 @@ final class InlineRunner {
     /** Those that are laid aside, by the input that they miss. */
     private final Map<Integer, List<Integer>> behind = new HashMap<>();
 
-    /** Bodies that begin again when a call is answered, with that call. */
-    private final Map<Integer, Integer> unwound = new HashMap<>();
-
-    private final Set<Integer> revivedCalls = new HashSet<>();
     private BooleanSupplier givenUp = () -> false;
     private boolean failFast;
     private boolean stopped;
-    private int depth;
 
     InlineRunner(GraphId id, InlineGraphs world, InlineTasks tasks, InlineWaits waits) {
         this.id = id;
@@ -72,6 +60,7 @@ final class InlineRunner {
         this.growth = tasks.growth;
         this.bodies = world.newBodies();
         this.waits = waits;
+        this.calls = new InlineCalls(id, world, tasks, this);
     }
 
     /** Whether it has ended early: what has not run by then never does. */
@@ -104,16 +93,16 @@ final class InlineRunner {
     }
 
     void runFrom(int first) {
-        runFrom(first, task -> true);
+        runFrom(first, task -> true, () -> false);
     }
 
-    private void runFrom(int first, IntPredicate wanted) {
+    void runFrom(int first, IntPredicate wanted, BooleanSupplier enough) {
         for (int task = begun.nextClearBit(first);
-                task < graph.taskCount() && !stopped;
+                task < graph.taskCount() && !stopped && !enough.getAsBoolean();
                 task = begun.nextClearBit(task + 1)) {
             if (wanted.test(task)) {
                 begin(task);
-                stopped |= depth == 0 && ((failFast && tasks.firstFailure() != null) || givenUp.getAsBoolean());
+                stopped |= !calls.isInCall() && ((failFast && tasks.firstFailure() != null) || givenUp.getAsBoolean());
             }
         }
     }
@@ -123,10 +112,10 @@ final class InlineRunner {
         begun.set(task, tasks.hasEnded(task));
     }
 
-    /** Ends a task that is laid aside. */
+    /** Ends a task that does not run. */
     void cancel(int task) {
         begun.set(task);
-        unwound.remove(task);
+
         tasks.fail(
                 task,
                 new TaskCancelledException(
@@ -138,11 +127,10 @@ final class InlineRunner {
     void retry(String name) {
         for (int task : tasks.revive(name)) {
             begun.clear(task);
-            revivedCalls.add(growth.calls().of(task));
         }
     }
 
-    private void add(NextSegment added) {
+    void add(NextSegment added) {
         tasks.add(added);
         bodies.define(added.segment().firstOperation(), added.segment().operationTable());
     }
@@ -173,10 +161,10 @@ final class InlineRunner {
         TaskRunner.Outcome outcome = TaskRunner.run(
                 () -> run(task),
                 graph.options(task).retry(),
-                () -> unwound.containsKey(task) || givenUp.getAsBoolean(),
+                () -> calls.isUnwound(task) || calls.isOverdue() || givenUp.getAsBoolean(),
                 world.clock);
         Throwable thrown = outcome.thrown();
-        if (unwound.containsKey(task)) {
+        if (calls.isUnwound(task)) {
             return;
         }
         if (world.faults.losesAttempt(graph, task, tasks.restarts(task))) {
@@ -210,12 +198,7 @@ final class InlineRunner {
         if (!behind.isEmpty()) {
             Objects.requireNonNullElse(behind.remove(task), List.<Integer>of()).forEach(this::wake);
         }
-        int call = growth.calls().of(task);
-        if (call != CallTable.NONE
-                && tasks.isAnswered(call)
-                && unwound.remove(growth.calls().id(call).task(), call)) {
-            wake(growth.calls().id(call).task());
-        }
+        calls.ended(task);
     }
 
     private Kept run(int task) throws Throwable {
@@ -224,8 +207,8 @@ final class InlineRunner {
         for (int i = 0; i < inputs.length; i++) {
             inputs[i] = tasks.input(task, i, body.sharesInputs());
         }
-        Object result = new BodySession(task, world.codec, this::answer, () -> world.session)
-                .run(() -> call(task, body, inputs));
+        Object result =
+                new BodySession(task, world.codec, calls, () -> world.session).run(() -> call(task, body, inputs));
         if (body.grows()) {
             growth.refusal(task, world.codec.encode(result)).ifPresent(refusal -> {
                 throw new GraphRejectedException("the tasks that were returned are refused: " + refusal);
@@ -243,46 +226,6 @@ final class InlineRunner {
         try (EffectToken.Binding bound = new EffectToken(id.value(), task).bind()) {
             return body.run(waits.literals(task), inputs);
         }
-    }
-
-    /** Runs what a body calls for before anything else, unless an earlier try has called for it. */
-    private @Nullable Object answer(CallId called, byte[] segment) {
-        if (unwound.containsKey(called.task())) {
-            throw new Unwinding();
-        }
-        if (growth.calls().find(called) == CallTable.NONE) {
-            runCall(called, segment);
-        }
-        int call = growth.calls().find(called);
-        if (revivedCalls.remove(call)) {
-            runFrom(0, task -> growth.calls().of(task) == call);
-        }
-        if (tasks.isAnswered(call)) {
-            return tasks.answer(call);
-        }
-        if (graph.options(called.task()).impure()) {
-            throw new GraphRejectedException(
-                    "an inline session has no thread for a task that waits for a timer, a signal or another graph, and"
-                            + " this one cannot begin again later, as it is not pure; return the tasks by flatMap, or use Akkord.local()");
-        }
-        unwound.put(called.task(), call);
-        throw new Unwinding();
-    }
-
-    private void runCall(CallId called, byte[] segment) {
-        if (depth == DEEPEST_CALL) {
-            throw new GraphRejectedException("an inline session has one stack, for calls that are " + DEEPEST_CALL
-                    + " deep at most; return the tasks by flatMap instead of waiting for them, or use Akkord.local()");
-        }
-        int first = graph.taskCount();
-        try {
-            add(growth.called(called, segment));
-        } catch (IllegalArgumentException unfit) {
-            throw new GraphRejectedException(String.valueOf(unfit.getMessage()));
-        }
-        depth++;
-        runFrom(first);
-        depth--;
     }
 
     private List<String> inputKeys(int task) {

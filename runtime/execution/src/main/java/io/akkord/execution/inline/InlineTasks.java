@@ -11,6 +11,7 @@ import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.graph.growth.GrowingGraph;
 import io.akkord.core.graph.growth.NamedTask;
 import io.akkord.core.graph.growth.NextSegment;
+import io.akkord.core.message.CallFailure;
 import io.akkord.execution.result.Kept;
 import io.akkord.execution.value.ValueCodec;
 import java.util.Arrays;
@@ -46,6 +47,8 @@ final class InlineTasks {
 
     /** Tasks whose failure is their own. */
     private final BitSet threw = new BitSet();
+    /** Those of them that bodies have submitted. */
+    private final BitSet failedSubmitted = new BitSet();
 
     /** The first of each call that has one. */
     private final Map<Integer, AkkordException> failedCalls = new HashMap<>();
@@ -106,6 +109,11 @@ final class InlineTasks {
         failed++;
         if (!isOfClient(task)) {
             failedCalls.putIfAbsent(growth.calls().of(task), failure);
+            failedSubmitted.set(
+                    task,
+                    isOwn
+                            && failure instanceof TaskFailedException
+                            && growth.calls().failsGraph(task));
         } else if (firstFailure == null && failure instanceof TaskFailedException) {
             firstFailure = failure;
         }
@@ -132,6 +140,7 @@ final class InlineTasks {
                 restarts.merge(task, 1, Integer::sum);
             }
             threw.clear(task);
+            failedSubmitted.clear(task);
             ended.clear(task);
             failedCalls.remove(growth.calls().of(task));
             failures[task] = null;
@@ -174,8 +183,21 @@ final class InlineTasks {
 
     /** The failure of a client's task that came first. */
     @Nullable
-    AkkordException firstFailure() {
+    AkkordException failureOfClient() {
         return firstFailure;
+    }
+
+    /** The same, or else that of a task which a body has submitted. */
+    @Nullable
+    AkkordException firstFailure() {
+        int submitted = failedSubmitted.nextSetBit(0);
+        return firstFailure != null || submitted < 0 ? firstFailure : failures[submitted];
+    }
+
+    /** Whatever its tasks have come to. */
+    void cancelCall(int call) {
+        failedCalls.put(
+                call, new TaskCancelledException(CallFailure.CANCELLED.cause().message()));
     }
 
     boolean isAnswered(int call) {

@@ -1,0 +1,38 @@
+package io.akkord.execution.call;
+
+import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphStatus;
+import io.akkord.api.TaskStatus;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/**
+ * A handle in the hands of a body. Who waits for a stage would keep the slot, and nobody can see that: so the wait for a result is where
+ * that is asked for, and its stage is done. Other questions need no task to run, and go to the graph as a client's do.
+ */
+abstract class BodyHandle<T> implements GraphHandle<T> {
+
+    /** The graph as a client has it. */
+    abstract GraphHandle<?> graph();
+
+    @Override
+    public CompletionStage<GraphStatus> status() {
+        return graph().status();
+    }
+
+    @Override
+    public CompletionStage<List<TaskStatus>> tasks() {
+        return graph().tasks();
+    }
+
+    @Override
+    public void onProgress(Consumer<GraphStatus> listener) {
+        graph().onProgress(listener);
+    }
+
+    @Override
+    public CompletionStage<GraphStatus> acceptChanged(String by) {
+        return graph().acceptChanged(by);
+    }
+}

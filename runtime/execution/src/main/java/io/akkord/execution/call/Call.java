@@ -1,0 +1,10 @@
+package io.akkord.execution.call;
+
+import io.akkord.core.graph.CallId;
+
+/**
+ * What a body asks of its graph.
+ *
+ * @param tasks an encoded segment with one output
+ */
+public record Call(CallId id, byte[] tasks) {}

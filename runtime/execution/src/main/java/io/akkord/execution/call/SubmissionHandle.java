@@ -1,0 +1,70 @@
+package io.akkord.execution.call;
+
+import io.akkord.api.Graph;
+import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphStatus;
+import io.akkord.api.Session;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Tasks that a body has submitted to its own graph. Results and cancelling are theirs, all else is the graph's. */
+final class SubmissionHandle<T> extends BodyHandle<T> {
+
+    private final Caller caller;
+    private final Supplier<Session> outer;
+    private final List<String> outputs;
+    private final Function<Map<String, Object>, T> shape;
+    private final Call call;
+    private @Nullable CompletionStage<Map<String, Object>> outcome;
+
+    /** Submits them. */
+    SubmissionHandle(Caller caller, Supplier<Session> outer, Graph tasks, Function<Map<String, Object>, T> shape) {
+        this.caller = caller;
+        this.outer = outer;
+        this.outputs = List.copyOf(tasks.outputs().keySet());
+        this.shape = shape;
+        this.call = caller.submit(Outputs.asOne(tasks.outputs().values()));
+    }
+
+    @Override
+    GraphHandle<?> graph() {
+        return outer.get().attach(id());
+    }
+
+    @Override
+    public GraphId id() {
+        return caller.graph();
+    }
+
+    @Override
+    public CompletionStage<T> result() {
+        return outcome(null).thenApply(shape);
+    }
+
+    @Override
+    public CompletionStage<Object> result(String key) {
+        return outcome(null)
+                .thenCompose(all ->
+                        all.containsKey(key) ? CompletableFuture.completedStage(all.get(key)) : graph().result(key));
+    }
+
+    @Override
+    public CompletionStage<GraphStatus> cancel(String reason) {
+        outcome(Duration.ZERO);
+        return status();
+    }
+
+    private CompletionStage<Map<String, Object>> outcome(@Nullable Duration limit) {
+        if (outcome == null) {
+            outcome = caller.outcome(() -> Outputs.byName(outputs, caller.answer(call, limit)));
+        }
+        return outcome;
+    }
+}

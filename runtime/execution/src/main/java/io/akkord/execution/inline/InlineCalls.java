@@ -1,0 +1,179 @@
+package io.akkord.execution.inline;
+
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphRejectedException;
+import io.akkord.core.collection.IntList;
+import io.akkord.core.graph.growth.CallTable;
+import io.akkord.execution.call.Call;
+import io.akkord.execution.call.OwnGraph;
+import io.akkord.execution.call.Unwinding;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An inline graph as its bodies have it. What one waits for runs before anything else, on its stack; what it only submits, behind it. If
+ * a call has to wait itself, its body is unwound, and begins again with the answer. Used by one thread at a time.
+ */
+final class InlineCalls implements OwnGraph {
+
+    /** Calls within calls share one stack. */
+    private static final int DEEPEST = 200;
+
+    private final GraphId id;
+    private final InlineGraphs world;
+    private final InlineTasks tasks;
+    private final InlineRunner runner;
+    private final CallTable calls;
+    /** By call. */
+    private final IntList firstTasks = new IntList();
+    /** Bodies that begin again when a call is answered, with that call. */
+    private final Map<Integer, Integer> unwound = new HashMap<>();
+    /** What takes back the alarm of a call that waits for a limited time. */
+    private final Map<Integer, Runnable> alarms = new HashMap<>();
+    /** Of the calls on the stack. */
+    private final Deque<TimeLimit> limits = new ArrayDeque<>();
+
+    private int depth;
+
+    InlineCalls(GraphId id, InlineGraphs world, InlineTasks tasks, InlineRunner runner) {
+        this.id = id;
+        this.world = world;
+        this.tasks = tasks;
+        this.runner = runner;
+        this.calls = tasks.growth.calls();
+    }
+
+    @Override
+    public GraphId id() {
+        return id;
+    }
+
+    @Override
+    public void submit(Call asked) {
+        enter(asked);
+    }
+
+    @Override
+    public @Nullable Object answer(Call asked) {
+        int call = enter(asked);
+        run(call);
+        return answerOrUnwind(call);
+    }
+
+    @Override
+    public @Nullable Object answer(Call asked, Duration limit) {
+        int call = enter(asked);
+        long dueMillis = world.clock.millis() + TimeUnit.NANOSECONDS.toMillis(TimeUnit.NANOSECONDS.convert(limit));
+        if (!tasks.isAnswered(call) && (limit.compareTo(Duration.ZERO) <= 0 || !runsWithin(limit, call))) {
+            cancel(call);
+        }
+        cancelAt(dueMillis, call);
+        return answerOrUnwind(call);
+    }
+
+    private int enter(Call asked) {
+        if (isUnwound(asked.id().task())) {
+            throw new Unwinding();
+        }
+        if (calls.find(asked.id()) == CallTable.NONE) {
+            int first = tasks.graph.taskCount();
+            try {
+                runner.add(tasks.growth.called(asked.id(), asked.tasks()));
+            } catch (IllegalArgumentException unfit) {
+                throw new GraphRejectedException(String.valueOf(unfit.getMessage()));
+            }
+            firstTasks.add(first);
+        }
+        return calls.find(asked.id());
+    }
+
+    private void run(int call) {
+        if (depth == DEEPEST) {
+            throw new GraphRejectedException("an inline session has one stack, for calls that are " + DEEPEST
+                    + " deep at most; return the tasks by flatMap instead of waiting for them, or use Akkord.local()");
+        }
+        depth++;
+        runner.runFrom(
+                firstTasks.get(call), task -> calls.of(task) == call, () -> tasks.isAnswered(call) || isOverdue());
+        depth--;
+    }
+
+    private boolean runsWithin(Duration limit, int call) {
+        try (TimeLimit time = new TimeLimit(limit)) {
+            limits.push(time);
+            run(call);
+            return !time.isOver();
+        } finally {
+            limits.pop();
+        }
+    }
+
+    private @Nullable Object answerOrUnwind(int call) {
+        if (tasks.isAnswered(call)) {
+            return tasks.answer(call);
+        }
+        int caller = calls.id(call).task();
+        if (tasks.graph.options(caller).impure()) {
+            throw new GraphRejectedException(
+                    "an inline session has no thread for a task that waits for a timer, a signal or another graph, and"
+                            + " this one cannot begin again later, as it is not pure; return the tasks by flatMap, or use Akkord.local()");
+        }
+        unwound.put(caller, call);
+        throw new Unwinding();
+    }
+
+    private void cancelAt(long dueMillis, int call) {
+        if (tasks.isAnswered(call)) {
+            return;
+        }
+        if (world.clock.millis() >= dueMillis) {
+            cancel(call);
+        } else {
+            Runnable ring = () -> world.find(id).ifPresent(graph -> graph.post(() -> cancelAt(dueMillis, call)));
+            alarms.put(call, world.clock.alarm(dueMillis, false, ring));
+        }
+    }
+
+    private void cancel(int call) {
+        tasks.cancelCall(call);
+        IntStream.range(firstTasks.get(call), tasks.graph.taskCount())
+                .filter(task -> calls.of(task) == call && !tasks.hasEnded(task))
+                .forEach(runner::cancel);
+    }
+
+    /** A task has ended: what it has computed is not wanted any more, and the call that has brought it may have its answer. */
+    void ended(int task) {
+        if (calls.isEmpty()) {
+            return;
+        }
+        unwound.remove(task);
+        calls.computedBy(task).filter(call -> !tasks.isAnswered(call)).forEach(this::cancel);
+        int call = calls.of(task);
+        if (call != CallTable.NONE && tasks.isAnswered(call)) {
+            Optional.ofNullable(alarms.remove(call)).ifPresent(Runnable::run);
+            if (unwound.remove(calls.id(call).task(), call)) {
+                runner.wake(calls.id(call).task());
+            }
+        }
+    }
+
+    boolean isUnwound(int task) {
+        return unwound.containsKey(task);
+    }
+
+    boolean isInCall() {
+        return depth > 0;
+    }
+
+    /** Whether the time of a call on the stack is over. */
+    boolean isOverdue() {
+        return !limits.isEmpty() && limits.stream().anyMatch(TimeLimit::isOver);
+    }
+}
