@@ -123,6 +123,7 @@ public final class NodeRuntime implements AutoCloseable {
                         system, gateway, settings.transfer().handshake(), () -> host.filter(WorkerHost::runsThisThread)
                                 .isPresent()));
         host.ifPresent(worker -> worker.sessions().comeFrom(session::forTask));
+        host.ifPresent(worker -> worker.permits().comeFrom(session::newCoordinationClient));
         host.ifPresent(this::startWorker);
     }
 
@@ -202,8 +203,8 @@ public final class NodeRuntime implements AutoCloseable {
     }
 
     private ActorRef<CatalogueCommand> startCatalogue() {
-        Behavior<CatalogueCommand> keeper = CatalogueKeeper.create(
-                settings.storage(), settings.coordinator().retention(), leftovers);
+        Behavior<CatalogueCommand> keeper =
+                CatalogueKeeper.create(settings.storage(), settings.coordinator(), leftovers);
         if (Addresses.isAlone(system)) {
             return system.systemActorOf(keeper, CATALOGUE, ACTORS);
         }

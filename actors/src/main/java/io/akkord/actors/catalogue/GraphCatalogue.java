@@ -2,32 +2,19 @@ package io.akkord.actors.catalogue;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.persistence.typed.EventAdapter;
-import akka.persistence.typed.PersistenceId;
-import akka.persistence.typed.RecoveryCompleted;
-import akka.persistence.typed.RecoveryFailed;
 import akka.persistence.typed.javadsl.CommandHandler;
 import akka.persistence.typed.javadsl.Effect;
 import akka.persistence.typed.javadsl.EventHandler;
-import akka.persistence.typed.javadsl.EventSourcedBehavior;
-import akka.persistence.typed.javadsl.SignalHandler;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.CatalogueReply;
 import io.akkord.actors.protocol.GraphCommand;
-import io.akkord.actors.supervisor.Backlog;
-import io.akkord.actors.supervisor.HistoryEraser;
 import io.akkord.actors.supervisor.Leftovers;
 import io.akkord.actors.supervisor.Supervisors;
-import io.akkord.actors.supervisor.UnreadableJournals;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.persistence.catalogue.CatalogueState;
-import io.akkord.persistence.chain.ChainedJournal;
-import io.akkord.persistence.chain.Damage;
-import io.akkord.persistence.chain.KnownEnds;
 import io.akkord.persistence.schema.CatalogueEvent;
 import io.akkord.persistence.schema.CatalogueEventSchema;
 import java.time.Duration;
@@ -35,22 +22,18 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * Which graphs are open. A persistent singleton on the coordinators: after a restart it wakes the supervisor of every
  * open graph, again and again until it answers, and again later, so that a supervisor that stopped comes back; graphs that
- * have ended and need not be kept it has deleted. Its first event in each life is its epoch: who wrote before cannot any
- * more, because that number is taken. Its own history it says again from time to time, and deletes what came before. Its
- * {@link CatalogueKeeper} starts it anew when its journal failed.
+ * have ended and need not be kept it has deleted.
  *
  * <p>Ends of graphs are recorded with the next event, or within a second: nobody waits for them, and a graph whose end is lost
  * is woken in the next life and tells it again.
  */
-final class GraphCatalogue extends EventSourcedBehavior<CatalogueCommand, CatalogueEvent, CatalogueState> {
+final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueState> {
 
-    private static final String NAME = "catalogue";
+    static final String NAME = "catalogue";
     private static final Duration WAKE = Duration.ofSeconds(1);
 
     /** Closed graphs that are remembered if none is ever to be deleted. */
@@ -60,65 +43,28 @@ final class GraphCatalogue extends EventSourcedBehavior<CatalogueCommand, Catalo
 
     private record Wake() implements CatalogueCommand.Local {}
 
-    private record Begin() implements CatalogueCommand.Local {}
-
-    private record End() implements CatalogueCommand.Local {}
-
     /** To itself, behind the entries that are in the mailbox already: they are recorded together. */
     private record RecordEntries() implements CatalogueCommand.Local {}
 
-    private record Next() implements CatalogueCommand.Local {}
-
-    private record Erased() implements CatalogueCommand.Local {}
-
-    private final ActorContext<CatalogueCommand> context;
-    private final Backlog<CatalogueCommand> backlog;
-    private final ChainedJournal<CatalogueEvent> journal;
     private final RetentionPolicy retention;
     private final CataloguePruning pruning;
     private final Leftovers leftovers;
-    private final Watcher watcher;
     private final WakeCalls calls = new WakeCalls();
     private final List<CatalogueCommand.EnterGraph> entering = new ArrayList<>();
     /** Ends and deletions that are recorded with the next event, by the ids of their graphs. */
     private final Map<String, CatalogueEvent> gathered = new LinkedHashMap<>();
 
-    private Optional<Damage> damage = Optional.empty();
-
-    /** Is told how the catalogue fares, on its thread. */
-    interface Watcher {
-
-        /** What this node knows of the journal. */
-        KnownEnds ends();
-
-        /** Whether the journal is to be replayed once more, by another catalogue, before its damage is believed. */
-        boolean isDoubtful(ChainedJournal<?> journal);
-
-        /** Recovery is over. */
-        void recovered(Optional<Damage> damage);
-
-        /** A life has begun; its epoch is recorded. */
-        void begun(long epoch);
-
-        /** Whether the journal has a later epoch than this node's last, so that another node's catalogue lives. */
-        boolean isSuperseded(long epoch);
-    }
 
     private GraphCatalogue(
             ActorContext<CatalogueCommand> context,
-            Backlog<CatalogueCommand> backlog,
-            ChainedJournal<CatalogueEvent> journal,
+            NodeSettings.Storage storage,
             RetentionPolicy retention,
             Leftovers leftovers,
-            Watcher watcher) {
-        super(PersistenceId.ofUniqueId(NAME));
-        this.context = context;
-        this.backlog = backlog;
-        this.journal = journal;
+            EntityLives lives) {
+        super(context, lives, storage, CatalogueEventSchema.INSTANCE);
         this.retention = retention;
         this.pruning = new CataloguePruning(context, retention);
         this.leftovers = leftovers;
-        this.watcher = watcher;
     }
 
     /**
@@ -128,18 +74,10 @@ final class GraphCatalogue extends EventSourcedBehavior<CatalogueCommand, Catalo
      * @param retention says which graphs that have ended are kept
      */
     static Behavior<CatalogueCommand> create(
-            NodeSettings.Storage storage, RetentionPolicy retention, Leftovers leftovers, Watcher watcher) {
+            NodeSettings.Storage storage, RetentionPolicy retention, Leftovers leftovers, EntityLives lives) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(new Wake(), WAKE);
-            Backlog<CatalogueCommand> backlog = new Backlog<>(CatalogueCommand.class, context.getSelf(), new Next());
-            GraphCatalogue catalogue = new GraphCatalogue(
-                    context,
-                    backlog,
-                    storage.journalOf(NAME, CatalogueEventSchema.INSTANCE, watcher.ends()),
-                    retention,
-                    leftovers,
-                    watcher);
-            return Behaviors.intercept(() -> backlog, catalogue);
+            return new GraphCatalogue(context, storage, retention, leftovers, lives).behindBacklog();
         }));
     }
 
@@ -150,11 +88,7 @@ final class GraphCatalogue extends EventSourcedBehavior<CatalogueCommand, Catalo
 
     @Override
     public CommandHandler<CatalogueCommand, CatalogueEvent, CatalogueState> commandHandler() {
-        return newCommandHandlerBuilder()
-                .forAnyState()
-                .onCommand(Begin.class, (state, begin) -> onBegin(state))
-                .onCommand(End.class, end -> Effect().stop())
-                .onCommand(Erased.class, erased -> Effect().none())
+        return commands()
                 .onCommand(CatalogueCommand.EnterGraph.class, this::onEnter)
                 .onCommand(RecordEntries.class, (state, entries) -> record(state, () -> {}))
                 .onCommand(CatalogueCommand.LeaveGraph.class, this::onLeave)
@@ -168,24 +102,24 @@ final class GraphCatalogue extends EventSourcedBehavior<CatalogueCommand, Catalo
                 .onAnyCommand(() -> Effect().unhandled());
     }
 
-    /** A damaged catalogue begins no life: it only says what is wrong. */
-    private Effect<CatalogueEvent, CatalogueState> onBegin(CatalogueState state) {
-        if (damage.isPresent()) {
-            return Effect().none();
-        }
-        String node = context.getSystem().address().toString();
-        return persist(
-                List.of(new CatalogueEvent.CatalogueStarted(state.epoch() + 1, node, System.currentTimeMillis())),
-                begun -> watcher.begun(begun.epoch()));
+    @Override
+    Epoch epoch(CatalogueState state) {
+        return new Epoch(state.epoch(), state.node());
     }
 
-    private Effect<CatalogueEvent, CatalogueState> persist(List<CatalogueEvent> events, Consumer<CatalogueState> then) {
-        backlog.begin();
-        return Effect().persist(events).thenRun(recorded -> {
-            journal.committed();
-            then.accept(recorded);
-            backlog.end();
-        });
+    @Override
+    void recovered(CatalogueState state) {
+        leftovers.found(state.open());
+    }
+
+    @Override
+    List<CatalogueEvent> begin(CatalogueState state, String node) {
+        return List.of(new CatalogueEvent.CatalogueStarted(state.epoch() + 1, node, System.currentTimeMillis()));
+    }
+
+    @Override
+    String afterLoss() {
+        return "graphs that run enter themselves again";
     }
 
     private Effect<CatalogueEvent, CatalogueState> onEnter(CatalogueState state, CatalogueCommand.EnterGraph enter) {
@@ -274,14 +208,7 @@ final class GraphCatalogue extends EventSourcedBehavior<CatalogueCommand, Catalo
     private Effect<CatalogueEvent, CatalogueState> restate(CatalogueState state, Runnable then) {
         List<CatalogueEvent> all = List.copyOf(
                 state.restated(retention.equals(RetentionPolicy.EVERYTHING) ? CLOSED_KEPT : Integer.MAX_VALUE));
-        return persist(all, recorded -> {
-            long before = journal.head().number() - all.size();
-            HistoryEraser.begin(
-                    context,
-                    new HistoryEraser.Order(NAME, 0, before, () -> {}),
-                    context.messageAdapter(Boolean.class, success -> new Erased()));
-            then.run();
-        });
+        return persistInstead(all, then);
     }
 
     private Effect<CatalogueEvent, CatalogueState> onAwake(CatalogueState state, CatalogueCommand.GraphAwake answer) {
@@ -329,50 +256,5 @@ final class GraphCatalogue extends EventSourcedBehavior<CatalogueCommand, Catalo
             state.apply(event);
             return state;
         };
-    }
-
-    @Override
-    public SignalHandler<CatalogueState> signalHandler() {
-        return newSignalHandlerBuilder()
-                .onSignal(RecoveryCompleted.class, (state, completed) -> onRecovered(state))
-                .onSignal(RecoveryFailed.class, (state, failed) -> onUnreadable(failed.getFailure()))
-                .onSignal(PostStop.class, (state, stopped) -> journal.close())
-                .build();
-    }
-
-    private void onRecovered(CatalogueState state) {
-        damage = journal.replayed(lastSequenceNumber(context), Runnable::run);
-        if (watcher.isDoubtful(journal)) {
-            context.getLog().info("the catalogue is read once more, as this may pass: {}", damage);
-            backlog.end(new End());
-            return;
-        }
-        damage.ifPresent(found -> context.getLog().error("the catalogue is damaged: {}", found));
-        journal.loss().ifPresent(loss -> context.getLog()
-                .warn(
-                        "the database has lost {} of the catalogue, as in a failover to a standby that was behind;"
-                                + " graphs that run enter themselves again",
-                        loss));
-        boolean own = state.node().equals(context.getSystem().address().toString());
-        if (!own && watcher.isSuperseded(state.epoch())) {
-            context.getLog().warn("the catalogue is in its epoch {}, which began at {}", state.epoch(), state.node());
-            return;
-        }
-        leftovers.found(state.open());
-        watcher.recovered(damage);
-        backlog.end(new Begin());
-    }
-
-    /** The journal plugin itself could not read; this actor ends. */
-    private void onUnreadable(Throwable failure) {
-        context.getLog().error("the journal of the catalogue cannot be read", failure);
-        if (!UnreadableJournals.isPassing(failure)) {
-            watcher.recovered(Optional.of(Damage.unreadable(NAME, journal.head().number(), failure)));
-        }
-    }
-
-    @Override
-    public EventAdapter<CatalogueEvent, ?> eventAdapter() {
-        return journal.eventAdapter();
     }
 }

@@ -8,6 +8,7 @@ import io.akkord.actors.protocol.GatewayCommand;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.Results;
+import io.akkord.execution.coordination.CoordinationClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -75,6 +76,7 @@ final class GatewayClient implements AutoCloseable {
     private volatile Gateways gateways;
     private volatile @Nullable String ended;
     private volatile @Nullable ClusterUnavailableException refusal;
+    private @Nullable CoordinationClient coordination;
 
     /**
      * A client of these gateways.
@@ -113,10 +115,31 @@ final class GatewayClient implements AutoCloseable {
      * @return to be called if there is none: what comes next then goes another way
      */
     Runnable tell(String graph, GraphCommand command) {
+        return tell(new GatewayCommand.ToGraph(graph, command));
+    }
+
+    Runnable tell(GatewayCommand command) {
         Gateways present = gateways;
         int way = present.way();
-        present.tell(way, new GatewayCommand.ToGraph(graph, command));
+        present.tell(way, command);
         return () -> present.avoid(way);
+    }
+
+    /** That of the session; made when it is first wanted. */
+    synchronized CoordinationClient coordination() {
+        if (coordination == null) {
+            coordination = GatewayChannel.client(this);
+        }
+        if (ended != null) {
+            endCoordination(String.valueOf(ended));
+        }
+        return coordination;
+    }
+
+    private synchronized void endCoordination(String why) {
+        if (coordination != null) {
+            coordination.close(why);
+        }
     }
 
     /** Runs something a little later, when there may be another actor system. */
@@ -211,6 +234,7 @@ final class GatewayClient implements AutoCloseable {
             ended = why + "; the graph goes on and can be attached to";
         }
         pending.forEach(question -> fail(question, String.valueOf(ended)));
+        endCoordination(why);
     }
 
     /** Nothing is to be asked here, as the cluster runs another version. */

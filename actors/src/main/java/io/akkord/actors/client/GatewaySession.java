@@ -9,6 +9,7 @@ import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GatewayCommand;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.AkkordException;
+import io.akkord.api.Coordination;
 import io.akkord.api.Graph;
 import io.akkord.api.GraphFilter;
 import io.akkord.api.GraphHandle;
@@ -30,6 +31,7 @@ import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.code.ProgramOrigin;
+import io.akkord.execution.coordination.CoordinationClient;
 import io.akkord.execution.handshake.Handshake;
 import io.akkord.execution.operation.OperationEncoder;
 import io.akkord.execution.operation.ProgramClasses;
@@ -64,6 +66,7 @@ public final class GatewaySession implements ClusterSession {
 
     private final GatewayClient gateway;
     private final TransferClient transfer;
+    private final ValueCodec codec;
     private final ValueEncoder encoder;
     private volatile Supplier<ValueEncoder> encoders;
     private final ResultFetcher fetcher;
@@ -76,6 +79,7 @@ public final class GatewaySession implements ClusterSession {
     private GatewaySession(GatewayClient gateway, TransferClient transfer, ValueCodec codec, BooleanSupplier isInTask) {
         this.gateway = gateway;
         this.transfer = transfer;
+        this.codec = codec;
         this.encoder = new OperationEncoder(codec);
         this.encoders = () -> encoder;
         this.fetcher = new ResultFetcher(gateway, transfer, codec, ProgramClasses.ofThisThread());
@@ -324,6 +328,16 @@ public final class GatewaySession implements ClusterSession {
                                     ? new GraphNotFoundException(missing.message())
                                     : ResultFetcher.exception(reply);
                         }));
+    }
+
+    @Override
+    public Coordination coordination() {
+        return gateway.coordination().coordination(codec);
+    }
+
+    /** For the permits of this node's worker: it goes on when the session is closed. */
+    public CoordinationClient newCoordinationClient() {
+        return GatewayChannel.client(gateway);
     }
 
     @Override

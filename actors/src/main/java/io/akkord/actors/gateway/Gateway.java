@@ -61,6 +61,7 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
                 .onMessage(GatewayCommand.DeleteGraph.class, this::onDelete)
                 .onMessage(GatewayCommand.ListAll.class, this::onList)
                 .onMessage(GatewayCommand.ListIds.class, this::onListIds)
+                .onMessage(GatewayCommand.Coordinate.class, this::onCoordinate)
                 .onMessage(GatewayCommand.ConnectBack.class, this::onConnectBack)
                 .onMessage(GatewayCommand.AskToLeave.class, this::onAskToLeave)
                 .onMessage(GatewayCommand.OfferCode.class, this::onCode)
@@ -99,6 +100,11 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
                                         + delete.graph()));
                     }
                 });
+        return this;
+    }
+
+    private Behavior<GatewayCommand> onCoordinate(GatewayCommand.Coordinate asked) {
+        catalogue.tell(new CatalogueCommand.ToArbiter(asked.request(), asked.replyTo()));
         return this;
     }
 

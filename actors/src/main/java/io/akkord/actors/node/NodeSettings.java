@@ -47,6 +47,7 @@ public record NodeSettings(
      * @param window dispatched and unfinished tasks a worker may have
      * @param scheduling what decides where and when tasks go
      * @param clientLease an open graph without its client for this long is cancelled
+     * @param lockLease a process that is silent for this long loses its locks and its places of limits
      * @param snapshotEvery events between snapshots
      * @param keepEvents events of a graph under way that stay at least; 0 for all
      * @param retention which graphs that have ended are kept
@@ -57,6 +58,7 @@ public record NodeSettings(
             int window,
             Scheduling scheduling,
             Duration clientLease,
+            Duration lockLease,
             int snapshotEvery,
             int keepEvents,
             RetentionPolicy retention) {}

@@ -1,6 +1,7 @@
 package io.akkord.actors.protocol;
 
 import akka.actor.typed.ActorRef;
+import io.akkord.core.coordination.Request;
 
 /** What the catalogue of graphs understands. */
 public sealed interface CatalogueCommand {
@@ -29,6 +30,9 @@ public sealed interface CatalogueCommand {
 
     /** From a gateway. Answer: {@link CatalogueReply.Listing}. */
     record ListGraphs(ActorRef<CatalogueReply> replyTo) implements CatalogueCommand {}
+
+    /** From a gateway: see {@link GatewayCommand.Coordinate}. */
+    record ToArbiter(Request request, ActorRef<ClientReply> replyTo) implements CatalogueCommand {}
 
     /** Messages that stay on the node. */
     non-sealed interface Local extends CatalogueCommand {}

@@ -3,6 +3,7 @@ package io.akkord.actors.protocol;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.TaskStatus;
+import io.akkord.core.coordination.Reply;
 import io.akkord.core.explain.Explanation;
 import io.akkord.core.message.Failure;
 import java.util.List;
@@ -81,4 +82,7 @@ public sealed interface ClientReply {
 
     /** Where some tasks stand; none behind the last. */
     record TaskStates(List<TaskStatus> tasks) implements ClientReply {}
+
+    /** What the arbiter has for an asker. */
+    record Coordinated(Reply reply) implements ClientReply {}
 }

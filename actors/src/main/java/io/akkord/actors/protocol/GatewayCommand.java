@@ -1,6 +1,7 @@
 package io.akkord.actors.protocol;
 
 import akka.actor.typed.ActorRef;
+import io.akkord.core.coordination.Request;
 import io.akkord.execution.code.CodeStore;
 import java.util.List;
 
@@ -44,6 +45,9 @@ public sealed interface GatewayCommand {
 
     /** May be repeated, also at another gateway. Answer: {@link ClientReply.PartTaken}, or Refused. */
     record StoreCode(CodeStore.Part part, ActorRef<ClientReply> replyTo) implements GatewayCommand {}
+
+    /** About limits, locks and shared values. Answers, any number of them: {@link ClientReply.Coordinated}, or Damaged. */
+    record Coordinate(Request request, ActorRef<ClientReply> replyTo) implements GatewayCommand {}
 
     /** Messages that stay on the node. */
     non-sealed interface Local extends GatewayCommand {}

@@ -2,6 +2,8 @@ package io.akkord.actors.worker;
 
 import akka.actor.typed.ActorRef;
 import io.akkord.actors.protocol.WorkerCommand;
+import io.akkord.api.Limit;
+import io.akkord.core.coordination.Permit;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.message.ToPeer;
 import io.akkord.core.message.ToSupervisor;
@@ -94,6 +96,11 @@ final class HostEffects implements WorkerPort {
     @Override
     public boolean isCounted(String graph) {
         return host.leases().isCertain(graph);
+    }
+
+    @Override
+    public Permit permit(List<Limit> limits) {
+        return host.permits().client().permit(limits, () -> shell().self().tell(new WorkerMessage.Flush()));
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Session;
 import io.akkord.api.TaskCancelledException;
 import io.akkord.api.TaskFailedException;
+import io.akkord.core.coordination.Permit;
 import io.akkord.core.message.CallFailure;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
@@ -18,6 +19,7 @@ import io.akkord.execution.task.Failures;
 import io.akkord.execution.task.TaskBody;
 import io.akkord.execution.value.ValueCodec;
 import java.util.Objects;
+import java.util.concurrent.CancellationException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -84,7 +86,7 @@ final class SlotCalls implements CallingBody.Worker {
     private @Nullable Object begin(TaskRow task, TaskBody body, @Nullable Object[] inputs) throws Throwable {
         Object value;
         try {
-            value = task.options().effect() ? runEffect(task, body, inputs) : body.run(task.literals(), inputs);
+            value = runPermitted(task, body, inputs);
         } catch (Throwable thrown) {
             if (present == null) {
                 throw thrown;
@@ -92,6 +94,22 @@ final class SlotCalls implements CallingBody.Worker {
             return present.ended(null, thrown);
         }
         return present == null ? value : present.ended(value, null);
+    }
+
+    /** The places are given back where the user's function really ends: also in the thread of a body that was given up. */
+    private static @Nullable Object runPermitted(TaskRow task, TaskBody body, @Nullable Object[] inputs)
+            throws Throwable {
+        Permit permit = task.permit;
+        if (permit != null && !permit.begin()) {
+            throw new CancellationException("the task is not wanted any more");
+        }
+        try {
+            return task.options().effect() ? runEffect(task, body, inputs) : body.run(task.literals(), inputs);
+        } finally {
+            if (permit != null) {
+                permit.end();
+            }
+        }
     }
 
     private static @Nullable Object runEffect(TaskRow task, TaskBody body, @Nullable Object[] inputs) throws Throwable {

@@ -51,6 +51,7 @@ public final class WorkerHost implements AutoCloseable {
     private final SlotExecutor slots;
     private final ParkedBodies parked;
     private final OuterSessions sessions = new OuterSessions();
+    private final PermitSource permits = new PermitSource();
     private final ResultStore results;
     private final CheckpointStore checkpoints;
     private final SpaceGauge space;
@@ -161,6 +162,10 @@ public final class WorkerHost implements AutoCloseable {
 
     SlotExecutor slots() {
         return slots;
+    }
+
+    public PermitSource permits() {
+        return permits;
     }
 
     public OuterSessions sessions() {
@@ -281,6 +286,7 @@ public final class WorkerHost implements AutoCloseable {
         executing.close();
         slots.close();
         parked.close();
+        permits.close();
         transferServer.close();
         transferClient.close();
         reader.shutdownNow();

@@ -13,12 +13,15 @@ import akka.persistence.testkit.javadsl.PersistenceTestKit;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.TestNode;
+import io.akkord.actors.node.TestSettings;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.CatalogueReply;
+import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.RemoteMessages;
 import io.akkord.actors.protocol.Understanding;
 import io.akkord.actors.supervisor.Leftovers;
-import io.akkord.core.space.RetentionPolicy;
+import io.akkord.core.coordination.Ask;
+import io.akkord.core.coordination.Request;
 import io.akkord.persistence.catalogue.CatalogueState;
 import io.akkord.persistence.chain.Chain;
 import io.akkord.persistence.chain.MarkFile;
@@ -30,6 +33,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -73,8 +77,11 @@ class CatalogueKeeperTest {
     void startCatalogue() {
         journal.clearAll();
         client = kit.createTestProbe();
-        catalogue = kit.spawn(
-                CatalogueKeeper.create(TestNode.storage(directory), RetentionPolicy.EVERYTHING, Leftovers.thatGoOn()));
+        catalogue = kit.spawn(CatalogueKeeper.create(TestNode.storage(directory), settings(), Leftovers.thatGoOn()));
+    }
+
+    private NodeSettings.Coordinator settings() {
+        return TestSettings.in(directory).get().coordinator();
     }
 
     private Path marks() {
@@ -83,8 +90,7 @@ class CatalogueKeeperTest {
 
     private void restart() {
         kit.stop(catalogue, PATIENCE);
-        catalogue = kit.spawn(
-                CatalogueKeeper.create(TestNode.storage(directory), RetentionPolicy.EVERYTHING, Leftovers.thatGoOn()));
+        catalogue = kit.spawn(CatalogueKeeper.create(TestNode.storage(directory), settings(), Leftovers.thatGoOn()));
     }
 
     private CatalogueReply enter(String graph) {
@@ -156,8 +162,7 @@ class CatalogueKeeperTest {
         enter("a");
         kit.stop(catalogue, PATIENCE);
         journal.failNextRead(ID, new IllegalStateException("the disk is on fire"));
-        catalogue = kit.spawn(
-                CatalogueKeeper.create(TestNode.storage(directory), RetentionPolicy.EVERYTHING, Leftovers.thatGoOn()));
+        catalogue = kit.spawn(CatalogueKeeper.create(TestNode.storage(directory), settings(), Leftovers.thatGoOn()));
         CatalogueReply reply = client.awaitAssert(PATIENCE, Duration.ofMillis(10), () -> {
             catalogue.tell(new CatalogueCommand.ListGraphs(client.ref()));
             return client.expectMessageClass(CatalogueReply.Unusable.class, Duration.ofMillis(50));
@@ -179,8 +184,7 @@ class CatalogueKeeperTest {
         enter("b");
         kit.stop(catalogue, PATIENCE);
         MarkFile.delete(marks(), ID);
-        catalogue = kit.spawn(
-                CatalogueKeeper.create(TestNode.storage(directory), RetentionPolicy.EVERYTHING, Leftovers.thatGoOn()));
+        catalogue = kit.spawn(CatalogueKeeper.create(TestNode.storage(directory), settings(), Leftovers.thatGoOn()));
         assertThat(List.of(enter("c"), list()))
                 .allSatisfy(reply -> assertThat(((CatalogueReply.Unusable) reply).message())
                         .contains("damaged at event 4")
@@ -224,7 +228,7 @@ class CatalogueKeeperTest {
                         here.executing(),
                         here.limits(),
                         here.bytesPerSecond()),
-                RetentionPolicy.EVERYTHING,
+                settings(),
                 Leftovers.thatGoOn()));
     }
 
@@ -267,10 +271,35 @@ class CatalogueKeeperTest {
     }
 
     @Test
+    void theCoordinationBeginsWhenItIsAskedAndKeepsItsHistoryShort() {
+        TestProbe<ClientReply> asker = kit.createTestProbe();
+        enter("a");
+        assertThat(journal.persistedInStorage("coordination")).isEmpty();
+
+        long lease = 0;
+        for (int version = 0; version < 30; version++) {
+            List<Request.Entry> reads = LongStream.range(50L * version, 50L * version + 50)
+                    .mapToObj(number -> new Request.Entry(number, Request.Phase.WAITING, Ask.of(Ask.Kind.READ, "v")))
+                    .toList();
+            catalogue.tell(new CatalogueCommand.ToArbiter(new Request("o", lease, version, 0, reads), asker.ref()));
+            lease = asker.expectMessageClass(ClientReply.Coordinated.class, PATIENCE)
+                    .reply()
+                    .lease();
+        }
+
+        client.awaitAssert(
+                PATIENCE, Duration.ofMillis(100), () -> assertThat(journal.persistedInStorage("coordination"))
+                        .hasSizeBetween(50, 2000));
+        kit.stop(catalogue, PATIENCE);
+    }
+
+    @Test
     void everyMessageIsUnderstood() {
         List<CatalogueCommand> messages = new ArrayList<>(List.of(
                 new CatalogueCommand.EnterGraph("a", client.ref()),
                 new CatalogueCommand.GraphAwake("a"),
+                new CatalogueCommand.ToArbiter(
+                        new Request("o", 0, 0, 0, List.of()), kit.system().ignoreRef()),
                 new CatalogueCommand.GraphAsleep("a"),
                 new CatalogueCommand.WakeLater("a", 1),
                 new CatalogueCommand.GraphGone("a"),
@@ -279,5 +308,6 @@ class CatalogueKeeperTest {
                 new CatalogueCommand.ListGraphs(client.ref())));
         assertThat(RemoteMessages.records(CatalogueCommand.class)).hasSize(messages.size());
         Understanding.assertUnderstood(kit, catalogue, List.of(CatalogueCommand.class), messages, new Stranger());
+        kit.stop(catalogue, PATIENCE);
     }
 }

@@ -15,6 +15,7 @@ import io.akkord.actors.protocol.GatewayCommand;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.actors.protocol.Understanding;
 import io.akkord.api.GraphStatus;
+import io.akkord.core.coordination.Request;
 import io.akkord.execution.code.CodeStore;
 import java.time.Duration;
 import java.util.List;
@@ -154,6 +155,7 @@ class GatewayTest {
                         new GatewayCommand.ToGraph("good", new GraphCommand.GetStatus(client.ref())),
                         new GatewayCommand.ListAll(client.ref()),
                         new GatewayCommand.ListIds("", true, "", client.ref()), new GatewayCommand.DeleteGraph("absent", client.ref()),
+                        new GatewayCommand.Coordinate(new Request("o", 0, 0, 0, List.of()), client.ref()),
                         new GatewayCommand.OfferCode(List.of(), client.ref()),
                         new GatewayCommand.StoreCode(new CodeStore.Part("", 1, 0, true, new byte[0]), client.ref()),
                         new GatewayCommand.ConnectBack("akka://outside@127.0.0.1:1", "127.0.0.1", 1),

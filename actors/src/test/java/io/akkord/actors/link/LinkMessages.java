@@ -111,6 +111,7 @@ public final class LinkMessages {
                 new ToSupervisor.OperationsChanged(2, 5, ints(2, 4), longs(Long.MIN_VALUE, 77)),
                 new ToSupervisor.Refused(ints(0, 8), ints(3, 1)),
                 new ToSupervisor.Unreachable(List.of("w-1", "w-2")),
+                new ToSupervisor.HeldBack(new int[] {4, 7}, new int[] {1, 2}),
                 new ToSupervisor.Called(new CallId(7, Long.MIN_VALUE, -3, 2), 3, new byte[] {4, 0, -1}),
                 new ToSupervisor.Submitted(new ToSupervisor.Called(new CallId(7, 1, 2, 0), 3, new byte[] {4})),
                 new ToSupervisor.Withdrawn(new ToSupervisor.Called(new CallId(7, 1, 2, 0), 3, new byte[] {4})));

@@ -81,6 +81,7 @@ public final class TestSettings {
                                 50,
                                 3),
                         clientLease,
+                        Duration.ofSeconds(30),
                         snapshotEvery,
                         keepEvents,
                         retention),

@@ -5,6 +5,10 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.TaskStatus;
+import io.akkord.core.coordination.Answer;
+import io.akkord.core.coordination.Ask;
+import io.akkord.core.coordination.Reply;
+import io.akkord.core.coordination.Request;
 import io.akkord.core.explain.Explanation;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
@@ -94,6 +98,8 @@ public final class RemoteMessages {
                 new CatalogueReply.Listing(List.of("a", "b"), List.of("c"))));
         all.add(new GatewayCommand.ListAll(ref(refs, "client")));
         all.add(new GatewayCommand.DeleteGraph("report", ref(refs, "client")));
+        all.add(new GatewayCommand.Coordinate(request(), ref(refs, "client")));
+        all.add(new CatalogueCommand.ToArbiter(request(), ref(refs, "client")));
         all.add(new GatewayCommand.ListIds("report-", true, "report-7", ref(refs, "client")));
         all.add(new GatewayCommand.OfferCode(List.of("ab", "cd"), ref(refs, "client")));
         all.add(new GatewayCommand.StoreCode(new CodeStore.Part("ab", -7, 2, true, bytes(9)), ref(refs, "client")));
@@ -197,6 +203,8 @@ public final class RemoteMessages {
                 new ClientReply.TaskStates(List.of(
                         new TaskStatus("a", TaskStatus.State.RUNNING, Optional.of("host:1")),
                         new TaskStatus("b", TaskStatus.State.WAITING, Optional.empty()))),
+                new ClientReply.Coordinated(
+                        new Reply(7, 3, -5, List.of(new Answer(2, Answer.Outcome.DONE, 9, new byte[] {1})))),
                 new ClientReply.GraphIds(List.of("a", "b")),
                 new ClientReply.ResultInline(bytes(99)),
                 new ClientReply.ResultAt("host", 4711, "g-1", 12),
@@ -248,5 +256,9 @@ public final class RemoteMessages {
                 new CatalogueCommand.GraphGone("g-1"),
                 new CatalogueCommand.GraphStays("g-1"),
                 new CatalogueCommand.ListGraphs(supervisor));
+    }
+
+    private static Request request() {
+        return new Request("w-1", 7, 3, -5, List.of(new Request.Entry(2, Request.Phase.WAITING, Ask.lock("x"))));
     }
 }

@@ -9,9 +9,9 @@ import akka.persistence.testkit.PersistenceTestKitPlugin;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.actors.catalogue.CatalogueKeeper;
 import io.akkord.actors.node.TestNode;
+import io.akkord.actors.node.TestSettings;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.CatalogueReply;
-import io.akkord.core.space.RetentionPolicy;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -47,8 +47,8 @@ class BacklogTest {
     @Test
     void whatArrivesWhileTheJournalIsReadIsHandledInItsOrder() {
         TestProbe<CatalogueReply> client = kit.createTestProbe();
-        ActorRef<CatalogueCommand> catalogue = kit.spawn(
-                CatalogueKeeper.create(TestNode.storage(directory), RetentionPolicy.EVERYTHING, Leftovers.thatGoOn()));
+        ActorRef<CatalogueCommand> catalogue = kit.spawn(CatalogueKeeper.create(
+                TestNode.storage(directory), TestSettings.in(directory).get().coordinator(), Leftovers.thatGoOn()));
         for (int i = 0; i < MANY; i++) {
             catalogue.tell(new CatalogueCommand.LeaveGraph("never-entered", "COMPLETED", i, client.ref()));
         }

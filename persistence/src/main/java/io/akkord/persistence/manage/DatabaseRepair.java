@@ -29,7 +29,9 @@ public final class DatabaseRepair {
             if (persistenceId.equals(CatalogueHistory.ID)) {
                 CatalogueHistory catalogue = CatalogueHistory.upTo(edit.histories(), last);
                 put(edit, catalogue, Set.of(), GraphCensus.of(edit.histories()).graphs());
-            } else if (last == 0 && edit.histories().persistenceIds().contains(CatalogueHistory.ID)) {
+            } else if (last == 0
+                    && persistenceId.startsWith(GRAPH)
+                    && edit.histories().persistenceIds().contains(CatalogueHistory.ID)) {
                 put(
                         edit,
                         CatalogueHistory.read(edit.histories()),

@@ -14,6 +14,7 @@ import io.akkord.persistence.leveldb.file.FilePlace;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.replay.LocalSnapshots;
 import io.akkord.persistence.schema.CatalogueEventSchema;
+import io.akkord.persistence.schema.CoordinationEventSchema;
 import io.akkord.persistence.schema.EventSchema;
 import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.persistence.store.JournalUnavailableException;
@@ -72,7 +73,11 @@ public final class JournalCheck {
         });
     }
 
-    private static EventSchema<?> schemaOf(String id) {
+    /** That of the history with this persistence id. */
+    public static EventSchema<?> schemaOf(String id) {
+        if (id.equals(CoordinationEventSchema.ID)) {
+            return CoordinationEventSchema.INSTANCE;
+        }
         return id.startsWith(GRAPH) ? GraphEventSchema.INSTANCE : CatalogueEventSchema.INSTANCE;
     }
 

@@ -47,5 +47,6 @@ final class GoldenFiles {
         write(GraphEventSchema.INSTANCE, SampleEvents.fourthVersion());
         write(GraphEventSchema.INSTANCE, SampleEvents.graph());
         write(CatalogueEventSchema.INSTANCE, SampleEvents.catalogue());
+        write(CoordinationEventSchema.INSTANCE, SampleEvents.coordination());
     }
 }

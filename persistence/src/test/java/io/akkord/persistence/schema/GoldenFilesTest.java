@@ -28,6 +28,7 @@ class GoldenFilesTest {
         List<DynamicTest> tests = new ArrayList<>();
         SampleEvents.graph().forEach(event -> tests.add(test(GraphEventSchema.INSTANCE, event, 1)));
         SampleEvents.catalogue().forEach(event -> tests.add(test(CatalogueEventSchema.INSTANCE, event, 1)));
+        SampleEvents.coordination().forEach(event -> tests.add(test(CoordinationEventSchema.INSTANCE, event, 1)));
         return tests.stream();
     }
 
@@ -72,7 +73,8 @@ class GoldenFilesTest {
             assertThat(files)
                     .hasSize(2
                             * (SampleEvents.graph().size()
-                                    + SampleEvents.catalogue().size()));
+                                    + SampleEvents.catalogue().size()
+                                    + SampleEvents.coordination().size()));
         }
         try (Stream<Path> files = Files.list(GoldenFiles.cbor("any", 2).getParent())) {
             assertThat(files).hasSize(2 * SampleEvents.secondVersion().size());

@@ -7,6 +7,9 @@ import io.akkord.api.Ordering;
 import io.akkord.api.Schedule;
 import io.akkord.api.ShardingStrategy;
 import io.akkord.core.await.Given;
+import io.akkord.core.coordination.Answer;
+import io.akkord.core.coordination.CoordinationEvent;
+import io.akkord.core.coordination.Need;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.Failure;
@@ -148,5 +151,24 @@ public final class SampleEvents {
         Failure cause = new Failure("java.io.IOException", "Gerät voll: \"/daten\"", List.of(), List.of());
         return new Failure(
                 "java.lang.IllegalStateException", "", List.of("example.Ops|read|Ops.java|17"), List.of(cause));
+    }
+
+    static List<CoordinationEvent> coordination() {
+        byte[] value = {1, 2};
+        return List.of(
+                new CoordinationEvent.CoordinationStarted(2, "node", 1000),
+                new CoordinationEvent.CoordinationRestated(2, "node", 1001),
+                new CoordinationEvent.LeaseBegun("w-1", 1002, 3),
+                new CoordinationEvent.LeaseEnded("w-1"),
+                new CoordinationEvent.AskAnswered(
+                        "w-1",
+                        4,
+                        new Answer(5, Answer.Outcome.DONE, 1003, value),
+                        List.of(new Need("rate PT1S x", 3, 1000))),
+                new CoordinationEvent.AskForgotten("w-1", 6, 5),
+                new CoordinationEvent.RateUsed("rate PT1S x", 77, 1000),
+                new CoordinationEvent.VariableSet("variable v", value),
+                new CoordinationEvent.ItemPut("queue q", value),
+                new CoordinationEvent.ItemTaken("queue q"));
     }
 }

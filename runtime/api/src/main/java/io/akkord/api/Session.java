@@ -233,6 +233,11 @@ public interface Session extends AutoCloseable {
     /** A graph that grows while it runs. With the name of one that is there, the same is to be submitted in the same order. */
     OpenGraph open(GraphOptions options);
 
+    /** The locks, variables, queues and events of this session's cluster. */
+    default Coordination coordination() {
+        throw new UnsupportedOperationException(getClass().getName() + " shares nothing; implement coordination()");
+    }
+
     /** Ends what the session started itself, and the calls that still wait, never another graph. */
     @Override
     void close();

@@ -441,6 +441,19 @@ public final class Task<T> {
         return withOptions(options.withPriority(priority));
     }
 
+    /**
+     * Of all tasks of the cluster that name this {@link Limit}, at most so many run at once. One that waits for its turn takes no slot. It
+     * concerns this task's operation only: not its inputs, nor tasks that it returns.
+     */
+    public Task<T> withLimit(String name, int atOnce) {
+        return withOptions(options.withLimit(name, atOnce));
+    }
+
+    /** As {@link #withLimit}: at most so many tries begin within any stretch of this length, retries included. */
+    public Task<T> withRate(String name, int tries, Duration period) {
+        return withOptions(options.withRate(name, tries, period));
+    }
+
     /** Stores the result durably whatever its size. */
     public Task<T> checkpointed() {
         return withOptions(options.withCheckpoint());

@@ -1,11 +1,14 @@
 package io.akkord.api;
 
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Hints of one task. Tasks with equal options share one row in the compiled graph, so round what is measured.
@@ -22,6 +25,7 @@ import java.util.function.Consumer;
  *     earlier runs. A wrong value costs time, never correctness
  * @param expectedBytes how many bytes the result is expected to have; empty to learn it likewise
  * @param effect whether it changes something outside, by an {@link EffectToken}; an effect is impure too
+ * @param limits bounds across the cluster, all of which each try must be within; at most 8, and of those with one name and period the last counts
  */
 public record TaskOptions(
         RetryPolicy retry,
@@ -34,7 +38,10 @@ public record TaskOptions(
         boolean impure,
         Optional<Duration> expectedRun,
         OptionalLong expectedBytes,
-        boolean effect) {
+        boolean effect,
+        List<Limit> limits) {
+
+    private static final int MOST_LIMITS = 8;
 
     public static final TaskOptions DEFAULT = new TaskOptions(
             RetryPolicy.NONE,
@@ -74,6 +81,45 @@ public record TaskOptions(
             }
         });
         resources = java.util.Collections.unmodifiableMap(new TreeMap<>(resources));
+        limits = limits.isEmpty() ? List.of() : distinct(limits);
+    }
+
+    /** Without limits. */
+    public TaskOptions(
+            RetryPolicy retry,
+            Optional<Duration> deadline,
+            int priority,
+            Map<String, Integer> resources,
+            boolean checkpoint,
+            Optional<String> node,
+            Optional<String> role,
+            boolean impure,
+            Optional<Duration> expectedRun,
+            OptionalLong expectedBytes,
+            boolean effect) {
+        this(
+                retry,
+                deadline,
+                priority,
+                resources,
+                checkpoint,
+                node,
+                role,
+                impure,
+                expectedRun,
+                expectedBytes,
+                effect,
+                List.of());
+    }
+
+    private static List<Limit> distinct(List<Limit> limits) {
+        Map<Limit, Limit> last = new TreeMap<>(Comparator.comparing(Limit::name).thenComparing(Limit::period));
+        limits.forEach(limit -> last.put(limit, limit));
+        if (last.size() > MOST_LIMITS) {
+            throw new IllegalArgumentException(
+                    "the task has " + last.size() + " limits and rates; give at most " + MOST_LIMITS);
+        }
+        return List.copyOf(last.values());
     }
 
     public TaskOptions withRetry(RetryPolicy value) {
@@ -92,6 +138,21 @@ public record TaskOptions(
         Map<String, Integer> all = new TreeMap<>(resources);
         all.put(name, amount);
         return with(draft -> draft.resources = all);
+    }
+
+    /** See {@link Task#withLimit}. */
+    public TaskOptions withLimit(String name, int atOnce) {
+        return within(new Limit(name, atOnce, Duration.ZERO));
+    }
+
+    /** See {@link Task#withRate}. */
+    public TaskOptions withRate(String name, int tries, Duration period) {
+        return within(Limit.rate(name, tries, period));
+    }
+
+    private TaskOptions within(Limit limit) {
+        return with(draft ->
+                draft.limits = Stream.concat(limits.stream(), Stream.of(limit)).toList());
     }
 
     public TaskOptions withCheckpoint() {
@@ -144,6 +205,7 @@ public record TaskOptions(
         private Optional<Duration> expectedRun;
         private OptionalLong expectedBytes;
         private boolean effect;
+        private List<Limit> limits;
 
         Draft(TaskOptions from) {
             this.retry = from.retry;
@@ -157,6 +219,7 @@ public record TaskOptions(
             this.expectedRun = from.expectedRun;
             this.expectedBytes = from.expectedBytes;
             this.effect = from.effect;
+            this.limits = from.limits;
         }
 
         TaskOptions finished() {
@@ -171,7 +234,8 @@ public record TaskOptions(
                     impure,
                     expectedRun,
                     expectedBytes,
-                    effect);
+                    effect,
+                    limits);
         }
     }
 }

@@ -69,6 +69,7 @@ public final class Exhaustive {
                 new Exhaustive("stragglers", stragglers()),
                 new Exhaustive("growing", growing(scenario(7, Troubles.NONE, 8), Scenario.RETURNED)),
                 new Exhaustive("calling", growing(scenario(7, Troubles.NONE, 8), Scenario.CALLED)),
+                new Exhaustive("limited", scenario(13, Troubles.NONE, 8)),
                 new Exhaustive("failures", scenario(5, Troubles.NONE, 8, 0.1)),
                 new Exhaustive("supervisor-crash", scenario(2, supervisorsCrash, 8)),
                 new Exhaustive("worker-crash", scenario(3, workersCrash(often), 8)),

@@ -7,6 +7,7 @@ import io.akkord.samples.arrays.RowsCommand;
 import io.akkord.samples.drill.CrawlCommand;
 import io.akkord.samples.drill.DrillCommand;
 import io.akkord.samples.drill.FailoverCommand;
+import io.akkord.samples.drill.LimitCommand;
 import io.akkord.samples.drill.NestedCommand;
 import io.akkord.samples.drill.SearchCommand;
 import io.akkord.samples.images.LargeImageCommand;
@@ -19,7 +20,8 @@ import picocli.CommandLine.Spec;
 /** The group of samples. */
 @Command(
         name = "run",
-        description = "Run a sample: matmul, svd, stats, large-image, words, crawl, search, nested, drill or failover.")
+        description =
+                "Run a sample: matmul, svd, stats, large-image, words, crawl, search, nested, limit, drill or failover.")
 final class RunCommand implements Runnable {
 
     @Spec
@@ -36,6 +38,7 @@ final class RunCommand implements Runnable {
                 .add("crawl", () -> new CrawlCommand(terminal))
                 .add("search", () -> new SearchCommand(terminal))
                 .add("nested", () -> new NestedCommand(terminal))
+                .add("limit", () -> new LimitCommand(terminal))
                 .add("drill", () -> new DrillCommand(terminal))
                 .add("failover", () -> new FailoverCommand(terminal));
     }

@@ -25,6 +25,7 @@ class ContributionsTest {
                         "crawl",
                         "search",
                         "nested",
+                        "limit",
                         "drill",
                         "failover",
                         "svd",

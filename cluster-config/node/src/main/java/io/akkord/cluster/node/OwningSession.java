@@ -1,5 +1,6 @@
 package io.akkord.cluster.node;
 
+import io.akkord.api.Coordination;
 import io.akkord.api.Graph;
 import io.akkord.api.GraphFilter;
 import io.akkord.api.GraphHandle;
@@ -97,6 +98,11 @@ public final class OwningSession implements Session {
     @Override
     public <T> Task<T> scatter(T value) {
         return session.get().scatter(value);
+    }
+
+    @Override
+    public Coordination coordination() {
+        return session.get().coordination();
     }
 
     private static <T> GraphHandle<T> noted(GraphHandle<T> handle) {

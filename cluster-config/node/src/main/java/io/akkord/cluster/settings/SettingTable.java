@@ -53,6 +53,7 @@ public final class SettingTable {
     static final Count ROOT_MEMORY = count("coordinator.root-memory-percent", 1, 100);
     static final Count EXECUTING_DEATHS = count("coordinator.executing-deaths", 1, 1_000);
     static final Time CLIENT_LEASE = time("coordinator.client-lease", Duration.ofSeconds(10), Duration.ofDays(1));
+    static final Time LOCK_LEASE = time("coordinator.lock-lease", Duration.ofSeconds(10), Duration.ofDays(1));
     static final Count SNAPSHOT_EVERY = count("coordinator.snapshot-every", 10, 1_000_000);
 
     static final Count SLOTS = count("worker.slots", 0, 1_024);
@@ -138,6 +139,7 @@ public final class SettingTable {
             ROOT_MEMORY,
             EXECUTING_DEATHS,
             CLIENT_LEASE,
+            LOCK_LEASE,
             SNAPSHOT_EVERY,
             SLOTS,
             RESOURCES,

@@ -249,6 +249,7 @@ public final class SettingsReader {
                         checked.count(SettingTable.ROOT_MEMORY),
                         checked.count(SettingTable.EXECUTING_DEATHS)),
                 checked.time(SettingTable.CLIENT_LEASE),
+                checked.time(SettingTable.LOCK_LEASE),
                 checked.count(SettingTable.SNAPSHOT_EVERY),
                 checked.count(SettingTable.KEEP_EVENTS),
                 retention());

@@ -56,6 +56,7 @@ public final class SegmentCodec {
 
     private static int versionOf(GraphSegment segment) {
         if (segment.inputParts().length > 0
+                || segment.optionsTable().stream().anyMatch(TableCodec::hasLimits)
                 || segment.operationTable().stream().anyMatch(row -> row.kind() == OperationSpec.Kind.AWAIT)) {
             return VERSION;
         }

@@ -1,5 +1,6 @@
 package io.akkord.core.graph;
 
+import io.akkord.api.Limit;
 import io.akkord.api.RetryPolicy;
 import io.akkord.api.TaskOptions;
 import io.akkord.core.packed.PackedReader;
@@ -20,6 +21,9 @@ public final class TableCodec {
 
     private static final int IMPURE = 1;
     private static final int EFFECT = 2;
+
+    /** Added to the flag of impure tasks if limits follow it. */
+    private static final int WITH_LIMITS = 4;
 
     /** Instead of the number of tries, which is never 0: types of exceptions come first. */
     private static final int BY_TYPE = 0;
@@ -82,7 +86,11 @@ public final class TableCodec {
         out.unsigned(options.checkpoint() ? 1 : 0);
         write(out, options.node());
         write(out, options.role());
-        out.unsigned(options.effect() ? EFFECT : options.impure() ? IMPURE : 0);
+        int purity = options.effect() ? EFFECT : options.impure() ? IMPURE : 0;
+        out.unsigned(purity | (hasLimits(options) ? WITH_LIMITS : 0));
+        if (hasLimits(options)) {
+            SegmentCodec.writeList(out, options.limits(), TableCodec::writeLimit);
+        }
         out.unsigned(options.expectedRun().isPresent() ? 1 : 0);
         options.expectedRun().ifPresent(run -> write(out, run));
         out.unsigned(options.expectedBytes().isPresent() ? 1 : 0);
@@ -98,7 +106,11 @@ public final class TableCodec {
         boolean checkpoint = readFlag(in);
         Optional<String> node = readName(in);
         Optional<String> role = readName(in);
-        long purity = within(in.unsignedInt(), 0, version > 2 ? EFFECT : IMPURE, "the flag of impure tasks");
+        int flag = in.unsignedInt();
+        boolean limited = version > SegmentCodec.WITHOUT_PARTS && (flag & WITH_LIMITS) != 0;
+        long purity = within(
+                limited ? flag - WITH_LIMITS : flag, 0, version > 2 ? EFFECT : IMPURE, "the flag of impure tasks");
+        List<Limit> limits = limited ? SegmentCodec.readList(in, TableCodec::readLimit) : List.of();
         return new TaskOptions(
                 retry,
                 deadline,
@@ -110,7 +122,20 @@ public final class TableCodec {
                 purity > 0,
                 version > 1 && readFlag(in) ? Optional.of(readDuration(in)) : Optional.empty(),
                 version > 1 && readFlag(in) ? OptionalLong.of(in.unsigned()) : OptionalLong.empty(),
-                purity == EFFECT);
+                purity == EFFECT,
+                limits);
+    }
+
+    static boolean hasLimits(TaskOptions options) {
+        return !options.limits().isEmpty();
+    }
+
+    private static void writeLimit(PackedWriter out, Limit limit) {
+        write(out.text(limit.name()).unsigned(limit.size()), limit.period());
+    }
+
+    private static Limit readLimit(PackedReader in) {
+        return new Limit(in.text(), in.unsignedInt(), readDuration(in));
     }
 
     static boolean retriesByType(TaskOptions options) {

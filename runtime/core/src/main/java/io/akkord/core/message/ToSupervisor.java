@@ -22,7 +22,8 @@ public sealed interface ToSupervisor
                 ToSupervisor.Unreachable,
                 ToSupervisor.Called,
                 ToSupervisor.Submitted,
-                ToSupervisor.Withdrawn {
+                ToSupervisor.Withdrawn,
+                ToSupervisor.HeldBack {
 
     /**
      * What a worker has of the graph, in answer to {@link ToWorker.OpenGraph}; completions that were not recorded go
@@ -110,4 +111,7 @@ public sealed interface ToSupervisor
 
     /** A call or a submission is to be cancelled, unless it has ended. Whoever waits for it is answered which it was. */
     record Withdrawn(Called called) implements ToSupervisor {}
+
+    /** All tasks that wait for nothing but their limits, told when that changes: they take no credit meanwhile. */
+    record HeldBack(int[] tasks, int[] attempts) implements ToSupervisor {}
 }

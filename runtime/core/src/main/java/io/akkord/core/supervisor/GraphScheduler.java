@@ -16,6 +16,7 @@ import io.akkord.core.supervisor.dispatch.Speculation;
 import io.akkord.core.supervisor.dispatch.Stealing;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.futures.FutureChanges;
+import io.akkord.core.supervisor.limits.LimitGate;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.StatusReport;
@@ -61,6 +62,7 @@ public final class GraphScheduler {
     private final ChangedCode changedCode;
     private final Quarantine quarantine;
     private final WorkerDrain leaving;
+    private final LimitGate limits;
     private final Dispatcher dispatcher;
     private final Speculation speculation;
     private final Submission submission;
@@ -99,11 +101,12 @@ public final class GraphScheduler {
         this.quarantine = new Quarantine(state, recorder, reports, settings);
         this.leaving = new WorkerDrain(state, sessions, recorder);
         this.changedCode = new ChangedCode(state, sessions, recorder);
+        this.limits = new LimitGate(state, sessions, reports);
         this.waits = new WaitGate(state, recorder, reports);
         this.runs = new ScheduleRuns(state, recorder);
         this.passivation = new Passivation(state, recorder, arrivals, waits);
         this.dispatcher = new Dispatcher(
-                state, sessions, recorder, reports, stealing, changedCode, links, List.of(waits), settings);
+                state, sessions, recorder, reports, stealing, changedCode, links, List.of(waits, limits), settings);
         this.speculation = new Speculation(state, sessions, dispatcher);
         this.futures = new FutureChanges(state, recorder, reports);
         this.calls = new BodyCalls(state, sessions, recorder, dispatcher, reports, futures);
@@ -301,6 +304,7 @@ public final class GraphScheduler {
             reports.irreplaceable(task);
         }
         dispatcher.failUnsatisfiable(nowNanos);
+        limits.advance(dispatcher, nowNanos);
         waits.advance(wallMillis);
         runs.advance(wallMillis);
         for (int call : truth.pending().drainAdvanced()) {

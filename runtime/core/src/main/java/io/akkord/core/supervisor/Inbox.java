@@ -84,6 +84,8 @@ final class Inbox {
             reports.failed(session.worker, failed);
         } else if (message instanceof ToSupervisor.Executing executing) {
             session.executing = ExecutingTasks.of(executing, nowNanos);
+        } else if (message instanceof ToSupervisor.HeldBack held) {
+            session.heldBack = held;
         } else if (message instanceof ToSupervisor.OperationsChanged changed) {
             changedCode.reported(session, changed);
         } else if (message instanceof ToSupervisor.Unreachable unreachable) {

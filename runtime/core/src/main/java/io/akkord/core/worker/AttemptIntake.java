@@ -94,6 +94,7 @@ final class AttemptIntake {
 
     /** The graph leaves this worker. */
     void closed(WorkerGraph graph) {
+        slots.permits().forget(graph);
         for (LocalTask local : graph.withRows()) {
             cancel(graph, local);
         }

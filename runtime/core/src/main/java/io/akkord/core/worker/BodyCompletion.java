@@ -86,6 +86,7 @@ final class BodyCompletion {
      */
     boolean ended(TaskRow row, @Nullable WorkerGraph present) {
         slots.free(row);
+        slots.permits().left(row);
         if (!row.gone) {
             return true;
         }

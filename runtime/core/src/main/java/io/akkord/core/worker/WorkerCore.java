@@ -145,6 +145,7 @@ public final class WorkerCore {
             port.toSupervisor(graph.id, InventoryReport.of(graph));
             waiting.callAgain(graph, true);
         }
+        slots.permits().tellAgain(graph);
         graph.toldExecuting = ExecutionReports.NOTHING;
         graph.toldUnreachable = Set.of();
         early.moveTo(subscriptions, graph);
@@ -359,6 +360,7 @@ public final class WorkerCore {
     /** Tells supervisors which bodies run, who is out of reach and which answers have not come; to be called about once a second. */
     public void reportExecuting() {
         settle();
+        slots.permits().yieldUnused();
         executionReports.tell(graphs.values());
         reachReports.tell(graphs.values());
         graphs.values().forEach(graph -> waiting.callAgain(graph, false));

@@ -1,5 +1,7 @@
 package io.akkord.core.simulation;
 
+import io.akkord.api.Limit;
+import io.akkord.core.coordination.Permit;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.ToPeer;
@@ -146,4 +148,9 @@ final class InstantWorker implements WorkerPort {
 
     @Override
     public void releasePart(String graph, int task, int part) {}
+
+    @Override
+    public Permit permit(List<Limit> limits) {
+        throw new UnsupportedOperationException("its tasks have no limits");
+    }
 }

@@ -1,5 +1,6 @@
 package io.akkord.execution.call;
 
+import io.akkord.api.Coordination;
 import io.akkord.api.CurrentSession;
 import io.akkord.api.Graph;
 import io.akkord.api.GraphFilter;
@@ -140,6 +141,11 @@ public final class BodySession implements Session {
     @Override
     public <T> Task<T> scatter(T value) {
         return outer().scatter(value);
+    }
+
+    @Override
+    public Coordination coordination() {
+        return outer().coordination();
     }
 
     /** Does nothing: the session ends with its task. */

@@ -4,6 +4,8 @@ import io.akkord.api.GraphId;
 import io.akkord.api.Session;
 import io.akkord.api.StandingGraphs;
 import io.akkord.execution.allow.AllowList;
+import io.akkord.execution.coordination.CoordinationClient;
+import io.akkord.execution.coordination.MemoryChannel;
 import io.akkord.execution.operation.OperationResolver;
 import io.akkord.execution.task.TaskBodies;
 import io.akkord.execution.value.ValueCodec;
@@ -27,6 +29,7 @@ final class InlineGraphs {
     final InlineClock clock;
 
     final InlineFaults faults;
+    final CoordinationClient coordination = new CoordinationClient(InlineSession.NODE, new MemoryChannel());
 
     private final OperationResolver resolver;
     private final Map<GraphId, InlineGraph> all = new TreeMap<>();

@@ -11,6 +11,7 @@ import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.growth.GrowingGraph;
 import io.akkord.core.graph.growth.NextSegment;
 import io.akkord.execution.call.BodySession;
+import io.akkord.execution.coordination.InlineLimits;
 import io.akkord.execution.result.Kept;
 import io.akkord.execution.task.TaskBodies;
 import io.akkord.execution.task.TaskBody;
@@ -41,6 +42,7 @@ final class InlineRunner {
     private final TaskBodies bodies;
     private final InlineWaits waits;
     private final InlineCalls calls;
+    private final InlineLimits limits;
 
     /** Tasks that run, have ended or are laid aside. */
     private final BitSet begun = new BitSet();
@@ -61,6 +63,7 @@ final class InlineRunner {
         this.bodies = world.newBodies();
         this.waits = waits;
         this.calls = new InlineCalls(id, world, tasks, this);
+        this.limits = new InlineLimits(world.coordination, graph);
     }
 
     /** Whether it has ended early: what has not run by then never does. */
@@ -207,8 +210,8 @@ final class InlineRunner {
         for (int i = 0; i < inputs.length; i++) {
             inputs[i] = tasks.input(task, i, body.sharesInputs());
         }
-        Object result =
-                new BodySession(task, world.codec, calls, () -> world.session).run(() -> call(task, body, inputs));
+        Object result = new BodySession(task, world.codec, calls, () -> world.session)
+                .run(() -> limits.run(task, () -> call(task, body, inputs)));
         if (body.grows()) {
             growth.refusal(task, world.codec.encode(result)).ifPresent(refusal -> {
                 throw new GraphRejectedException("the tasks that were returned are refused: " + refusal);

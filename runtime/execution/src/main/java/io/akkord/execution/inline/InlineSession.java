@@ -1,6 +1,7 @@
 package io.akkord.execution.inline;
 
 import io.akkord.api.AkkordException;
+import io.akkord.api.Coordination;
 import io.akkord.api.Durability;
 import io.akkord.api.Graph;
 import io.akkord.api.GraphFilter;
@@ -200,6 +201,12 @@ public class InlineSession implements Session {
                 .map(InlineGraph::status)
                 .filter(filter::accepts)
                 .toList());
+    }
+
+    /** In memory, shared with no other session, and in real time whatever the clock. */
+    @Override
+    public Coordination coordination() {
+        return graphs.coordination.coordination(graphs.codec);
     }
 
     /** Forgets the graphs, and ends those that wait. */

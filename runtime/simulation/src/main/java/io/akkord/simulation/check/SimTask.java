@@ -26,7 +26,8 @@ public record SimTask(int number, int[] inputs, byte[] literal, Kind kind, long 
         DEADLY(TaskOptions.DEFAULT.withPriority(5)),
         /** Fails whenever it is dispatched again. */
         BRITTLE(TaskOptions.DEFAULT.withPriority(1)),
-        FAILING(TaskOptions.DEFAULT.withPriority(2));
+        FAILING(TaskOptions.DEFAULT.withPriority(2)),
+        LIMITED(TaskOptions.DEFAULT.withLimit("x", 2));
 
         public final TaskOptions options;
 

@@ -2,6 +2,8 @@ package io.akkord.simulation.cluster;
 
 import static io.akkord.simulation.check.Checks.require;
 
+import io.akkord.api.Limit;
+import io.akkord.core.coordination.Permit;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.PartColumn;
 import io.akkord.core.message.Failure;
@@ -81,6 +83,11 @@ public final class SimPort implements WorkerPort {
     @Override
     public void keep(String graph, int task, @Nullable Object result, long size) {
         results.put(task, (Value) Objects.requireNonNull(result));
+    }
+
+    @Override
+    public Permit permit(List<Limit> limits) {
+        return world.limit().ask(worker, limits.get(0));
     }
 
     @Override

@@ -214,6 +214,9 @@ final class SimSlots {
             return;
         }
         bodies.remove(body);
+        if (body.row.permit != null) {
+            body.row.permit.end();
+        }
         TaskRow row = body.row;
         Kind kind = world.tasks().kind(row.task());
         BodyWait wait = SimWait.next(world, worker, row, body.number);

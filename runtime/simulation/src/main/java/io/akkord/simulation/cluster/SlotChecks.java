@@ -37,6 +37,10 @@ final class SlotChecks {
     /** Its body begins, beside those that run. */
     void begins(TaskRow row, Supplier<List<TaskRow>> running) {
         checkRoom(row, running);
+        require(
+                Invariant.SLOTS_ARE_KEPT,
+                !row.isLimited() || (row.permit != null && row.permit.begin()),
+                () -> "task " + row.task() + " begins without a place of its limit");
         world.code().check(worker.id(), row.task(), row.operation(), worker.isUpgraded());
     }
 

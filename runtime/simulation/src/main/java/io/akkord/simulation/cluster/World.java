@@ -41,6 +41,7 @@ public final class World {
     private final SimCode code;
     private final SimDeaths deaths = new SimDeaths(this);
     private final Partings partings = new Partings();
+    private final SimLimit limit = new SimLimit(this);
     private final List<SimWorker> workers = new ArrayList<>();
     private final Map<String, SimWorker> workersById = new HashMap<>();
     private final Set<Class<?>> messages = new HashSet<>();
@@ -255,5 +256,9 @@ public final class World {
     public GraphState truth() {
         SimSupervisor supervisor = coordinator == null ? null : coordinator.supervisor();
         return supervisor == null ? null : supervisor.state();
+    }
+
+    SimLimit limit() {
+        return limit;
     }
 }

@@ -87,6 +87,11 @@ public record Scenario(Plan plan, GraphShape shape, int tasks, int segments, Tra
         return diceOf(plan.seed(), 0x9A275L).chance(0.3);
     }
 
+    /** Whether many tasks share a limit: in a sixteenth of the seeds, but not where they could wait for each other. */
+    boolean hasLimit() {
+        return plan.seed() % 16 == 13 && segments != CALLED;
+    }
+
     /** Whether most of the tasks are returned by others. */
     private static boolean growsByItself(long seed, int tasks, Traits traits, boolean deadly) {
         return tasks > 2

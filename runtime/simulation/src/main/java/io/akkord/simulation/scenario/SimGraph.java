@@ -103,15 +103,18 @@ public final class SimGraph implements Tasks {
                 number,
                 inputs,
                 literal,
-                refined(number, kind(traits, dice), scenario.deadly()),
+                refined(number, kind(traits, dice), scenario),
                 1000 + dice.nanos(traits.runNanos()),
                 SMALLEST + dice.between(0, traits.bytes()));
     }
 
     /** Half of the impure ones are effects; not drawn, so that the graphs of all seeds stay as they were. */
-    private static Kind refined(int number, Kind kind, boolean deadly) {
-        if (deadly && kind == Kind.PURE && number % 9 == 4 && number < 30) {
+    private static Kind refined(int number, Kind kind, Scenario scenario) {
+        if (scenario.deadly() && kind == Kind.PURE && number % 9 == 4 && number < 30) {
             return Kind.DEADLY;
+        }
+        if (scenario.hasLimit() && kind == Kind.PURE && number % 3 != 0) {
+            return Kind.LIMITED;
         }
         return kind == Kind.IMPURE && number % 2 == 1 ? Kind.EFFECT : kind;
     }
@@ -180,6 +183,10 @@ public final class SimGraph implements Tasks {
         if (!growths.isEmpty()) {
             table.add(GROWING);
         }
+        // The last row only where it is used: it makes a segment one of a later format.
+        List<TaskOptions> rows = tasks.stream().anyMatch(task -> task.kind() == Kind.LIMITED)
+                ? OPTIONS_TABLE
+                : OPTIONS_TABLE.subList(0, Kind.LIMITED.ordinal());
         return new GraphSegment(
                 firstTask,
                 offsets,
@@ -188,8 +195,8 @@ public final class SimGraph implements Tasks {
                 first ? 0 : OPERATIONS,
                 first ? table : List.of(),
                 options,
-                first ? 0 : OPTIONS_TABLE.size(),
-                first ? OPTIONS_TABLE : List.of(),
+                first ? 0 : rows.size(),
+                first ? rows : List.of(),
                 literalOffsets,
                 literals.toArray(),
                 new int[0],

@@ -1,5 +1,7 @@
 package io.akkord.simulation.mutant;
 
+import io.akkord.api.Limit;
+import io.akkord.core.coordination.Permit;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.message.ToPeer;
 import io.akkord.core.message.ToSupervisor;
@@ -116,5 +118,10 @@ class ForwardingPort implements WorkerPort {
     @Override
     public void releasePart(String graph, int task, int part) {
         to.releasePart(graph, task, part);
+    }
+
+    @Override
+    public Permit permit(List<Limit> limits) {
+        return to.permit(limits);
     }
 }

@@ -9,9 +9,7 @@ import io.akkord.persistence.manage.GivenUp;
 import io.akkord.persistence.manage.JournalRepair;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.replay.GraphJournal;
-import io.akkord.persistence.schema.CatalogueEventSchema;
-import io.akkord.persistence.schema.EventSchema;
-import io.akkord.persistence.schema.GraphEventSchema;
+import io.akkord.persistence.verify.JournalCheck;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,7 +32,7 @@ final class JournalRepairCommand implements Callable<Integer> {
     @Mixin
     private final JournalOptions options = new JournalOptions();
 
-    @Parameters(paramLabel = "GRAPH", description = "Id of the graph, or catalogue.")
+    @Parameters(paramLabel = "GRAPH", description = "Id of the graph, catalogue, or coordination.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private String graph;
 
@@ -82,18 +80,14 @@ final class JournalRepairCommand implements Callable<Integer> {
         return ExitCode.OK;
     }
 
-    private static EventSchema<?> schemaOf(String id) {
-        return JournalOptions.isGraph(id) ? GraphEventSchema.INSTANCE : CatalogueEventSchema.INSTANCE;
-    }
-
     private String repairDirectory(String id) {
         return new JournalRepair(options.journalOf(graph), options.snapshotDirectory(graph))
-                .keep(id, schemaOf(id), keep)
+                .keep(id, JournalCheck.schemaOf(id), keep)
                 .toString();
     }
 
     private String repair(PostgresAccess database, String id) {
-        DatabaseRepair.keep(database, id, schemaOf(id), keep);
+        DatabaseRepair.keep(database, id, JournalCheck.schemaOf(id), keep);
         return database.schema() + ".given_up_events";
     }
 

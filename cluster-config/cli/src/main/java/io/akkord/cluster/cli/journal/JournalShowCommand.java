@@ -7,9 +7,8 @@ import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.replay.EventRenderer;
 import io.akkord.persistence.replay.GraphJournal;
-import io.akkord.persistence.schema.CatalogueEventSchema;
 import io.akkord.persistence.schema.EventSchema;
-import io.akkord.persistence.schema.GraphEventSchema;
+import io.akkord.persistence.verify.JournalCheck;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -38,9 +37,7 @@ final class JournalShowCommand implements Callable<Integer> {
     public Integer call() {
         try (GraphJournal journal = options.open(graph.name())) {
             String id = JournalOptions.persistenceId(journal, graph.name());
-            Optional<Damage> damage = JournalOptions.isGraph(id)
-                    ? print(journal, id, GraphEventSchema.INSTANCE)
-                    : print(journal, id, CatalogueEventSchema.INSTANCE);
+            Optional<Damage> damage = print(journal, id, JournalCheck.schemaOf(id));
             damage.ifPresent(found -> context.terminal().error(found.message()));
             return ExitCode.of(damage.stream().toList());
         }

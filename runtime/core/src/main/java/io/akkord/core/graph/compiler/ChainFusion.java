@@ -14,7 +14,7 @@ import java.util.BitSet;
  * each make it again: each would have to wait for it and to get it from where it was made.
  *
  * <p>Not joined is what somebody may ask for or must see by itself: outputs, tasks with a key, impure tasks, tasks with a
- * checkpoint or a deadline of their own, tasks of different options, and tasks of an earlier segment. A run has at most
+ * checkpoint, a limit or a deadline of their own, tasks of different options, and tasks of an earlier segment. A run has at most
  * {@link #MOST_STEPS} steps: by then what a task costs is spread thin, and a longer run would only be more to lose with
  * a worker and less to tell of progress.
  */
@@ -76,6 +76,7 @@ final class ChainFusion {
         return !options.impure()
                 && !options.checkpoint()
                 && options.deadline().isEmpty()
+                && options.limits().isEmpty()
                 && options.retry().maxTries() == 1;
     }
 

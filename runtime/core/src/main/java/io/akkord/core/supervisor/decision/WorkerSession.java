@@ -1,6 +1,7 @@
 package io.akkord.core.supervisor.decision;
 
 import io.akkord.core.liveness.WorkerInfo;
+import io.akkord.core.message.ToSupervisor;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
@@ -46,6 +47,9 @@ public final class WorkerSession {
     public final BitSet refusedOperations = new BitSet();
     /** The call that each of its bodies waits for, by their tasks. */
     public final Map<Integer, Integer> waitsFor = new HashMap<>();
+    /** Its tasks that wait for their limits, as far as it has told. */
+    public ToSupervisor.HeldBack heldBack = new ToSupervisor.HeldBack(new int[0], new int[0]);
+
     /** It is about to leave; null if it is not. */
     @Nullable
     public DrainProgress drain;

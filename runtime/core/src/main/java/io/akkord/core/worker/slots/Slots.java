@@ -19,6 +19,7 @@ public final class Slots {
     private final ArrayDeque<TaskRow> uncertain = new ArrayDeque<>();
 
     private final OpenBundles bundles;
+    private final Permits permits;
     /** Tasks that have begun, but for those in open bundles. */
     private int running;
 
@@ -28,6 +29,7 @@ public final class Slots {
         this.unrecorded = unrecorded;
         this.ready = new ReadyQueue(settings.resources(), settings.graphOrdering());
         this.bundles = new OpenBundles(port, ready, this::begun);
+        this.permits = new Permits(port, settings.slots(), this::add);
     }
 
     /** A row misses no input and waits for a slot. */
@@ -38,7 +40,9 @@ public final class Slots {
         }
         row.state = TaskRow.State.READY;
         row.readyNanos = port.nanos();
-        add(row);
+        if (permits.admit(row)) {
+            add(row);
+        }
     }
 
     private void add(TaskRow row) {
@@ -51,6 +55,7 @@ public final class Slots {
 
     /** What was uncertain may be certain now. */
     public void reconsider() {
+        permits.reconsider();
         for (int n = uncertain.size(); n > 0; n--) {
             TaskRow row = uncertain.remove();
             if (!row.gone && row.state == TaskRow.State.READY) {
@@ -66,10 +71,9 @@ public final class Slots {
     @Nullable
     public TaskRow take() {
         TaskRow next = first();
-        while (next != null && next.options().effect() && !port.isCounted(next.graph.id)) {
+        while (next != null && isSetAside(next)) {
             giveUp(next);
             ready.ran(next, 0);
-            uncertain.add(next);
             next = first();
         }
         if (next != null) {
@@ -77,6 +81,14 @@ public final class Slots {
             running++;
         }
         return next;
+    }
+
+    private boolean isSetAside(TaskRow row) {
+        if (row.options().effect() && !port.isCounted(row.graph.id)) {
+            uncertain.add(row);
+            return true;
+        }
+        return !permits.admit(row);
     }
 
     /** With its memory full a worker goes on one task at a time: what that task frees may be what is needed. */
@@ -111,6 +123,10 @@ public final class Slots {
         row.state = TaskRow.State.STARTED;
         running++;
         ready.begin(row.graph.ready, row);
+    }
+
+    public Permits permits() {
+        return permits;
     }
 
     public OpenBundles bundles() {

@@ -2,6 +2,7 @@ package io.akkord.core.worker.state;
 
 import io.akkord.api.EffectToken;
 import io.akkord.api.TaskOptions;
+import io.akkord.core.coordination.Permit;
 import io.akkord.core.graph.GraphLife;
 import io.akkord.core.graph.PartColumn;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,9 @@ public final class TaskRow {
     /** Null if its body has not waited in this try. */
     @Nullable
     public BodyWait waited;
+
+    /** Of its present try, once it has asked for the places of its limits. */
+    public @Nullable Permit permit;
 
     public State state = State.WAITING;
     /** It was cancelled, has ended, or another attempt has taken its place. */
@@ -151,6 +155,11 @@ public final class TaskRow {
         return options.deadline().isEmpty() && !isAlone();
     }
 
+    /** Whether each try needs a permit. */
+    public boolean isLimited() {
+        return !options.limits().isEmpty();
+    }
+
     /** Whether nothing else may run here meanwhile. */
     public boolean isAlone() {
         return (flags & io.akkord.core.message.ToWorker.FLAG_ALONE) != 0;
@@ -193,6 +202,7 @@ public final class TaskRow {
                 && mayFollow()
                 && !options.effect()
                 && options.resources().isEmpty()
+                && !isLimited()
                 && local != null
                 && local.subscribers == null;
     }

@@ -1,5 +1,7 @@
 package io.akkord.core.worker.state;
 
+import io.akkord.api.Limit;
+import io.akkord.core.coordination.Permit;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.message.ToPeer;
 import io.akkord.core.message.ToSupervisor;
@@ -89,4 +91,7 @@ public interface WorkerPort {
 
     /** Drops everything of a graph. */
     void closeGraph(String graph);
+
+    /** Asks for the places of one try; the dataflow is flushed when it may have them. */
+    Permit permit(List<Limit> limits);
 }

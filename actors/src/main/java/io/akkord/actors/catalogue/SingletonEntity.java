@@ -1,0 +1,171 @@
+package io.akkord.actors.catalogue;
+
+import akka.actor.typed.Behavior;
+import akka.actor.typed.PostStop;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.persistence.typed.EventAdapter;
+import akka.persistence.typed.PersistenceId;
+import akka.persistence.typed.RecoveryCompleted;
+import akka.persistence.typed.RecoveryFailed;
+import akka.persistence.typed.javadsl.CommandHandlerBuilderByState;
+import akka.persistence.typed.javadsl.Effect;
+import akka.persistence.typed.javadsl.EventSourcedBehavior;
+import akka.persistence.typed.javadsl.SignalHandler;
+import io.akkord.actors.node.NodeSettings;
+import io.akkord.actors.protocol.CatalogueCommand;
+import io.akkord.actors.supervisor.Backlog;
+import io.akkord.actors.supervisor.HistoryEraser;
+import io.akkord.actors.supervisor.UnreadableJournals;
+import io.akkord.persistence.chain.ChainedJournal;
+import io.akkord.persistence.chain.Damage;
+import io.akkord.persistence.schema.EventSchema;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * One life of an entity that a cluster has once. Its first event is its epoch: who wrote before cannot any more, because that number is
+ * taken. A damaged one begins no life. It has no snapshots: it says its state again from time to time, and deletes what came before.
+ *
+ * @param <E> its events
+ * @param <S> its state
+ */
+abstract class SingletonEntity<E, S> extends EventSourcedBehavior<CatalogueCommand, E, S> {
+
+    /** The last life that a journal knows. */
+    record Epoch(long number, String node) {}
+
+    private record Begin() implements CatalogueCommand.Local {}
+
+    private record End() implements CatalogueCommand.Local {}
+
+    private record Next() implements CatalogueCommand.Local {}
+
+    private record Erased() implements CatalogueCommand.Local {}
+
+    final ActorContext<CatalogueCommand> context;
+    Optional<Damage> damage = Optional.empty();
+
+    private final EntityLives lives;
+    private final Backlog<CatalogueCommand> backlog;
+    private final ChainedJournal<E> journal;
+
+    SingletonEntity(
+            ActorContext<CatalogueCommand> context,
+            EntityLives lives,
+            NodeSettings.Storage storage,
+            EventSchema<E> schema) {
+        super(PersistenceId.ofUniqueId(lives.name()));
+        this.context = context;
+        this.lives = lives;
+        this.backlog = new Backlog<>(CatalogueCommand.class, context.getSelf(), new Next());
+        this.journal = storage.journalOf(lives.name(), schema, lives.ends());
+    }
+
+    final Behavior<CatalogueCommand> behindBacklog() {
+        return Behaviors.intercept(() -> backlog, this);
+    }
+
+    abstract Epoch epoch(S state);
+
+    /** Recovery is over, and no other node's life is in the way. */
+    abstract void recovered(S state);
+
+    /** The first events of this life. */
+    abstract List<E> begin(S state, String node);
+
+    /** What follows for users when the database has lost the last events. */
+    abstract String afterLoss();
+
+    /** To which the entity adds its own commands. */
+    final CommandHandlerBuilderByState<CatalogueCommand, E, S, S> commands() {
+        return newCommandHandlerBuilder()
+                .forAnyState()
+                .onCommand(Begin.class, (state, begin) -> onBegin(state))
+                .onCommand(End.class, end -> Effect().stop())
+                .onCommand(Erased.class, erased -> Effect().none());
+    }
+
+    private Effect<E, S> onBegin(S state) {
+        return damage.isPresent()
+                ? Effect().none()
+                : persist(
+                        begin(state, node()), begun -> lives.begun(epoch(begun).number()));
+    }
+
+    private String node() {
+        return context.getSystem().address().toString();
+    }
+
+    final Effect<E, S> persist(List<E> events, Consumer<S> then) {
+        backlog.begin();
+        return Effect().persist(events).thenRun(recorded -> {
+            journal.committed();
+            then.accept(recorded);
+            backlog.end();
+        });
+    }
+
+    /** Records events that say all that counts, and deletes the earlier ones. */
+    final Effect<E, S> persistInstead(List<E> all, Runnable then) {
+        return persist(all, recorded -> {
+            long before = journal.head().number() - all.size();
+            HistoryEraser.begin(
+                    context,
+                    new HistoryEraser.Order(lives.name(), 0, before, () -> {}),
+                    context.messageAdapter(Boolean.class, success -> new Erased()));
+            then.run();
+        });
+    }
+
+    @Override
+    public final SignalHandler<S> signalHandler() {
+        return newSignalHandlerBuilder()
+                .onSignal(RecoveryCompleted.class, (state, completed) -> onRecovered(state))
+                .onSignal(RecoveryFailed.class, (state, failed) -> onUnreadable(failed.getFailure()))
+                .onSignal(PostStop.class, (state, stopped) -> journal.close())
+                .build();
+    }
+
+    private void onRecovered(S state) {
+        String name = lives.name();
+        damage = journal.replayed(lastSequenceNumber(context), Runnable::run);
+        if (lives.isDoubtful(journal)) {
+            context.getLog().info("the {} is read once more, as this may pass: {}", name, damage);
+            backlog.end(new End());
+            return;
+        }
+
+        damage.ifPresent(found -> context.getLog().error("the {} is damaged: {}", name, found));
+        journal.loss().ifPresent(loss -> context.getLog()
+                .warn(
+                        "the database has lost {} of the {}, as in a failover to a standby that was behind; {}",
+                        loss,
+                        name,
+                        afterLoss()));
+        Epoch last = epoch(state);
+        if (!last.node().equals(node()) && lives.isSuperseded(last.number())) {
+            context.getLog().warn("the {} is in its epoch {}, which began at {}", name, last.number(), last.node());
+            return;
+        }
+
+        recovered(state);
+        lives.recovered(damage);
+        backlog.end(new Begin());
+    }
+
+    /** The journal plugin itself could not read; this actor ends. */
+    private void onUnreadable(Throwable failure) {
+        context.getLog().error("the journal of the {} cannot be read", lives.name(), failure);
+        if (!UnreadableJournals.isPassing(failure)) {
+            lives.recovered(
+                    Optional.of(Damage.unreadable(lives.name(), journal.head().number(), failure)));
+        }
+    }
+
+    @Override
+    public final EventAdapter<E, ?> eventAdapter() {
+        return journal.eventAdapter();
+    }
+}

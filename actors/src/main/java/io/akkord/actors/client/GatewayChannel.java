@@ -1,0 +1,77 @@
+package io.akkord.actors.client;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.Props;
+import akka.actor.typed.javadsl.Behaviors;
+import io.akkord.actors.membership.SleeplessClock;
+import io.akkord.actors.membership.WorkerIdentity;
+import io.akkord.actors.protocol.ClientReply;
+import io.akkord.actors.protocol.GatewayCommand;
+import io.akkord.core.coordination.Request;
+import io.akkord.execution.coordination.ArbiterChannel;
+import io.akkord.execution.coordination.CoordinationClient;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The way to the cluster's arbiter by its gateways. Replies come to an actor, which each actor system of the session gets anew. */
+final class GatewayChannel implements ArbiterChannel {
+
+    private final GatewayClient gateway;
+    private final String name = UUID.randomUUID().toString();
+    private @Nullable ActorSystem<?> system;
+    private @Nullable ActorRef<ClientReply> address;
+    private Runnable avoid = () -> {};
+
+    private GatewayChannel(GatewayClient gateway) {
+        this.gateway = gateway;
+    }
+
+    /** A client with a lease of its own, named so that a coordinator on this machine can tell when its process is gone. */
+    static CoordinationClient client(GatewayClient gateway) {
+        GatewayChannel channel = new GatewayChannel(gateway);
+        return new CoordinationClient(WorkerIdentity.ofThisProcess(0) + "-" + channel.name, channel);
+    }
+
+    @Override
+    public void send(Request request, CoordinationClient from) {
+        address(from).ifPresent(replyTo -> avoid = gateway.tell(new GatewayCommand.Coordinate(request, replyTo)));
+    }
+
+    /** Empty while the actor system ends. */
+    private Optional<ActorRef<ClientReply>> address(CoordinationClient client) {
+        ActorSystem<?> present = gateway.system();
+        try {
+            if (!present.equals(system)) {
+                address = present.systemActorOf(receiver(client), "akkord-asker-" + name, Props.empty());
+                system = present;
+            }
+            return Optional.ofNullable(address);
+        } catch (IllegalStateException ending) {
+            return Optional.empty();
+        }
+    }
+
+    private static Behavior<ClientReply> receiver(CoordinationClient client) {
+        return Behaviors.receiveMessage(reply -> {
+            if (reply instanceof ClientReply.Coordinated coordinated) {
+                client.received(coordinated.reply());
+            } else if (reply instanceof ClientReply.Damaged damaged) {
+                client.refused(damaged.message());
+            }
+            return Behaviors.same();
+        });
+    }
+
+    @Override
+    public void doubt() {
+        avoid.run();
+    }
+
+    @Override
+    public long nanoTime() {
+        return SleeplessClock.nanoTime();
+    }
+}

@@ -1,0 +1,167 @@
+package io.akkord.core.coordination;
+
+import io.akkord.core.coordination.CoordinationEvent.AskAnswered;
+import io.akkord.core.coordination.CoordinationEvent.CoordinationRestated;
+import io.akkord.core.coordination.CoordinationEvent.CoordinationStarted;
+import io.akkord.core.coordination.CoordinationEvent.LeaseBegun;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/**
+ * The decisions of one life of a cluster's coordination. Owners have leases and grants have tokens, as the sessions and sequencers of
+ * Chubby (Burrows, 2006). Every answer is a fact, that of a read too, and is kept until its owner leaves the ask out: so nothing is
+ * done twice, and a life that was superseded answers nothing. Who waits is not recorded: owners say it again.
+ *
+ * <p>A decision costs time in proportion to the asks that are open.
+ */
+public final class Arbiter {
+
+    private static final int EVENTS_UNTIL_RESTATED = 2000;
+    private static final int VALUE_BYTES_A_REPLY = 96 * 1024;
+    private static final long NANOS_A_MILLI = 1_000_000;
+
+    /** Tokens of a life begin at its time of day by this, so that they grow also behind a journal that has lost its end. */
+    private static final long TOKENS_A_MILLI = 1000;
+
+    /**
+     * @param events applied already; to be recorded in one write
+     * @param replies by owner; to be sent after that
+     */
+    public record Ruling(List<CoordinationEvent> events, Map<String, Reply> replies) {
+
+        /** Whether all earlier events may be deleted once these are recorded. */
+        public boolean restates() {
+            return !events.isEmpty() && events.get(0) instanceof CoordinationRestated;
+        }
+    }
+
+    private final CoordinationState state;
+    private final Duration leaseTime;
+    private final WaitingAsks asks;
+    private final List<CoordinationEvent> events = new ArrayList<>();
+    private final Set<String> toTell = new TreeSet<>();
+    private long startNanos;
+    private long startMillis;
+    private int restatedEvents;
+
+    public Arbiter(CoordinationState state, Duration leaseTime) {
+        this.state = state;
+        this.leaseTime = leaseTime;
+        this.asks = new WaitingAsks(state, this::record);
+    }
+
+    /** Begins the life; each owner has a whole lease from now on. */
+    public void start(String node, long wallMillis, long nowNanos) {
+        startNanos = nowNanos;
+        startMillis = Math.max(wallMillis, state.rates.latestMillis());
+        state.leases.values().forEach(lease -> lease.heardMillis = startMillis);
+        record(new CoordinationStarted(state.epoch() + 1, node, Math.max(state.token, wallMillis * TOKENS_A_MILLI)));
+    }
+
+    private long millis(long nanos) {
+        return startMillis + (nanos - startNanos) / NANOS_A_MILLI;
+    }
+
+    private void record(CoordinationEvent event) {
+        state.apply(event);
+        events.add(event);
+        if (event instanceof AskAnswered answered) {
+            toTell.add(answered.owner());
+        }
+    }
+
+    public void received(Request request, long nowNanos) {
+        Lease lease = leaseOf(request, millis(nowNanos));
+        lease.heardMillis = millis(nowNanos);
+        lease.sentNanos = request.sentNanos();
+        toTell.add(lease.owner);
+        if (request.lease() == lease.number && request.version() >= lease.version()) {
+            asks.replace(lease, request, millis(nowNanos));
+        }
+    }
+
+    /** An owner that knows a later lease than the journal, which has lost it, gets a still later one. */
+    private Lease leaseOf(Request request, long millis) {
+        Lease known = state.leases.get(request.owner());
+        if (known != null && known.number >= request.lease()) {
+            return known;
+        }
+        if (known != null) {
+            asks.end(known, millis);
+        }
+        record(new LeaseBegun(request.owner(), Math.max(state.token, request.lease()) + 1, 0));
+        return Objects.requireNonNull(state.leases.get(request.owner()));
+    }
+
+    /** Ends the leases that have run out, and those of owners that are known to be dead. */
+    public void expire(Predicate<String> isDead, long nowNanos) {
+        for (Lease lease : List.copyOf(state.leases.values())) {
+            if (millis(nowNanos) - lease.heardMillis > leaseTime.toMillis() || isDead.test(lease.owner)) {
+                asks.end(lease, millis(nowNanos));
+            }
+        }
+    }
+
+    /** Decides on all that has arrived since the last call. */
+    public Ruling decide(long nowNanos) {
+        state.rates.advance(millis(nowNanos));
+        asks.serve(millis(nowNanos));
+
+        Map<String, Reply> replies = new TreeMap<>();
+        toTell.stream()
+                .map(state.leases::get)
+                .filter(Objects::nonNull)
+                .forEach(lease -> replies.put(lease.owner, reply(lease)));
+        toTell.clear();
+        return new Ruling(takeEvents(), replies);
+    }
+
+    /** A restatement is paid for by as many events as the last one had. */
+    private List<CoordinationEvent> takeEvents() {
+        List<CoordinationEvent> taken = List.copyOf(events);
+        events.clear();
+        if (state.eventsSinceRestated < Math.max(EVENTS_UNTIL_RESTATED, restatedEvents)) {
+            return taken;
+        }
+
+        List<CoordinationEvent> all = state.restated();
+        restatedEvents = all.size();
+        state.eventsSinceRestated = 0;
+        return all;
+    }
+
+    /** Values that do not fit come when the owner has left out those that did. */
+    private Reply reply(Lease lease) {
+        List<Answer> answers = new ArrayList<>();
+        int room = VALUE_BYTES_A_REPLY;
+        for (AskAnswered answered : lease.answers.values()) {
+            if (answered.answer().value().length <= room) {
+                room -= answered.answer().value().length;
+                answers.add(answered.answer());
+            }
+        }
+        return new Reply(lease.number, lease.version(), lease.sentNanos + leaseTime.toNanos(), answers);
+    }
+
+    /** When to decide again although nothing arrives, as a rate has room then; empty if nobody could wait for that. */
+    public Optional<Duration> nextDecision(long nowNanos) {
+        long free = state.rates.nextFreeMillis();
+        return asks.isEmpty() || free == Long.MAX_VALUE
+                ? Optional.empty()
+                : Optional.of(Duration.ofMillis(Math.max(1, free - millis(nowNanos))));
+    }
+
+    /** Who has a lease; a live view. */
+    public Set<String> owners() {
+        return Collections.unmodifiableSet(state.leases.keySet());
+    }
+}

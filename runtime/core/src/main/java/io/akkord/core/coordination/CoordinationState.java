@@ -1,0 +1,106 @@
+package io.akkord.core.coordination;
+
+import io.akkord.core.coordination.CoordinationEvent.AskAnswered;
+import io.akkord.core.coordination.CoordinationEvent.AskForgotten;
+import io.akkord.core.coordination.CoordinationEvent.CoordinationRestated;
+import io.akkord.core.coordination.CoordinationEvent.CoordinationStarted;
+import io.akkord.core.coordination.CoordinationEvent.LeaseBegun;
+import io.akkord.core.coordination.CoordinationEvent.LeaseEnded;
+import io.akkord.core.coordination.CoordinationEvent.RateUsed;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+
+/** Who holds what, what was answered, and the values. */
+public final class CoordinationState {
+
+    final Map<String, Lease> leases = new TreeMap<>();
+    StoredValues values = new StoredValues();
+    RateUses rates = new RateUses();
+
+    /** The last number that was given to a lease or a grant. */
+    long token;
+
+    int eventsSinceRestated;
+    private long epoch;
+    private String node = "";
+
+    public void apply(CoordinationEvent event) {
+        eventsSinceRestated++;
+        if (event instanceof CoordinationStarted started) {
+            begin(started.epoch(), started.node(), started.token());
+        } else if (event instanceof CoordinationRestated restated) {
+            clear();
+            begin(restated.epoch(), restated.node(), restated.token());
+        } else if (event instanceof LeaseBegun begun) {
+            leases.put(begun.owner(), new Lease(begun));
+            token = Math.max(token, begun.lease());
+        } else if (event instanceof LeaseEnded ended) {
+            leases.remove(ended.owner());
+        } else if (event instanceof AskAnswered answered) {
+            lease(answered.owner(), answered.version())
+                    .answers
+                    .put(answered.answer().ask(), answered);
+            token = answered.holds().isEmpty()
+                    ? token
+                    : Math.max(token, answered.answer().number());
+        } else if (event instanceof AskForgotten forgotten) {
+            lease(forgotten.owner(), forgotten.version()).answers.remove(forgotten.ask());
+        } else if (event instanceof RateUsed used) {
+            rates.add(used);
+        } else {
+            values.apply(event);
+        }
+    }
+
+    private void clear() {
+        leases.clear();
+        values = new StoredValues();
+        rates = new RateUses();
+        eventsSinceRestated = 0;
+    }
+
+    private void begin(long life, String where, long lastToken) {
+        epoch = life;
+        node = where;
+        token = lastToken;
+    }
+
+    private Lease lease(String owner, long version) {
+        Lease lease = Objects.requireNonNull(leases.get(owner));
+        lease.recordedVersion = Math.max(lease.recordedVersion, version);
+        return lease;
+    }
+
+    /** Whether the grant with this token has neither been given back nor lost. */
+    boolean isHeld(long grant) {
+        return leases.values().stream()
+                .flatMap(lease -> lease.answers.values().stream())
+                .anyMatch(answered ->
+                        !answered.holds().isEmpty() && answered.answer().number() == grant);
+    }
+
+    /** Number of the last life; 0 before the first. */
+    public long epoch() {
+        return epoch;
+    }
+
+    /** Where the last life was. */
+    public String node() {
+        return node;
+    }
+
+    /** The same state as facts that a history may begin with. */
+    List<CoordinationEvent> restated() {
+        List<CoordinationEvent> facts = new ArrayList<>(List.of(new CoordinationRestated(epoch, node, token)));
+        for (Lease lease : leases.values()) {
+            facts.add(new LeaseBegun(lease.owner, lease.number, lease.recordedVersion));
+            facts.addAll(lease.answers.values());
+        }
+        rates.restate(facts::add);
+        values.restate(facts::add);
+        return facts;
+    }
+}

@@ -1,0 +1,130 @@
+package io.akkord.core.coordination;
+
+import io.akkord.core.coordination.Answer.Outcome;
+import io.akkord.core.coordination.CoordinationEvent.AskAnswered;
+import io.akkord.core.coordination.CoordinationEvent.AskForgotten;
+import io.akkord.core.coordination.CoordinationEvent.LeaseEnded;
+import io.akkord.core.coordination.CoordinationEvent.RateUsed;
+import io.akkord.core.coordination.Request.Phase;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** The asks without an answer, in the order in which this life first heard of them; and what becomes of those that have one. */
+final class WaitingAsks {
+
+    /** Who was silent for longer may be dead, and would take an item or a place with it: it keeps its turn and gets nothing. */
+    private static final long SILENT_MILLIS = 4 * Asker.BEAT_MILLIS;
+
+    private record Key(Lease lease, long ask) {}
+
+    private final CoordinationState state;
+    private final Consumer<CoordinationEvent> recorder;
+    private final Map<Key, Request.Entry> line = new LinkedHashMap<>();
+
+    /** @param recorder applies each fact at once */
+    WaitingAsks(CoordinationState state, Consumer<CoordinationEvent> recorder) {
+        this.state = state;
+        this.recorder = recorder;
+    }
+
+    /** Takes a request for all that the owner wants now. */
+    void replace(Lease lease, Request request, long millis) {
+        Set<Long> wanted = request.entries().stream().map(Request.Entry::number).collect(Collectors.toSet());
+        withdraw(lease, wanted);
+        lease.request = request;
+        for (long ask : List.copyOf(lease.answers.keySet())) {
+            if (!wanted.contains(ask)) {
+                recorder.accept(new AskForgotten(lease.owner, lease.version(), ask));
+            }
+        }
+        for (Request.Entry entry : request.entries()) {
+            if (entry.phase().hasBegun()) {
+                begun(lease, entry, millis);
+            } else if (!lease.answers.containsKey(entry.number())) {
+                line.put(new Key(lease, entry.number()), entry);
+            }
+        }
+    }
+
+    private void withdraw(Lease lease, Set<Long> except) {
+        lease.entries().stream()
+                .filter(entry -> !except.contains(entry.number()))
+                .forEach(entry -> line.remove(new Key(lease, entry.number())));
+    }
+
+    /** A body that runs has its places, also one that began under a lease that has ended. */
+    private void begun(Lease lease, Request.Entry entry, long millis) {
+        line.remove(new Key(lease, entry.number()));
+        AskAnswered before = lease.answers.get(entry.number());
+        List<Need> held = before == null ? entry.ask().needs() : before.holds();
+        Outcome outcome = entry.phase() == Phase.ENDED ? Outcome.DENIED : Outcome.DONE;
+        List<Need> kept = held.stream()
+                .filter(need -> outcome == Outcome.DONE && !need.isRate())
+                .toList();
+
+        useRates(held, millis);
+        if (before == null || before.answer().outcome() != outcome || !kept.equals(held)) {
+            recorder.accept(new AskAnswered(lease.owner, lease.version(), Answer.of(entry.number(), outcome), kept));
+        }
+    }
+
+    private void useRates(List<Need> needs, long millis) {
+        needs.stream()
+                .filter(Need::isRate)
+                .forEach(rate -> recorder.accept(new RateUsed(rate.counter(), millis, rate.periodMillis())));
+    }
+
+    /** Nobody knows whether the owner has used the rates that it was granted, so they count. */
+    void end(Lease lease, long millis) {
+        withdraw(lease, Set.of());
+        lease.answers.values().forEach(answered -> useRates(answered.holds(), millis));
+        recorder.accept(new LeaseEnded(lease.owner));
+    }
+
+    /** Answers what can be: writes first, so that those who wait for them are served in their order. */
+    void serve(long millis) {
+        if (line.isEmpty()) {
+            return;
+        }
+        Admission admission = new Admission(state);
+        for (boolean writes : new boolean[] {true, false}) {
+            line.entrySet()
+                    .removeIf(next -> (next.getValue().ask().value().length > 0) == writes
+                            && millis - next.getKey().lease().heardMillis <= SILENT_MILLIS
+                            && serve(next.getKey().lease(), next.getValue(), admission));
+        }
+    }
+
+    private boolean serve(Lease lease, Request.Entry entry, Admission admission) {
+        Optional<Answer> answer = answer(entry.number(), entry.ask(), admission);
+        if (answer.isEmpty() && entry.phase() != Phase.LAST_TRY) {
+            return false;
+        }
+
+        Answer given = answer.orElseGet(() -> Answer.of(entry.number(), Outcome.DENIED));
+        recorder.accept(new AskAnswered(
+                lease.owner, lease.version(), given, given.done() ? entry.ask().needs() : List.of()));
+        return true;
+    }
+
+    private Optional<Answer> answer(long number, Ask ask, Admission admission) {
+        if (ask.fence() != 0 && !state.isHeld(ask.fence())) {
+            return Optional.of(Answer.of(number, Outcome.FENCED));
+        }
+        if (!ask.kind().holds()) {
+            return state.values.answer(number, ask, recorder);
+        }
+        return admission.admits(ask.needs())
+                ? Optional.of(new Answer(number, Outcome.DONE, state.token + 1, new byte[0]))
+                : Optional.empty();
+    }
+
+    boolean isEmpty() {
+        return line.isEmpty();
+    }
+}

@@ -1,0 +1,163 @@
+package io.akkord.core.worker.slots;
+
+import io.akkord.api.Limit;
+import io.akkord.core.coordination.Permit;
+import io.akkord.core.message.ToSupervisor;
+import io.akkord.core.worker.state.TaskRow;
+import io.akkord.core.worker.state.WorkerGraph;
+import io.akkord.core.worker.state.WorkerPort;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Ready tasks that wait for their limits; they have no slot meanwhile. Of those with the same limits as many ask as there are slots, the
+ * rest in their order behind them, so that a worker takes no places that it cannot use.
+ */
+public final class Permits {
+
+    /** A task that has found no slot for so long gives its places to whoever waits, and asks again. */
+    private static final long UNUSED_NANOS = 1_000_000_000L;
+
+    private static final class Line {
+        /** They have asked for a permit, and may have it, or run by it. */
+        final Set<TaskRow> asking = new LinkedHashSet<>();
+
+        final Set<TaskRow> behind = new LinkedHashSet<>();
+    }
+
+    private final WorkerPort port;
+    private final int slots;
+    private final Consumer<TaskRow> ready;
+    private final Map<List<Limit>, Line> lines = new LinkedHashMap<>();
+    private final Map<WorkerGraph, Set<TaskRow>> waiting = new LinkedHashMap<>();
+    private final Set<WorkerGraph> untold = new LinkedHashSet<>();
+
+    Permits(WorkerPort port, int slots, Consumer<TaskRow> ready) {
+        this.port = port;
+        this.slots = slots;
+        this.ready = ready;
+    }
+
+    /** Whether a task may have a slot now. If not it waits here, and is made ready again when it may. */
+    boolean admit(TaskRow row) {
+        if (!row.isLimited() || hasPermit(row)) {
+            return true;
+        }
+
+        Line line = lines.computeIfAbsent(row.options().limits(), limits -> new Line());
+        if (!line.asking.contains(row)) {
+            row.permit = null;
+            line.behind.add(row);
+            moveUp(line);
+        }
+        waiting.computeIfAbsent(row.graph, graph -> new LinkedHashSet<>()).add(row);
+        untold.add(row.graph);
+        return false;
+    }
+
+    /** A permit in use is that of a body that goes on after a wait, or else that of an earlier try which does not end. */
+    private static boolean hasPermit(TaskRow row) {
+        Permit permit = row.permit;
+        return permit != null && (permit.isInUse() ? row.waited != null : permit.isHeld());
+    }
+
+    private void moveUp(Line line) {
+        for (Iterator<TaskRow> next = line.behind.iterator();
+                next.hasNext() && line.asking.size() < slots;
+                next.remove()) {
+            TaskRow row = next.next();
+            if (!row.gone) {
+                row.permit = port.permit(row.options().limits());
+                line.asking.add(row);
+            }
+        }
+    }
+
+    /** A task has left its slot, or will never have one. */
+    public void left(TaskRow row) {
+        Line line = row.permit == null ? null : lines.get(row.options().limits());
+        if (line != null && line.asking.remove(row)) {
+            Objects.requireNonNull(row.permit).leave();
+            moveUp(line);
+            if (line.asking.isEmpty()) {
+                lines.remove(row.options().limits());
+            }
+        }
+    }
+
+    /** Lets those go that have their permits by now, and tells supervisors who waits. */
+    void reconsider() {
+        if (lines.isEmpty() && waiting.isEmpty()) {
+            return;
+        }
+        asking(row -> row.gone).forEach(this::left);
+        waiting.forEach((graph, rows) -> {
+            if (rows.removeIf(row -> row.gone || letGo(row))) {
+                untold.add(graph);
+            }
+        });
+        untold.forEach(this::tell);
+        untold.clear();
+        waiting.values().removeIf(Set::isEmpty);
+    }
+
+    private boolean letGo(TaskRow row) {
+        if (!hasPermit(row)) {
+            return false;
+        }
+        row.readyNanos = port.nanos();
+        ready.accept(row);
+        return true;
+    }
+
+    private List<TaskRow> asking(Predicate<TaskRow> which) {
+        return lines.values().stream()
+                .flatMap(line -> line.asking.stream())
+                .filter(which)
+                .toList();
+    }
+
+    private void tell(WorkerGraph graph) {
+        Set<TaskRow> rows = waiting.getOrDefault(graph, Set.of());
+        port.toSupervisor(
+                graph.id,
+                new ToSupervisor.HeldBack(
+                        rows.stream().mapToInt(TaskRow::task).toArray(),
+                        rows.stream().mapToInt(TaskRow::attempt).toArray()));
+    }
+
+    /** The graph's supervisor has a new link, and knows nothing of who waits. */
+    public void tellAgain(WorkerGraph graph) {
+        if (waiting.containsKey(graph)) {
+            untold.add(graph);
+        }
+    }
+
+    /** The graph leaves this worker: nothing more is said of it. */
+    public void forget(WorkerGraph graph) {
+        waiting.remove(graph);
+        untold.remove(graph);
+    }
+
+    /** To be called about once a second. */
+    public void yieldUnused() {
+        for (TaskRow row : asking(this::isUnused)) {
+            Objects.requireNonNull(row.permit).leave();
+            row.permit = port.permit(row.options().limits());
+        }
+    }
+
+    private boolean isUnused(TaskRow row) {
+        return row.state == TaskRow.State.READY
+                && port.nanos() - row.readyNanos > UNUSED_NANOS
+                && !waiting.getOrDefault(row.graph, Set.of()).contains(row)
+                && hasPermit(row);
+    }
+}

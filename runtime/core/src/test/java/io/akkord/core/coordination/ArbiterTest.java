@@ -1,0 +1,159 @@
+package io.akkord.core.coordination;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.akkord.api.Limit;
+import io.akkord.core.coordination.Answer.Outcome;
+import io.akkord.core.coordination.Ask.Kind;
+import io.akkord.core.coordination.Asker.Ticket;
+import io.akkord.core.coordination.Request.Phase;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class ArbiterTest {
+
+    private static final Limit X = new Limit("x", 1, Duration.ZERO);
+    private static final Limit Y = new Limit("y", 1, Duration.ZERO);
+    private static final Limit HOURLY = new Limit("x", 1, Duration.ofHours(1));
+    private static final Ask PUT = Ask.of(Kind.PUT, "q").with(new byte[] {1});
+
+    private final Court court = new Court();
+    private final Asker one = new Asker("one");
+    private final Asker other = new Asker("other");
+
+    private Ticket permit(Limit... limits) {
+        return court.ask(one, Ask.permit(List.of(limits)));
+    }
+
+    private boolean holds(Ticket ticket) {
+        court.hear(one);
+        return one.holds(ticket, court.now);
+    }
+
+    @Test
+    void aHolderThatWasSilentLosesItsLockAndItsWritesAreRefused() {
+        Ticket lock = court.ask(one, Ask.lock("l"));
+        long token = lock.answer().number();
+        court.pass(Court.LEASE.plusSeconds(1));
+
+        assertThat(court.ask(other, Ask.lock("l")).answer().number()).isGreaterThan(token);
+        assertThat(court.ask(one, Ask.of(Kind.WRITE, "v").with(new byte[] {1}).under(token))
+                        .answer()
+                        .outcome())
+                .isEqualTo(Outcome.FENCED);
+        assertThat(court.ask(other, Ask.of(Kind.READ, "v")).answer().value()).isEmpty();
+        assertThat(holds(lock)).isFalse();
+    }
+
+    @Test
+    void aLockOutlastsAnyTimeWithoutAnArbiter() {
+        Ticket lock = court.ask(one, Ask.lock("l"));
+        court.now += Duration.ofDays(1).toNanos();
+        court.restart();
+
+        assertThat(court.ask(other, Ask.lock("l")).answer()).isNull();
+        assertThat(holds(lock)).isTrue();
+    }
+
+    @Test
+    void tokensGrowBehindAJournalThatWasLost() {
+        long token = court.ask(one, Ask.lock("l")).answer().number();
+        court.pass(Duration.ofSeconds(1));
+        court.journal.clear();
+        court.restart();
+
+        assertThat(court.ask(other, Ask.lock("l")).answer().number()).isGreaterThan(token);
+    }
+
+    @Test
+    void aChangeWhoseAnswerWasLostWithTheLeaseIsNotMadeAgain() {
+        court.hear(one);
+        Ticket put = one.ask(PUT);
+        court.arbiter.received(one.request(court.now), court.now);
+        court.decide();
+        court.pass(Court.LEASE.plusSeconds(1));
+
+        assertThat(court.ask(one, Ask.of(Kind.COUNT, "q")).answer().number()).isOne();
+        assertThat(put.answer().outcome()).isEqualTo(Outcome.UNKNOWN);
+    }
+
+    @Test
+    void aTakerThatIsSilentIsPassedOver() {
+        court.ask(one, Ask.of(Kind.TAKE, "q"));
+        court.pass(Duration.ofSeconds(3));
+        court.ask(other, PUT);
+
+        assertThat(court.ask(other, Ask.of(Kind.TAKE, "q")).answer().value()).containsExactly(1);
+    }
+
+    @Test
+    void aBodyThatOutlivedItsLeaseIsCountedAgainWhenItsWorkerIsBack() {
+        one.advance(permit(X), Phase.BEGUN);
+        court.pass(Court.LEASE.plusSeconds(1));
+
+        assertThat(holds(permit(X))).isFalse();
+    }
+
+    @Test
+    void whoNeedsTwoLimitsIsNotOvertakenAtEither() {
+        Ticket holder = permit(X);
+        Ticket both = permit(X, Y);
+        assertThat(holds(permit(Y))).isFalse();
+
+        one.drop(holder);
+        assertThat(holds(both)).isTrue();
+    }
+
+    @Test
+    void butByWhatTheHolderMayWaitFor() {
+        Ticket holder = permit(X);
+        permit(X, Y);
+        one.advance(holder, Phase.AWAY);
+
+        assertThat(holds(permit(Y))).isTrue();
+    }
+
+    @Test
+    void aSmallerSizeWaitsForItsRoomAndThenBindsAll() {
+        Limit wide = new Limit("x", 5, Duration.ZERO);
+        Ticket first = permit(wide);
+        Ticket narrow = permit(X);
+        Ticket later = permit(wide);
+        assertThat(holds(narrow)).isFalse();
+
+        one.drop(first);
+        assertThat(holds(narrow)).isTrue();
+        assertThat(holds(later)).isFalse();
+    }
+
+    @Test
+    void aRateCountsOnlyWhatBeganAndWhoWaitsForItHoldsNothing() {
+        one.drop(permit(HOURLY));
+        Ticket used = permit(HOURLY);
+        assertThat(holds(used)).isTrue();
+        one.advance(used, Phase.BEGUN);
+        one.drop(used);
+        Ticket next = permit(HOURLY, Y);
+        court.restart();
+
+        Ticket beside = permit(Y);
+        assertThat(holds(beside)).isTrue();
+        one.drop(beside);
+        assertThat(holds(next)).isFalse();
+        court.pass(court.arbiter.nextDecision(court.now).orElseThrow());
+        assertThat(holds(next)).isTrue();
+    }
+
+    @Test
+    void valuesAreRefusedWhenThereIsNoRoomUntilOneIsTaken() {
+        Ask large = PUT.with(new byte[Ask.MOST_BYTES]);
+        IntStream.range(0, 1024).forEach(i -> court.ask(one, large));
+        court.restart();
+
+        assertThat(court.ask(one, PUT).answer().outcome()).isEqualTo(Outcome.FULL);
+        court.ask(one, Ask.of(Kind.TAKE, "q"));
+        assertThat(court.ask(one, large).answer().done()).isTrue();
+    }
+}

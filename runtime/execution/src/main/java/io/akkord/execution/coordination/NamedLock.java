@@ -1,0 +1,56 @@
+package io.akkord.execution.coordination;
+
+import io.akkord.api.Fence;
+import io.akkord.api.FencedLock;
+import io.akkord.api.LockLostException;
+import io.akkord.api.WaitTimeoutException;
+import io.akkord.core.coordination.Answer;
+import io.akkord.core.coordination.Ask;
+import io.akkord.core.coordination.Asker.Ticket;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+
+/** A lock: a limit of one whose holder is told its token. */
+record NamedLock(CoordinationClient client, String name) implements FencedLock {
+
+    private static final ThreadLocal<Set<NamedLock>> HELD = ThreadLocal.withInitial(HashSet::new);
+
+    @Override
+    public <T> T call(Duration wait, Function<Fence, T> action) {
+        if (HELD.get().contains(this)) {
+            throw new IllegalStateException(
+                    "this thread holds lock \"" + name + "\" and would wait for itself; pass its fence on instead");
+        }
+        Ticket ticket = client.answered(Ask.lock(name), wait);
+        Answer grant = Objects.requireNonNull(ticket.answer());
+        if (!grant.done()) {
+            throw new WaitTimeoutException(
+                    "lock \"" + name + "\" was not free within " + wait + ", and nothing was done; wait longer");
+        }
+
+        Fence fence = new Fence(name, grant.number());
+        try {
+            HELD.get().add(this);
+            requireHeld(ticket, fence);
+            T value = action.apply(fence);
+            requireHeld(ticket, fence);
+            return value;
+        } finally {
+            HELD.get().remove(this);
+            client.release(ticket);
+        }
+    }
+
+    /** A lease that is not certain here may have lasted all the same, as while no coordinator ran. */
+    private void requireHeld(Ticket ticket, Fence fence) {
+        Ask check = Ask.of(Ask.Kind.READ, "").under(fence.token());
+        if (!client.holds(ticket)
+                && !Objects.requireNonNull(client.answered(check, Duration.ZERO).answer())
+                        .done()) {
+            throw new LockLostException(fence);
+        }
+    }
+}

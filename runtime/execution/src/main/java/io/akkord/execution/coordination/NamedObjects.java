@@ -1,0 +1,78 @@
+package io.akkord.execution.coordination;
+
+import io.akkord.api.Coordination;
+import io.akkord.api.FencedLock;
+import io.akkord.api.Limit;
+import io.akkord.api.SharedEvent;
+import io.akkord.api.SharedQueue;
+import io.akkord.api.SharedVariable;
+import io.akkord.core.coordination.Ask;
+import io.akkord.execution.value.ValueCodec;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Makes the handles, which have no state of their own. */
+record NamedObjects(CoordinationClient client, ValueCodec codec) implements Coordination {
+
+    @Override
+    public FencedLock lock(String name) {
+        return new NamedLock(client, Limit.checkName(name));
+    }
+
+    @Override
+    public <T> SharedVariable<T> variable(String name, Class<T> type) {
+        return new NamedVariable<>(values("variable", name, type), null);
+    }
+
+    @Override
+    public <T> SharedQueue<T> queue(String name, Class<T> type) {
+        return new NamedQueue<>(values("queue", name, type));
+    }
+
+    @Override
+    public SharedEvent event(String name) {
+        return new NamedEvent(values("event", name, Boolean.class));
+    }
+
+    private <T> NamedValues<T> values(String kind, String name, Class<T> type) {
+        return new NamedValues<>(client, codec, kind + " " + Limit.checkName(name), type);
+    }
+
+    private record NamedQueue<T>(NamedValues<T> values) implements SharedQueue<T> {
+
+        @Override
+        public void put(T value) {
+            values.answer(values.ask(Ask.Kind.PUT, value), Duration.ZERO);
+        }
+
+        @Override
+        public Optional<T> poll(Duration wait) {
+            return values.decode(values.answer(values.ask(Ask.Kind.TAKE), wait));
+        }
+
+        @Override
+        public int size() {
+            return (int)
+                    values.answer(values.ask(Ask.Kind.COUNT), Duration.ZERO).number();
+        }
+    }
+
+    /** A variable that has a value while it is set. */
+    private record NamedEvent(NamedValues<Boolean> values) implements SharedEvent {
+
+        @Override
+        public void set() {
+            values.answer(values.ask(Ask.Kind.WRITE, true), Duration.ZERO);
+        }
+
+        @Override
+        public void clear() {
+            values.answer(values.ask(Ask.Kind.WRITE), Duration.ZERO);
+        }
+
+        @Override
+        public boolean await(Duration wait) {
+            return values.answer(values.ask(Ask.Kind.AWAIT), wait).done();
+        }
+    }
+}
