@@ -161,7 +161,7 @@ class ArchitectureTest {
                 .resideInAPackage(ALL)
                 .and()
                 .haveNameNotMatching(
-                        "io\\.akkord\\.cluster\\.node\\.(CoordinatorDowning|CoordinatorStrategy|MembershipWatch|RemotePort)")
+                        "io\\.akkord\\.cluster\\.node\\.(CoordinatorDowning|CoordinatorStrategy|MembershipWatch|Remoting)")
                 .should()
                 .dependOnClassesThat(resideInAnyPackage("akka.cluster.sbr", "akka.remote.artery")
                         .or(describe(

@@ -2,9 +2,15 @@ package io.akkord.cluster.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import akka.Done;
+import akka.NotUsed;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.remote.artery.ArteryTransport;
+import akka.remote.artery.tcp.ArteryTcpTransport;
+import akka.stream.scaladsl.Sink;
+import akka.stream.scaladsl.Source;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import java.io.IOException;
@@ -13,6 +19,7 @@ import java.net.ServerSocket;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import scala.concurrent.Future;
 
 @Timeout(60)
 class ActorSystemsTest {
@@ -32,6 +39,19 @@ class ActorSystemsTest {
         } catch (IOException taken) {
             return false;
         }
+    }
+
+    @Test
+    void aStreamOfAConnectionThatGoesOnDoesNotKeepItsSystem() {
+        ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "held", REMOTE);
+        ArteryTcpTransport transport = Remoting.transport(system).orElseThrow();
+        Future<Done> stream = Source.never().runWith(Sink.ignore(), transport.materializer());
+        transport.updateStreamMatValues(
+                -1, new ArteryTransport.InboundStreamMatValues<>(NotUsed.getInstance(), stream));
+
+        ActorSystems.abandon(system, 40);
+
+        assertThat(system.getWhenTerminated().toCompletableFuture()).isDone();
     }
 
     @Test

@@ -24,6 +24,8 @@ final class ActorSystems {
             "akka-persistence-jdbc.shared-databases.akkord.db.properties.connectTimeout";
 
     private static final Logger LOG = LoggerFactory.getLogger(ActorSystems.class);
+    private static final String FLUSH_TIMEOUT = "akka.remote.artery.advanced.shutdown-flush-timeout";
+    private static final int LOOK_MILLIS = 100;
     private static final int END_SECONDS = 20;
     private static final int ABANDON_SECONDS = 10;
 
@@ -110,20 +112,34 @@ final class ActorSystems {
     }
 
     /**
-     * As above. Akka keeps the port until all connections have ended, which takes a quarter of an hour where the others are frozen or
-     * cut off: a system that does not end is not waited for, and its port is taken from it.
+     * As above. A system that does not end is not waited for, and its port is taken from it.
      */
     static void abandon(ActorSystem<?> system, int seconds) {
         system.terminate();
         if (!hasEnded(system, seconds)) {
             LOG.warn("the actor system did not end in {} s, and is cut off from its port", seconds);
-            RemotePort.free(system);
+            Remoting.freePort(system);
         }
     }
 
+    /** Connections get the time that Akka gives their last messages. */
     private static boolean hasEnded(ActorSystem<?> system, int seconds) {
+        long graceMillis = system.settings().config().getDuration(FLUSH_TIMEOUT).toMillis() + LOOK_MILLIS;
+        for (long left = seconds * 1000L; left > 0; left -= LOOK_MILLIS) {
+            if (endsSoon(system)) {
+                return true;
+            }
+            graceMillis -= Remoting.isEnding(system) ? LOOK_MILLIS : 0;
+            if (graceMillis < 0) {
+                Remoting.breakOff(system);
+            }
+        }
+        return false;
+    }
+
+    private static boolean endsSoon(ActorSystem<?> system) {
         try {
-            system.getWhenTerminated().toCompletableFuture().get(seconds, TimeUnit.SECONDS);
+            system.getWhenTerminated().toCompletableFuture().get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
             return true;
         } catch (TimeoutException e) {
             return false;
