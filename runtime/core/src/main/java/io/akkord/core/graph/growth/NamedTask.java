@@ -1,6 +1,7 @@
 package io.akkord.core.graph.growth;
 
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 
 /** What a name stands for in a graph. */
 public sealed interface NamedTask {
@@ -12,9 +13,14 @@ public sealed interface NamedTask {
      * There is such a task, and it has no number yet.
      *
      * @param vertex the task that is to return it, or the late task itself: see {@link LateTasks}
-     * @param failed a growing task that it waits for, and that will never return any; empty if there is none
      */
-    record Late(int vertex, OptionalInt failed) implements NamedTask {}
+    record Late(int vertex, Supplier<OptionalInt> search) implements NamedTask {
+
+        /** A growing task that it waits for in vain. Takes time in proportion to all that it waits for. */
+        public OptionalInt failed() {
+            return search.get();
+        }
+    }
 
     /** The graph has no such task. */
     record Unknown() implements NamedTask {}

@@ -32,7 +32,7 @@ final class Numbering {
     /** Late tasks by what they miss; one that misses it twice is there twice. */
     private final Map<Long, IntList> waiting = new HashMap<>();
 
-    private final Set<String> lateNames = new HashSet<>();
+    private final Map<String, Integer> lateNames = new HashMap<>();
     /** Ids of the late tasks that the last growth gave numbers. */
     private final IntList lastPlaced = new IntList();
 
@@ -47,7 +47,7 @@ final class Numbering {
 
     /** Whether a task or an output of this name waits for its number. */
     boolean isLate(String name) {
-        return lateNames.contains(name);
+        return lateNames.containsKey(name);
     }
 
     /** A task has returned others, of which this one stands for its result. */
@@ -75,7 +75,7 @@ final class Numbering {
             hold(follow(input), draft);
         }
         if (task.name != null) {
-            lateNames.add(task.name);
+            lateNames.putIfAbsent(task.name, id);
         }
         return ValueSource.late(id);
     }
@@ -152,6 +152,15 @@ final class Numbering {
 
     /** The task that has the value, or what is missing until there is one. */
     private long follow(long from) {
+        long end = walk(from);
+        if (end != from && ValueSource.isKnown(from)) {
+            // Whoever waits for the result of a recursion asks again at each level.
+            standIns.replace((int) from, end);
+        }
+        return end;
+    }
+
+    private long walk(long from) {
         long at = from;
         while (true) {
             if (ValueSource.isKnown(at)) {
@@ -188,18 +197,14 @@ final class Numbering {
     }
 
     long lateNamed(String name) {
-        return late.entrySet().stream()
-                .filter(entry -> name.equals(entry.getValue().name))
-                .mapToLong(entry -> ValueSource.late(entry.getKey()))
-                .findFirst()
-                .orElseThrow();
+        return ValueSource.late(Objects.requireNonNull(lateNames.get(name)));
     }
 
     NamedTask found(long source, IntPredicate fails) {
         long value = follow(source);
         return ValueSource.isKnown(value)
                 ? new NamedTask.Known((int) value)
-                : new NamedTask.Late(LateTasks.vertex(value), firstFailed(value, fails));
+                : new NamedTask.Late(LateTasks.vertex(value), () -> firstFailed(value, fails));
     }
 
     /** Looks through what is missing for a growing task that failed. */
