@@ -54,7 +54,6 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
     /** Ends and deletions that are recorded with the next event, by the ids of their graphs. */
     private final Map<String, CatalogueEvent> gathered = new LinkedHashMap<>();
 
-
     private GraphCatalogue(
             ActorContext<CatalogueCommand> context,
             NodeSettings.Storage storage,

@@ -21,7 +21,10 @@ final class GatewayChannel implements ArbiterChannel {
 
     private final GatewayClient gateway;
     private final String name = UUID.randomUUID().toString();
-    private @Nullable ActorSystem<?> system;
+
+    /** The classic one: typed systems of one name are equal. */
+    private akka.actor.@Nullable ActorSystem system;
+
     private @Nullable ActorRef<ClientReply> address;
     private Runnable avoid = () -> {};
 
@@ -44,9 +47,9 @@ final class GatewayChannel implements ArbiterChannel {
     private Optional<ActorRef<ClientReply>> address(CoordinationClient client) {
         ActorSystem<?> present = gateway.system();
         try {
-            if (!present.equals(system)) {
+            if (!present.classicSystem().equals(system)) {
                 address = present.systemActorOf(receiver(client), "akkord-asker-" + name, Props.empty());
-                system = present;
+                system = present.classicSystem();
             }
             return Optional.ofNullable(address);
         } catch (IllegalStateException ending) {

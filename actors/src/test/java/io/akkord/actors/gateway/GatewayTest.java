@@ -154,7 +154,8 @@ class GatewayTest {
                 List.of(
                         new GatewayCommand.ToGraph("good", new GraphCommand.GetStatus(client.ref())),
                         new GatewayCommand.ListAll(client.ref()),
-                        new GatewayCommand.ListIds("", true, "", client.ref()), new GatewayCommand.DeleteGraph("absent", client.ref()),
+                        new GatewayCommand.ListIds("", true, "", client.ref()),
+                        new GatewayCommand.DeleteGraph("absent", client.ref()),
                         new GatewayCommand.Coordinate(new Request("o", 0, 0, 0, List.of()), client.ref()),
                         new GatewayCommand.OfferCode(List.of(), client.ref()),
                         new GatewayCommand.StoreCode(new CodeStore.Part("", 1, 0, true, new byte[0]), client.ref()),

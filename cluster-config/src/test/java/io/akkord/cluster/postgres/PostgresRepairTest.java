@@ -36,9 +36,12 @@ class PostgresRepairTest {
             for (String id : List.of("one", "two", "three")) {
                 assertThat(run(node, id)).isEqualTo(7);
             }
+            node.akkord().coordination().queue("q", String.class).put("kept");
+            node.akkord().coordination().queue("q", String.class).put("given up");
             assertThat(command("repair", "two", "--keep", "3").code()).isEqualTo(ExitCode.NO_RESOURCES);
         }
         delete("catalogue", 3);
+        delete("coordination", 5);
         delete("graph|two", 4);
         CommandRun verify = command("verify");
         assertThat(verify.code()).isEqualTo(ExitCode.DAMAGED);
@@ -49,12 +52,15 @@ class PostgresRepairTest {
         assertThat(look.err()).contains("would give up", "behind event 3, with 1 completed tasks, which run again");
         assertThat(command("verify", "two").code()).isEqualTo(ExitCode.DAMAGED);
         assertThat(command("repair", "graph|two", "--keep", "3").err()).contains(journal.schema() + ".given_up_events");
+        assertThat(command("repair", "coordination", "--keep", "4").code()).isZero();
         assertThat(command("repair", "catalogue", "--keep", "2").code()).isZero();
 
         assertThat(command("verify").code()).isZero();
         assertThat(command("list").out()).contains("one", "two", "three");
         try (AkkordNode node = node()) {
             assertThat(run(node, "two")).isEqualTo(7);
+            assertThat(node.akkord().coordination().queue("q", String.class).size())
+                    .isOne();
             assertThat(node.akkord()
                             .attach(new GraphId("three"))
                             .result()

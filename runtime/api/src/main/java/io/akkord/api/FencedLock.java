@@ -15,7 +15,7 @@ public interface FencedLock {
      *
      * @param wait zero to take it only if it is free
      * @throws WaitTimeoutException if it was not to be had in that time; the action has not run
-     * @throws LockLostException if the action has returned and the lock was lost meanwhile
+     * @throws LockLostException if the lock was lost before the action began or returned
      */
     <T> T call(Duration wait, Function<Fence, T> action);
 

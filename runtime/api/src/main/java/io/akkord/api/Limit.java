@@ -23,7 +23,7 @@ public record Limit(String name, int size, Duration period) {
             throw new IllegalArgumentException(
                     "the size of limit \"" + name + "\" is " + size + "; give 1 to " + LARGEST);
         }
-        if (period.isNegative() || period.compareTo(LONGEST_PERIOD) > 0 || period.getNano() % 1_000_000 != 0) {
+        if (period.isNegative() || period.compareTo(LONGEST_PERIOD) > 0 || period.toNanos() % 1_000_000 != 0) {
             throw unfit(name, period);
         }
     }

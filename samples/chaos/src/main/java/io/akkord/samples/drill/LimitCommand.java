@@ -75,7 +75,7 @@ public final class LimitCommand implements Callable<Integer> {
                 terminal,
                 Json.object()
                         .put("clients", clients)
-                        .put("tasks", clients * tasks)
+                        .put("tasks", (long) clients * tasks)
                         .put("limit", limit)
                         .put("mostAtOnce", outcome.mostAtOnce())
                         .put("executions", outcome.calls())

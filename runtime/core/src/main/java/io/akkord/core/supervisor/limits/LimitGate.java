@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Lets as many tasks with limits go to workers as keep the slots busy, for each row of options. A task that waits there takes no credit, so
@@ -37,6 +38,7 @@ public final class LimitGate implements Gate {
     private final HeldBackTasks heldBack;
     private final Map<Integer, Line> lines = new TreeMap<>();
     private final Set<Line> changed = new LinkedHashSet<>();
+    private int knownRows;
     private boolean used;
     private long lookedNanos;
 
@@ -49,21 +51,19 @@ public final class LimitGate implements Gate {
 
     @Override
     public boolean guards(int task) {
-        return used && isLimited(task);
-    }
-
-    private boolean isLimited(int task) {
-        return !state.graph().options(task).limits().isEmpty();
+        return used && !state.graph().options(task).limits().isEmpty();
     }
 
     @Override
     public void appended(int first) {
-        for (int task = first; task < state.tasks().count(); task++) {
-            if (isLimited(task)) {
-                used = true;
-                circles.appended(task);
-            }
+        while (knownRows < state.graph().optionsCount()) {
+            used |= !state.graph().optionsAt(knownRows++).limits().isEmpty();
         }
+        if (!used) {
+            return;
+        }
+
+        IntStream.range(first, state.tasks().count()).filter(this::guards).forEach(circles::appended);
         int call = state.calls().of(first);
         if (call != CallTable.NONE) {
             mayHaveRoom(state.calls().id(call).task());
