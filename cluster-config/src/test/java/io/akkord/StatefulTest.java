@@ -16,10 +16,14 @@ import io.akkord.api.Stateful;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.TaskFuture;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -46,6 +50,14 @@ class StatefulTest extends InEverySession {
         }
 
         long balance() {
+            return cents;
+        }
+
+        long nextIfRoom(String file) {
+            cents++;
+            if (Files.notExists(Path.of(file))) {
+                throw new OutOfMemoryError("no room");
+            }
             return cents;
         }
 
@@ -142,6 +154,21 @@ class StatefulTest extends InEverySession {
         try (OpenGraph second = session.open()) {
             Stateful<Account> account = second.statefulOf("account", Stateful.lastState(old, "account", Account.class));
             assertThat(account.call(Account::next).await()).isEqualTo(6);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    void aCallWithoutMemoryHoldsUpTheLaterOnesUntilItIsRetried(Session session, @TempDir Path directory)
+            throws IOException {
+        Path room = directory.resolve("room");
+        try (OpenGraph graph = session.open()) {
+            Stateful<Account> account = graph.stateful("account", Account::new);
+            account.call(Account::nextIfRoom, room.toString());
+            TaskFuture<Long> later = account.call(Account::next);
+            assertThatThrownBy(later::await).hasMessageContaining("no room");
+            Files.createFile(room);
+            assertThat(later.retry().await()).isEqualTo(2);
         }
     }
 }
