@@ -29,6 +29,7 @@
     <module>cluster-config</module>
     <module>cluster-config/client</module>
     <module>cluster-config/all</module>
+    <module>cluster-config/spring</module>
     <module>samples/examples</module>
     <module>samples/benchmarks</module>
     <module>samples/chaos</module>

@@ -54,7 +54,20 @@
       <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- To be built before the project that tries it. -->
+    <!-- To be built before the projects that try them. -->
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-spring-boot-starter</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-client</artifactId>

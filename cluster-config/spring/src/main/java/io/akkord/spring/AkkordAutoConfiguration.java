@@ -1,0 +1,93 @@
+package io.akkord.spring;
+
+import io.akkord.Akkord;
+import io.akkord.api.Session;
+import io.akkord.cluster.node.AkkordNode;
+import io.akkord.cluster.node.ClusterClient;
+import io.akkord.cluster.settings.JacksonVersion;
+import io.akkord.execution.operation.ProgramClasses;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.SpringBootConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Gives an application a {@link Session}, unless it makes one itself, and Actuator its health. Spring closes the session after the
+ * web server has answered its last request, and after the beans that use it.
+ */
+@AutoConfiguration
+public final class AkkordAutoConfiguration {
+
+    static final String HEALTH_ENABLED = "management.health.akkord.enabled";
+
+    /** Never lazy: unfinished graphs go on from the start. */
+    @Bean
+    @Lazy(false)
+    @ConditionalOnMissingBean
+    Session akkordSession(ConfigurableEnvironment environment, ListableBeanFactory beans) {
+        JacksonVersion.require();
+        Class<?> program = program(beans);
+        ProgramClasses.know(program);
+        SpringSettings settings = new SpringSettings(environment);
+        return switch (settings.mode()) {
+            case INLINE -> Akkord.inline();
+            case LOCAL -> AkkordNode.startLocal(settings.config()).sessionOf(program);
+            case CLUSTER -> ClusterClient.connect(settings.config(), List.of()).sessionOf(program);
+        };
+    }
+
+    private static Class<?> program(ListableBeanFactory beans) {
+        return Stream.of(beans.getBeanNamesForAnnotation(SpringBootConfiguration.class))
+                .map(beans::getType)
+                .filter(Objects::nonNull)
+                .<Class<?>>map(ClassUtils::getUserClass)
+                .findFirst()
+                .orElse(AkkordAutoConfiguration.class);
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(HealthIndicator.class)
+    @ConditionalOnProperty(name = HEALTH_ENABLED, matchIfMissing = true)
+    static final class HealthInBoot4 {
+
+        @Bean
+        @ConditionalOnMissingBean(name = "akkordHealthIndicator")
+        HealthIndicator akkordHealthIndicator(List<Session> sessions) {
+            HealthProbe probe = new HealthProbe(sessions, HealthProbe.PATIENCE);
+            return () -> probe.trouble()
+                    .map(why -> Health.down().withDetail("error", why))
+                    .orElseGet(Health::up)
+                    .build();
+        }
+    }
+
+    /** The same types, in the package that they had before. */
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(org.springframework.boot.actuate.health.HealthIndicator.class)
+    @ConditionalOnProperty(name = HEALTH_ENABLED, matchIfMissing = true)
+    static final class HealthInBoot3 {
+
+        @Bean
+        @ConditionalOnMissingBean(name = "akkordHealthIndicator")
+        org.springframework.boot.actuate.health.HealthIndicator akkordHealthIndicator(List<Session> sessions) {
+            HealthProbe probe = new HealthProbe(sessions, HealthProbe.PATIENCE);
+            return () -> {
+                var health = org.springframework.boot.actuate.health.Health.up();
+                probe.trouble().ifPresent(why -> health.down().withDetail("error", why));
+                return health.build();
+            };
+        }
+    }
+}

@@ -1,0 +1,16 @@
+package io.akkord.spring;
+
+import java.util.Locale;
+
+/** Where the graphs of an application run. */
+enum Mode {
+    INLINE,
+    LOCAL,
+    CLUSTER;
+
+    static final String KEY = "akkord.mode";
+
+    String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+}

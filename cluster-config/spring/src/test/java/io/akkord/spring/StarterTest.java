@@ -1,0 +1,172 @@
+package io.akkord.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.akkord.actors.node.NodeSettings;
+import io.akkord.api.ClusterUnavailableException;
+import io.akkord.api.GraphStatus;
+import io.akkord.api.Session;
+import io.akkord.api.Task;
+import io.akkord.cluster.settings.LocalPlan;
+import io.akkord.cluster.settings.NodePlan;
+import io.akkord.cluster.settings.SettingsReader;
+import java.io.File;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.actuate.health.HealthIndicator;
+import org.springframework.boot.actuate.health.Status;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+/** With Spring Boot 3. The example among the samples is run with 4, and with a web server. */
+class StarterTest {
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void propertiesAreSettingsHoweverSpringLetsThemBeWritten() {
+        StandardEnvironment environment = environment(Map.of(
+                "akkord.worker.slots",
+                2,
+                "akkord.worker.leaveTimeout",
+                "${patience}",
+                "patience",
+                "7s",
+                "akkord.worker.labels[0]",
+                "ssd",
+                "akkord.worker.labels[1]",
+                "big",
+                "akkord.worker.resources.gpu",
+                2,
+                "akkord.local.resume",
+                false,
+                "akkord.dispatchers.actors.throughput",
+                9));
+        environment
+                .getPropertySources()
+                .addFirst(new SystemEnvironmentPropertySource(
+                        "systemEnvironment", Map.of("AKKORD_WORKER_SLOTS", "5", "AKKORD_LOG", "INFO")));
+
+        NodePlan plan = new LocalPlan(new SpringSettings(environment).config()).node();
+
+        NodeSettings.Worker worker = plan.settings().worker();
+        assertThat(worker.slots()).isEqualTo(5);
+        assertThat(worker.leaveTimeout()).hasSeconds(7);
+        assertThat(worker.labels()).containsOnly("ssd", "big");
+        assertThat(worker.resources()).isEqualTo(Map.of("gpu", 2));
+        assertThat(SettingsReader.localResume(plan.config())).isEqualTo("off");
+        assertThat(plan.config().getInt("akkord.dispatchers.actors.throughput")).isEqualTo(9);
+    }
+
+    @Test
+    void anAddressMeansAClusterUnlessAModeIsGiven() {
+        assertThat(new SpringSettings(environment(Map.of())).mode()).isEqualTo(Mode.LOCAL);
+        assertThat(new SpringSettings(environment(Map.of("akkord.cluster", "127.0.0.1:1"))).mode())
+                .isEqualTo(Mode.CLUSTER);
+        assertThat(new SpringSettings(environment(Map.of("akkord.cluster", "127.0.0.1:1", "akkord.mode", "inline")))
+                        .mode())
+                .isEqualTo(Mode.INLINE);
+    }
+
+    @Test
+    void aMisspeltPropertyEndsTheStart() {
+        assertThatThrownBy(context(Map.of("akkord.worker.slot", 2, "akkord.directory", directory.toString()))::refresh)
+                .hasMessageContaining(
+                        "akkord.worker.slot (Spring's properties) is not a setting. Maybe you mean akkord.worker.slots");
+    }
+
+    @Test
+    void anInlineSessionComputesAndIsHealthy() {
+        try (var spring = context(Map.of("akkord.mode", "inline"))) {
+            spring.refresh();
+            assertThat(spring.getBean(Session.class).compute(Task.call(String::length, "four")))
+                    .isEqualTo(4);
+            assertThat(spring.getBean(HealthIndicator.class).health().getStatus())
+                    .isEqualTo(Status.UP);
+        }
+    }
+
+    @Test
+    void aSessionOfTheApplicationsOwnIsTheOnlyOneAndIsChecked() {
+        try (var spring = context(Map.of())) {
+            Session own = answering(() -> CompletableFuture.failedFuture(new ClusterUnavailableException("gone")));
+            spring.getBeanFactory().registerSingleton("own", own);
+            spring.refresh();
+            assertThat(spring.getBeanNamesForType(Session.class)).containsOnly("own");
+            assertThat(spring.getBean(HealthIndicator.class).health().toString())
+                    .contains("DOWN", "gone");
+        }
+    }
+
+    @Test
+    void aSilentClusterIsAskedOnceAndHealthyAgainWhenItAnswers() {
+        CompletableFuture<List<GraphStatus>> answer = new CompletableFuture<>();
+        AtomicInteger asked = new AtomicInteger();
+        HealthProbe probe = new HealthProbe(
+                List.of(answering(() -> {
+                    asked.incrementAndGet();
+                    return answer;
+                })),
+                Duration.ZERO);
+        assertThat(List.of(probe.trouble(), probe.trouble())).allMatch(Optional::isPresent);
+        assertThat(asked).hasValue(1);
+        answer.complete(List.of());
+        assertThat(probe.trouble()).isEmpty();
+    }
+
+    @Test
+    void editorsAreToldOfSettings() throws IOException {
+        JsonNode metadata =
+                new ObjectMapper().readTree(new File("target/classes/META-INF/spring-configuration-metadata.json"));
+        assertThat(metadata.get("properties")).anySatisfy(property -> assertThat(property.toString())
+                .contains("akkord.worker.slots", "java.lang.Integer", "Tasks that run at the same time"));
+        assertThat(metadata.get("hints").findValuesAsText("value")).contains("inline", "forget");
+    }
+
+    private static Session answering(Supplier<CompletionStage<List<GraphStatus>>> graphs) {
+        return (Session) Proxy.newProxyInstance(
+                Session.class.getClassLoader(),
+                new Class<?>[] {Session.class},
+                (self, method, arguments) -> graphs.get());
+    }
+
+    private static AnnotationConfigApplicationContext context(Map<String, Object> properties) {
+        var spring = new AnnotationConfigApplicationContext();
+        spring.setEnvironment(environment(properties));
+        spring.register(AkkordAutoConfiguration.class);
+        spring.setClassLoader(new ClassLoader(StarterTest.class.getClassLoader()) {
+            @Override
+            protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+                if (name.startsWith("org.springframework.boot.health.")) {
+                    throw new ClassNotFoundException(name + " is of Spring Boot 4");
+                }
+                return super.loadClass(name, resolve);
+            }
+        });
+        return spring;
+    }
+
+    private static StandardEnvironment environment(Map<String, Object> properties) {
+        StandardEnvironment environment = new StandardEnvironment();
+        environment.getPropertySources().remove("systemEnvironment");
+        environment.getPropertySources().addFirst(new MapPropertySource("test", properties));
+        return environment;
+    }
+}

@@ -1,0 +1,83 @@
+package io.akkord.samples.project;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The Spring Boot example, in a process of its own and over HTTP. */
+final class PrimeServiceTest {
+
+    private static final Path PROJECT = Path.of("examples/spring-boot");
+
+    private final HttpClient http = HttpClient.newHttpClient();
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void itCountsIsHealthyAndAnswersWhatItWasAskedBeforeItEnds() throws Exception {
+        Process service = UserProject.resolve(PROJECT, directory)
+                .start(
+                        "example.PrimeService",
+                        "--server.port=0",
+                        "--akkord.directory=data",
+                        "--logging.level.web=debug",
+                        "--spring.mvc.async.request-timeout=5m",
+                        "--spring.lifecycle.timeout-per-shutdown-phase=5m");
+        try {
+            String root = "http://127.0.0.1:" + awaitLog(service, "Tomcat started on port (\\d+)");
+            assertThat(send("GET", root + "/actuator/health").join()).contains("\"akkord\":{\"status\":\"UP\"}");
+            assertThat(send("PUT", root + "/counts/first?below=100000").join()).contains("\"first\"", "\"state\"");
+
+            CompletableFuture<String> count = send("GET", root + "/counts/first");
+            awaitLog(service, "(GET) \"/counts/first");
+            service.toHandle().destroy();
+
+            assertThat(count.join()).isEqualTo("9592");
+            assertThat(service.inputReader().lines()).anyMatch(line -> line.contains("Graceful shutdown complete"));
+            assertThat(directory.resolve("data/spill"))
+                    .as("left by a session that was closed")
+                    .isEmptyDirectory();
+        } finally {
+            service.destroyForcibly();
+        }
+    }
+
+    @Test
+    void itHasUnderFortyLines() throws IOException {
+        assertThat(Files.readAllLines(PROJECT.resolve("src/main/java/example/PrimeService.java")))
+                .hasSizeLessThan(40);
+    }
+
+    private CompletableFuture<String> send(String method, String address) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(address))
+                .method(method, HttpRequest.BodyPublishers.noBody())
+                .build();
+        return http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).thenApply(HttpResponse::body);
+    }
+
+    private static String awaitLog(Process service, String pattern) throws IOException {
+        StringBuilder log = new StringBuilder();
+        for (String line; (line = service.inputReader().readLine()) != null; ) {
+            Matcher found = Pattern.compile(pattern).matcher(line);
+            if (found.find()) {
+                return found.group(1);
+            }
+            log.append(line).append('\n');
+        }
+        throw new AssertionError("the service has ended without " + pattern + ":\n" + log);
+    }
+}
