@@ -171,6 +171,7 @@ public final class AkkordNode implements AutoCloseable {
         }
         closed = true;
         host.ifPresent(NodeActors.Host::announceClose);
+        Optional.ofNullable(processes).ifPresent(WorkerProcesses::announceClose);
         life.end();
         Optional.ofNullable(processes).ifPresent(WorkerProcesses::close);
         release();

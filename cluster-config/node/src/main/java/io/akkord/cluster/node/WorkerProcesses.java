@@ -36,6 +36,7 @@ final class WorkerProcesses implements AutoCloseable {
     private final byte[] settings;
     private final List<Thread> keepers = new ArrayList<>();
     private final List<CompletableFuture<Void>> firstStarts = new ArrayList<>();
+    private volatile boolean closing;
 
     private WorkerProcesses(List<String> command, Config settings) {
         this.command = command;
@@ -139,9 +140,10 @@ final class WorkerProcesses implements AutoCloseable {
         return Optional.of(said.toString());
     }
 
-    private static void relay(BufferedReader from, Consumer<String> to) {
+    /** Not what workers say of their coordinator's end. */
+    private void relay(BufferedReader from, Consumer<String> to) {
         try (from) {
-            from.lines().forEach(to);
+            from.lines().filter(line -> !closing).forEach(to);
         } catch (IOException | UncheckedIOException ended) {
             // Its keeper tells of that.
         }
@@ -163,6 +165,10 @@ final class WorkerProcesses implements AutoCloseable {
         thread.setDaemon(true);
         thread.start();
         return thread;
+    }
+
+    void announceClose() {
+        closing = true;
     }
 
     /** Waits until all have ended. */
