@@ -51,6 +51,21 @@ final class CodeSender {
      * @throws IOException saying why it is not, and what to do
      */
     synchronized String send(ProgramOrigin origin) throws IOException {
+        return hashOf(sent(origin));
+    }
+
+    /** As {@link #send(ProgramOrigin)}, with a jar that only one graph has. */
+    synchronized String send(ProgramOrigin origin, CodeFile jar) throws IOException {
+        List<CodeFile> more = ProgramFiles.addition(jar, sent(origin));
+        uploadWanted(more);
+        return hashOf(more);
+    }
+
+    private static String hashOf(List<CodeFile> program) {
+        return program.get(program.size() - 1).hash();
+    }
+
+    private List<CodeFile> sent(ProgramOrigin origin) throws IOException {
         Sending sending = programs.computeIfAbsent(origin, first -> new Sending());
         if (programs.size() > MOST_PROGRAMS) {
             programs.remove(programs.keySet().iterator().next());
@@ -62,7 +77,7 @@ final class CodeSender {
         if (!sending.hindrance.isEmpty()) {
             throw new IOException(sending.hindrance);
         }
-        return sending.files.get(sending.files.size() - 1).hash();
+        return sending.files;
     }
 
     private String tryToSend(ProgramOrigin origin, Sending sending) {
@@ -72,16 +87,19 @@ final class CodeSender {
                 offer(List.of());
                 sending.files = ProgramFiles.of(origin);
             }
-            List<String> wanted =
-                    offer(sending.files.stream().map(CodeFile::hash).toList());
-            for (CodeFile file : sending.files) {
-                if (wanted.contains(file.hash())) {
-                    upload(file);
-                }
-            }
+            uploadWanted(sending.files);
             return "";
         } catch (IOException e) {
             return e.getClass() == IOException.class ? String.valueOf(e.getMessage()) : e.toString();
+        }
+    }
+
+    private void uploadWanted(List<CodeFile> files) throws IOException {
+        List<String> wanted = offer(files.stream().map(CodeFile::hash).toList());
+        for (CodeFile file : files) {
+            if (wanted.contains(file.hash())) {
+                upload(file);
+            }
         }
     }
 

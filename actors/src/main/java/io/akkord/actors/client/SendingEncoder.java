@@ -7,11 +7,13 @@ import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.execution.code.ProgramOrigin;
+import io.akkord.execution.code.ShellCode;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The encoder of one graph whose program sends its code: it sees where the operations come from. Code that cannot be sent stops
@@ -19,11 +21,10 @@ import java.util.function.Supplier;
  */
 final class SendingEncoder implements ValueEncoder {
 
-    private static final String OF_JSHELL = "REPL.$JShell$";
-
     private final ValueEncoder encoder;
     private final CodeSender sender;
     private final List<Class<?>> callers;
+    private final @Nullable ShellCode shell;
     private final Set<Class<?>> sources = new LinkedHashSet<>();
     private final Set<ProgramCode.ClassVersion> classes = new LinkedHashSet<>();
 
@@ -32,16 +33,27 @@ final class SendingEncoder implements ValueEncoder {
         this.encoder = encoder;
         this.sender = sender;
         this.callers = callers;
+        this.shell = callers.stream()
+                .filter(caller -> ShellCode.has(caller.getName()))
+                .findFirst()
+                .map(caller -> new ShellCode(caller.getClassLoader(), encoder))
+                .orElse(null);
     }
 
     @Override
     public OperationSpec operation(Operation operation, Task.Kind kind) {
         OperationSpec spec = encoder.operation(operation, kind);
-        if (spec.className().startsWith(OF_JSHELL)) {
-            throw new OperationRefusedException(
-                    "operation " + spec.displayName()
-                            + " was written in jshell and cannot travel: on a worker the shell's variables would be empty."
-                            + " Put it in a jar on the shell's class path, start it as java Program.java, or use Akkord.local()");
+        if (shell != null) {
+            shell.add(spec);
+        }
+        if (ShellCode.has(spec.className())) {
+            if (shell == null) {
+                throw new OperationRefusedException(
+                        "operation " + spec.displayName()
+                                + " was written in jshell, but its session was not opened there; call Akkord.connect() in the shell");
+            }
+            // The shell changes classes in place, behind their fingerprints: their bytes are compared instead.
+            return spec.withFingerprint(0);
         }
         if (sources.contains(operation.getClass()) || !ProgramOrigin.isUsers(operation.getClass())) {
             return spec;
@@ -55,7 +67,18 @@ final class SendingEncoder implements ValueEncoder {
 
     @Override
     public byte[] value(Object value, Supplier<String> path) {
-        return encoder.value(value, path);
+        byte[] encoded = encoder.value(value, path);
+        if (shell != null) {
+            shell.addValue(encoded);
+        }
+        return encoded;
+    }
+
+    @Override
+    public void requireSameProgram() {
+        if (shell != null) {
+            shell.requirePacked();
+        }
     }
 
     /** Waits until the cluster has the code. */
@@ -65,7 +88,9 @@ final class SendingEncoder implements ValueEncoder {
             return ProgramCode.NONE;
         }
         try {
-            return new ProgramCode(sender.send(ProgramOrigin.of(sources, callers)), "", named());
+            ProgramOrigin origin = ProgramOrigin.of(sources, callers);
+            return new ProgramCode(
+                    shell == null ? sender.send(origin) : sender.send(origin, shell.pack()), "", named());
         } catch (IOException e) {
             return new ProgramCode("", String.valueOf(e.getMessage()), named());
         }
@@ -73,6 +98,10 @@ final class SendingEncoder implements ValueEncoder {
 
     /** Without any operation of the user's, values and later tasks may still need the program. */
     private List<ProgramCode.ClassVersion> named() {
+        if (shell != null) {
+            // No worker has these, so each takes what is sent.
+            shell.classes().forEach(name -> classes.add(new ProgramCode.ClassVersion(name, 0)));
+        }
         if (!classes.isEmpty()) {
             return List.copyOf(classes);
         }

@@ -134,16 +134,66 @@ class SentCodeClusterTest {
     }
 
     @Test
-    void aLambdaOfJshellIsRefusedWithTheWaysOn() {
+    void lambdasOfJshellTravelWithItsMethodsTypesAndVariablesAsTheyAreNow() {
         try (JShell shell = JShell.builder()
-                .executionEngine("local")
-                .compilerOptions("-cp", System.getProperty("java.class.path"))
+                .executionEngine("jdi:hostname(127.0.0.1),timeout(120000)")
+                .remoteVMOptions(
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        directory.resolve("nothing").toString())
                 .build()) {
-            String snippet = "try (var session = io.akkord.Akkord.connect(\"" + cluster.address()
-                    + "\")) { session.compute(io.akkord.api.Task.call(() -> 1)); }";
-            assertThat(shell.eval(snippet).get(0).exception())
-                    .hasMessageContainingAll("written in jshell", "java Program.java");
+            shell.addToClasspath(withoutLargeTestLibraries());
+            eval(
+                    shell,
+                    "import io.akkord.api.*;",
+                    "var akkord = io.akkord.Akkord.connect(\"" + cluster.address() + "\");",
+                    "int rate = 3;",
+                    "String unit = \"m\";",
+                    "int scale(int x) { return x * rate; }",
+                    "record Length(int n) { public String toString() { return n + unit; } }",
+                    "var task = Task.call((Integer x) -> new Length(scale(x)), 2);");
+
+            assertThat(eval(shell, "akkord.compute(task)")).isEqualTo("6m");
+            assertThat(eval(shell, "rate = 5", "akkord.compute(task)")).isEqualTo("10m");
+            assertThat(eval(shell, "int scale(int x) { return x + rate; }", "akkord.compute(task)"))
+                    .isEqualTo("7m");
+            assertThat(eval(shell, "Object any = new Length(1);", "akkord.compute(Task.call(Object::toString, any))"))
+                    .isEqualTo("\"1m\"");
+            assertThat(eval(shell, "akkord.compute(Task.call(() -> 1).flatMap(x -> Task.call(() -> x + \"+\" + any)))"))
+                    .isEqualTo("\"1+1m\"");
+            assertThat(eval(shell, "akkord.compute(Task.call(() -> rate++))"))
+                    .contains("assigns to the shell's variable rate");
+            assertThat(eval(shell, "akkord.compute(Task.call(() -> akkord.hashCode()))"))
+                    .contains("variable akkord", "cannot be encoded");
+
+            assertThat(eval(shell, "var open = akkord.open();", "Results.await(open.submit(task).result())"))
+                    .isEqualTo("7m");
+            assertThat(eval(shell, "rate = 6", "open.submit(task.map(Length::n))"))
+                    .contains("lacks the present value of rate");
+            assertThat(eval(shell, "rate = 5", "Results.await(open.submit(task.map(Length::n)).result())"))
+                    .isEqualTo("7");
+
+            eval(
+                    shell,
+                    "var here = io.akkord.Akkord.local(java.nio.file.Path.of(\"" + directory.resolve("shell")
+                            + "\"));");
+            assertThat(eval(shell, "here.compute(task)")).isEqualTo("7m");
+            eval(shell, "here.close()", "akkord.close()");
         }
+    }
+
+    /** The value of the last snippet, or the message of the first that throws. */
+    private static String eval(JShell shell, String... snippets) {
+        String value = "";
+        for (String snippet : snippets) {
+            var event = shell.eval(snippet).get(0);
+            assertThat(event.status().isDefined()).as(snippet).isTrue();
+            if (event.exception() != null) {
+                return event.exception().getMessage();
+            }
+            value = event.value();
+        }
+        return value;
     }
 
     /** They would only take time to send. */

@@ -47,9 +47,18 @@ public final class ProgramFiles {
             throw new IOException(
                     "it has " + files.jars.size() + " jars, and at most " + MOST_JARS + " travel; merge some");
         }
-        String list = files.jars.stream().map(jar -> jar.hash() + "\n").collect(Collectors.joining());
-        files.jars.add(CodeFile.of(list.getBytes(StandardCharsets.UTF_8), "the list of its jars"));
+        files.jars.add(list(files.jars.stream()));
         return List.copyOf(files.jars);
+    }
+
+    /** One jar more for a program, and the list that has it first. */
+    public static List<CodeFile> addition(CodeFile jar, List<CodeFile> program) throws IOException {
+        return List.of(jar, list(Stream.concat(Stream.of(jar), program.stream().limit(program.size() - 1L))));
+    }
+
+    private static CodeFile list(Stream<CodeFile> jars) throws IOException {
+        String list = jars.map(jar -> jar.hash() + "\n").collect(Collectors.joining());
+        return CodeFile.of(list.getBytes(StandardCharsets.UTF_8), "the list of its jars");
     }
 
     private void addLoader(ClassLoader loader, Set<String> fromSource) throws IOException {

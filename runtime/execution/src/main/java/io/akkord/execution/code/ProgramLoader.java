@@ -44,12 +44,14 @@ final class ProgramLoader extends URLClassLoader {
 
     /** All jars or none: a class of one that is missing would be taken from the next. Tried again after a failure. */
     void fetch() {
-        if (fetched) {
+        // Setting variables loads classes, which leads here again.
+        if (fetched || Thread.holdsLock(fetching)) {
             return;
         }
         synchronized (fetching) {
             if (!fetched) {
                 jars().forEach(this::addURL);
+                ShellVariable.restore(this, codec);
                 fetched = true;
             }
         }

@@ -24,11 +24,11 @@ public record ProgramOrigin(ClassLoader loader, Set<String> fromSource) {
         return loader != null && loader != ClassLoader.getPlatformClassLoader() && !Provided.isClass(type.getName());
     }
 
-    /** The caller if it is the user's, and classes from source that have called it in this thread: the main one leads to all. */
+    /** The caller if it is the user's, and classes from source or a shell that have called it in this thread: the main one leads to all. */
     public static List<Class<?>> callers(Class<?> caller) {
         Set<Class<?>> all = new LinkedHashSet<>(List.of(caller));
         StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE).forEach(frame -> {
-            if (SourceClasses.isOf(frame.getDeclaringClass().getClassLoader())) {
+            if (SourceClasses.isOf(frame.getDeclaringClass().getClassLoader()) || ShellCode.has(frame.getClassName())) {
                 all.add(frame.getDeclaringClass());
             }
         });

@@ -80,6 +80,9 @@ public final class GraphCompiler {
             throw new GraphRejectedException("the graph is empty: no output is asked for");
         }
         Drafts drafts = draft(outputs);
+        if (firstOperation > 0) {
+            encoder.requireSameProgram();
+        }
         ProgramCode program = firstOperation == 0 ? encoder.program() : ProgramCode.NONE;
         BitSet pinned = pinned(drafts, outputs);
         BitSet inlined = LiteralInlining.apply(drafts, operations, pinned);

@@ -30,4 +30,7 @@ public interface ValueEncoder {
     default ProgramCode program() {
         return ProgramCode.NONE;
     }
+
+    /** Refuses later tasks of a graph that would mean something else with the code that it began with. */
+    default void requireSameProgram() {}
 }
