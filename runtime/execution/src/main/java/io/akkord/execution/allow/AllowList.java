@@ -1,5 +1,6 @@
 package io.akkord.execution.allow;
 
+import io.akkord.execution.kotlin.KotlinClasses;
 import io.akkord.execution.naming.StableNames;
 import java.lang.reflect.Modifier;
 import java.util.HashSet;
@@ -93,7 +94,8 @@ public final class AllowList {
         if (everything || methods.contains(className + "#" + method + descriptor)) {
             return true;
         }
-        boolean lambda = method.startsWith("lambda$") && (modifiers & SYNTHETIC) != 0;
+        boolean lambda = (method.startsWith("lambda$") && (modifiers & SYNTHETIC) != 0)
+                || KotlinClasses.isLocal(owner, method, modifiers);
         if (hasClass(className)) {
             return lambda || !Modifier.isPrivate(modifiers);
         }

@@ -6,6 +6,7 @@ import io.akkord.api.Task;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.compiler.ValueEncoder;
+import io.akkord.execution.kotlin.KotlinClasses;
 import io.akkord.execution.naming.StableNames;
 import io.akkord.execution.value.ValueCodec;
 import java.lang.invoke.SerializedLambda;
@@ -76,7 +77,8 @@ public final class OperationEncoder implements ValueEncoder {
             Operation operation, SerializedLambda lambda, StableNames names, OperationSpec.Kind kind) {
         String className = lambda.getImplClass().replace('/', '.');
         String method = lambda.getImplMethodName();
-        boolean named = !method.startsWith("lambda$") && !method.contains("$anonfun$");
+        boolean named =
+                !method.startsWith("lambda$") && !method.contains("$anonfun$") && !KotlinClasses.isLambda(method);
         String shown = "operation " + className + "." + method;
         ReceiverCheck.requireFree(lambda, shown, named);
         return new OperationSpec(
@@ -112,10 +114,11 @@ public final class OperationEncoder implements ValueEncoder {
     private OperationSpec ofObject(Operation operation, OperationSpec.Kind kind) {
         Class<?> type = operation instanceof Enum<?> constant ? constant.getDeclaringClass() : operation.getClass();
         String shown = "operation " + type.getName();
-        if (!type.isRecord() && !type.isEnum()) {
+        if (!type.isRecord() && !type.isEnum() && !KotlinClasses.isValue(type)) {
             throw new OperationRefusedException(shown + " is "
                     + (type.isAnonymousClass() ? "an anonymous class" : "an object of an ordinary class")
-                    + " and cannot travel; make it a record that implements " + interfaceOf(operation, shown)
+                    + " and cannot travel; make it " + KotlinClasses.valueKindFor(type) + " that implements "
+                    + interfaceOf(operation, shown)
                     + ", or pass a reference to a static method");
         }
         return new OperationSpec(

@@ -1,6 +1,7 @@
 package io.akkord.execution.operation;
 
 import io.akkord.api.OperationRefusedException;
+import io.akkord.execution.kotlin.KotlinClasses;
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.SerializedLambda;
 
@@ -24,7 +25,8 @@ final class ReceiverCheck {
                 named
                         ? shown + " is bound to an object of the ordinary class " + type
                                 + " and cannot travel; make " + type
-                                + " a record, or pass the object as an argument"
+                                + " " + KotlinClasses.valueKindFor(receiver.getClass())
+                                + ", or pass the object as an argument"
                         : shown + " uses `this`, an object of the ordinary class " + type
                                 + ", and cannot travel; copy the fields that it uses into local variables first, or make"
                                 + " it a static method");
@@ -35,6 +37,7 @@ final class ReceiverCheck {
         return type.isRecord()
                 || Enum.class.isAssignableFrom(type)
                 || loader == null
-                || loader == ClassLoader.getPlatformClassLoader();
+                || loader == ClassLoader.getPlatformClassLoader()
+                || KotlinClasses.isValue(type);
     }
 }

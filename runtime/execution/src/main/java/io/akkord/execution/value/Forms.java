@@ -80,6 +80,7 @@ final class Forms {
         TABLE.add(Tags.RECORD, RecordForm::read);
         TABLE.add(Tags.BEAN, BeanForm::read);
         TABLE.add(Tags.FIELDS, FieldForm::read);
+        TABLE.add(Tags.SINGLETON, SingletonForm::read);
     }
 
     private static final ClassValue<Form> FORMS = new ClassValue<>() {
@@ -133,6 +134,9 @@ final class Forms {
         Form ofKind = TABLE.ofKind(type);
         if (ofKind != null) {
             return ofKind;
+        }
+        if (SingletonForm.isFor(type)) {
+            return SingletonForm.of(type);
         }
         return RefusedClasses.reason(type)
                 .<Form>map(reason -> (out, value) -> {

@@ -46,6 +46,9 @@ final class SameState {
         if (given instanceof Optional<?> optional) {
             return of(optional.orElse(null), ((Optional<?>) decoded).orElse(null));
         }
+        if (SingletonForm.isFor(given.getClass())) {
+            return false;
+        }
         if (BeanForm.isOfFields(given.getClass())) {
             FieldForm form = FieldForm.of(given.getClass());
             for (int i = 0; i < form.count(); i++) {

@@ -52,6 +52,7 @@ final class Tags {
     static final int RECORD = 49;
     static final int BEAN = 50;
     static final int FIELDS = 51;
+    static final int SINGLETON = 56;
 
     static final int PARTS = 52;
 

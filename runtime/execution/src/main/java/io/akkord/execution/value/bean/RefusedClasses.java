@@ -1,5 +1,6 @@
 package io.akkord.execution.value.bean;
 
+import io.akkord.execution.kotlin.KotlinClasses;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.Collection;
@@ -41,10 +42,13 @@ public final class RefusedClasses {
     /** Why values of the class are refused; empty if Jackson may try. */
     public static Optional<String> reason(Class<?> type) {
         if (type.isHidden() || type.isSynthetic() || Proxy.isProxyClass(type)) {
-            return refusal(type, "pass a record that implements the same interface instead of a lambda");
+            return refusal(
+                    type,
+                    KotlinClasses.advice(type)
+                            .orElse("pass a record that implements the same interface instead of a lambda"));
         }
         if (type.isAnonymousClass()) {
-            return refusal(type, "it is an anonymous class; pass a record instead");
+            return refusal(type, KotlinClasses.advice(type).orElse("it is an anonymous class; pass a record instead"));
         }
         boolean isInner = type.isMemberClass() && !Modifier.isStatic(type.getModifiers());
         if (type.isLocalClass() || (isInner && !isJdk(type))) {

@@ -12,7 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class ClassFinder {
 
-    /** Enums, and classes that arrays of values are declared with. */
+    /** Enums, and classes that arrays of values are declared with; and Kotlin's tuples. */
     private static final Set<String> JDK = Set.of(
             "java.lang.Object",
             "java.lang.Number",
@@ -90,7 +90,10 @@ public final class ClassFinder {
             "java.util.TreeSet",
             "java.util.UUID",
             "java.util.concurrent.TimeUnit",
-            "java.util.regex.Pattern");
+            "java.util.regex.Pattern",
+            "kotlin.Pair",
+            "kotlin.Triple",
+            "kotlin.Unit");
 
     private final AllowList allowed;
     private final ClassLoader loader;

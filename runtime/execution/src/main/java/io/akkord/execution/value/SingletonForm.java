@@ -1,0 +1,43 @@
+package io.akkord.execution.value;
+
+import io.akkord.execution.kotlin.KotlinClasses;
+import io.akkord.execution.value.type.UndecodableException;
+import java.lang.reflect.Field;
+
+/** Kotlin's objects: only their class, as programs tell them by identity. */
+final class SingletonForm {
+
+    private SingletonForm() {}
+
+    static boolean isFor(Class<?> type) {
+        return KotlinClasses.instance(type).isPresent();
+    }
+
+    static Form of(Class<?> type) {
+        byte[] described = TypeNames.describe(type);
+        return (out, value) -> {
+            if (value != instance(type)) {
+                // The class only looks like an object's.
+                FieldForm.of(type).write(out, value);
+                return;
+            }
+            out.oneByte(Tags.SINGLETON);
+            out.type(type, described);
+        };
+    }
+
+    static Object read(ValueReader in) {
+        return instance(in.type());
+    }
+
+    private static Object instance(Class<?> type) {
+        Field field = KotlinClasses.instance(type)
+                .orElseThrow(() -> new UndecodableException("class " + type.getName()
+                        + " is no object of Kotlin on this node; use the same jar on all nodes"));
+        try {
+            return field.get(null);
+        } catch (IllegalAccessException e) {
+            throw new AssertionError(field + " was made accessible", e);
+        }
+    }
+}
