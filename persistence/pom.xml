@@ -95,4 +95,37 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <!-- For akkord-client, without what only nodes run. Made before the tests: UserProjectsTest checks that it lacks nothing. -->
+          <execution>
+            <id>client</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>client</classifier>
+              <excludes>
+                <exclude>io/akkord/persistence/audit/**</exclude>
+                <exclude>io/akkord/persistence/catalogue/**</exclude>
+                <exclude>io/akkord/persistence/checkpoint/**</exclude>
+                <exclude>io/akkord/persistence/ledger/**</exclude>
+                <exclude>io/akkord/persistence/leveldb/**</exclude>
+                <exclude>io/akkord/persistence/manage/**</exclude>
+                <exclude>io/akkord/persistence/replay/**</exclude>
+                <exclude>io/akkord/persistence/verify/**</exclude>
+                <exclude>io/akkord/persistence/schema/*V1*</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

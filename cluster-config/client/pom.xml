@@ -15,11 +15,22 @@
   <description>For programs that only talk to a cluster: no journal, database, command line or simulator.</description>
 
   <dependencies>
-    <!-- Its modules are not named here: in a program that has both artifacts, those without exclusions are then the nearer. -->
     <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-cluster-config</artifactId>
       <exclusions>
+        <exclusion>
+          <groupId>io.akkord</groupId>
+          <artifactId>akkord-core</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.akkord</groupId>
+          <artifactId>akkord-persistence</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.akkord</groupId>
+          <artifactId>akkord-actors</artifactId>
+        </exclusion>
         <exclusion>
           <groupId>io.akkord</groupId>
           <artifactId>akkord-cli</artifactId>
@@ -32,40 +43,41 @@
           <groupId>info.picocli</groupId>
           <artifactId>*</artifactId>
         </exclusion>
+      </exclusions>
+    </dependency>
+    <!-- Other artifacts to Maven than the whole modules: a program that has akkord too gets those as well. -->
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-core</artifactId>
+      <version>${project.version}</version>
+      <classifier>client</classifier>
+      <exclusions>
         <exclusion>
-          <groupId>com.typesafe.akka</groupId>
-          <artifactId>akka-cluster-typed_${scala.binary.version}</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>com.typesafe.akka</groupId>
-          <artifactId>akka-cluster-sharding-typed_${scala.binary.version}</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>com.typesafe.akka</groupId>
-          <artifactId>akka-persistence-typed_${scala.binary.version}</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>com.typesafe.akka</groupId>
-          <artifactId>akka-persistence-query_${scala.binary.version}</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>com.lightbend.akka</groupId>
+          <groupId>*</groupId>
           <artifactId>*</artifactId>
         </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-persistence</artifactId>
+      <version>${project.version}</version>
+      <classifier>client</classifier>
+      <exclusions>
         <exclusion>
-          <groupId>org.fusesource.leveldbjni</groupId>
+          <groupId>*</groupId>
           <artifactId>*</artifactId>
         </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-actors</artifactId>
+      <version>${project.version}</version>
+      <classifier>client</classifier>
+      <exclusions>
         <exclusion>
-          <groupId>org.iq80.leveldb</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>org.iq80.snappy</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-        <exclusion>
-          <groupId>org.postgresql</groupId>
+          <groupId>*</groupId>
           <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
@@ -82,9 +94,20 @@
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-actor-typed_${scala.binary.version}</artifactId>
     </dependency>
+    <!-- Akkord reads certificates and sets up TLS by the JDK. -->
     <dependency>
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-remote_${scala.binary.version}</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>com.typesafe.akka</groupId>
+          <artifactId>akka-pki_${scala.binary.version}</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.typesafe</groupId>
+          <artifactId>ssl-config-core_${scala.binary.version}</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
   </dependencies>
 </project>

@@ -56,6 +56,11 @@ final class ThisBuild implements WorkspaceReader {
         if (pom == null) {
             return null;
         }
+        if (!artifact.getClassifier().isEmpty()) {
+            return pom.resolveSibling("target/%s-%s-%s.jar"
+                            .formatted(artifact.getArtifactId(), artifact.getVersion(), artifact.getClassifier()))
+                    .toFile();
+        }
         return artifact.getExtension().equals("pom")
                 ? pom.toFile()
                 : pom.resolveSibling("target/classes").toFile();

@@ -6,11 +6,20 @@ import eu.maveniverse.maven.mima.context.Context;
 import eu.maveniverse.maven.mima.context.ContextOverrides;
 import eu.maveniverse.maven.mima.context.Runtimes;
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
@@ -33,6 +42,8 @@ final class UserProject {
 
     /** What a program printed. */
     record Run(String out, String err) {}
+
+    private static final Pattern OUR_CLASS = Pattern.compile("io/akkord/[a-z/]*[A-Z][\\w$]*+(?!\\.class)");
 
     private final Path sources;
     private final Path directory;
@@ -101,6 +112,54 @@ final class UserProject {
             sum += Files.size(jar);
         }
         return sum;
+    }
+
+    /** Akkord's classes that these name, also by way of others, and that the project does not have. */
+    List<String> missingBehind(List<String> roots) throws IOException {
+        List<URL> entries = new ArrayList<>();
+        for (String entry : classPath.split(":")) {
+            entries.add(Path.of(entry).toUri().toURL());
+        }
+        Map<String, String> namedBy = new HashMap<>();
+        Deque<String> open = new ArrayDeque<>(roots);
+        List<String> missing = new ArrayList<>();
+        try (URLClassLoader classes = new URLClassLoader(entries.toArray(URL[]::new), null)) {
+            while (!open.isEmpty()) {
+                String name = open.pop().replace('.', '/');
+                try (InputStream file = classes.getResourceAsStream(name + ".class")) {
+                    if (file == null) {
+                        missing.add(name + ", named by " + namedBy.get(name));
+                        continue;
+                    }
+                    OUR_CLASS
+                            .matcher(new String(file.readAllBytes(), StandardCharsets.ISO_8859_1))
+                            .results()
+                            .map(MatchResult::group)
+                            .filter(other -> namedBy.putIfAbsent(other, name) == null)
+                            .forEach(open::add);
+                }
+            }
+        }
+        return missing;
+    }
+
+    /** As {@link #run}, for a project in Kotlin. */
+    Run runKotlin(String... arguments) throws Exception {
+        String source = sources.resolveSibling("kotlin").toAbsolutePath().toString();
+        Run compiler = await(java(
+                resolve("kotlin-compiler", directory).classPath,
+                Stream.of(
+                        "org.jetbrains.kotlin.cli.jvm.K2JVMCompiler",
+                        "-no-stdlib",
+                        "-jvm-target",
+                        "17",
+                        "-cp",
+                        classPath,
+                        "-d",
+                        "classes",
+                        source)));
+        assertThat(directory.resolve("classes")).as(compiler.err()).isNotEmptyDirectory();
+        return await(java("classes:" + classPath, Stream.concat(Stream.of("example.ProgramKt"), Stream.of(arguments))));
     }
 
     /** Compiles the project and runs its class {@code example.Program}. */

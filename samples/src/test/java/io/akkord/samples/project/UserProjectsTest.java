@@ -2,12 +2,20 @@ package io.akkord.samples.project;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import io.akkord.actors.RemoteSession;
 import io.akkord.cluster.process.JvmFlags;
 import io.akkord.cluster.process.NodeProcess;
+import io.akkord.cluster.settings.SettingsReader;
+import io.akkord.execution.inline.InlineSession;
 import io.akkord.samples.project.UserProject.Run;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +27,20 @@ final class UserProjectsTest {
 
     @TempDir
     private Path directory;
+
+    private static NodeProcess node;
+
+    @BeforeAll
+    static void start(@TempDir Path home) {
+        List<String> arguments = List.of("--role=coordinator,worker", "--port=0", "--directory=" + home);
+        node = NodeProcess.start("node", home.resolve("node.log"), JvmFlags.QUICK, arguments)
+                .awaitReady();
+    }
+
+    @AfterAll
+    static void end() {
+        node.close();
+    }
 
     @Test
     void aFirstProgramNeedsOneDependencyAndPrintsWhatItPrintsItself() throws Exception {
@@ -37,18 +59,37 @@ final class UserProjectsTest {
     @Test
     void aSmallClientRunsCodeThatNoWorkerHas() throws Exception {
         UserProject project = UserProject.resolve("client", directory);
-        assertThat(project.bytes()).isLessThan(25L << 20);
-        List<String> arguments =
-                List.of("--role=coordinator,worker", "--port=0", "--directory=" + directory.resolve("node"));
+        assertThat(project.bytes()).isLessThanOrEqualTo(25_000_000);
 
-        try (NodeProcess node = NodeProcess.start("node", directory.resolve("node.log"), JvmFlags.QUICK, arguments)) {
-            Run run = project.run(node.awaitReady().address().toString());
+        Run run = project.run(node.address().toString());
 
-            assertThat(run.out())
-                    .as(run.err())
-                    .startsWith("500000\nWord[text=hello]\nas planned\nAkkord.local() starts a node");
-            assertThat(run.err().lines()).allMatch(line -> line.startsWith(NO_LOGGING));
-        }
+        assertThat(run.out())
+                .as(run.err())
+                .startsWith("500000\nWord[text=hello]\nas planned\nAkkord.local() starts a node");
+        assertThat(run.err().lines()).allMatch(line -> line.startsWith(NO_LOGGING));
+    }
+
+    @Test
+    void kotlinsValuesLambdasAndReferencesRunInEverySession() throws Exception {
+        Run run = UserProject.resolve("kotlin", directory)
+                .runKotlin(node.address().toString());
+
+        assertThat(run.out()).as(run.err()).isEqualTo("right\n".repeat(3));
+    }
+
+    @Test
+    void aSmallClientLacksNoClassThatItsSessionsAndMessagesName() throws Exception {
+        List<String> roots = Stream.concat(
+                        Stream.of(RemoteSession.class, InlineSession.class, SettingsReader.class)
+                                .map(Class::getName),
+                        new ClassFileImporter()
+                                .importPackages("io.akkord.actors.protocol", "io.akkord.actors.serialization").stream()
+                                        .map(JavaClass::getName))
+                .toList();
+
+        assertThat(UserProject.resolve("client", directory).missingBehind(roots))
+                .as("left out of a jar for clients: move the class, or exclude less in its module's pom")
+                .isEmpty();
     }
 
     @Test

@@ -1,0 +1,82 @@
+package example
+
+import io.akkord.Akkord
+import io.akkord.api.*
+import io.akkord.execution.allow.AllowList
+import io.akkord.execution.operation.OperationEncoder
+import io.akkord.execution.operation.OperationResolver
+import io.akkord.execution.value.ValueCodec
+
+data class Order(val item: String, val count: Int = 1)
+
+sealed class State(val code: Int)
+
+object Paid : State(1)
+
+data object Open : State(2)
+
+data class Receipt(val paid: Paid, val notes: List<String> = emptyList(), val tip: Long? = null)
+
+@JvmInline value class Id(val number: Int)
+
+data class Times(val factor: Int) : Operation1<Int, Int> {
+    override fun apply(x: Int) = x * factor
+}
+
+class Service {
+    fun next(x: Int) = x + 1
+
+    companion object {
+        fun previous(x: Int) = x - 1
+    }
+}
+
+fun price(order: Order) = order.item.length * order.count
+
+fun ignore(x: Int) {}
+
+fun computes(akkord: Session) {
+    val rate = 2
+    val total = Task.call(::price, Order("tea", 7)).map { it * rate }
+    check(akkord.compute(total) == 42)
+
+    check(akkord.compute(Task.call(::Order, "tea").map(Order::item).map(String::uppercase)) == "TEA")
+    check(akkord.compute(total.map(Service::previous).map(Times(2)).map(Times(10)::apply)) == 820)
+    check(akkord.compute(total.flatMap { n -> Task.call({ x: Int -> x + n }, 1) }) == 43)
+    check(akkord.compute(Task.call(::ignore, 1)) === Unit)
+
+    val values = listOf(Order("a"), Paid, Open, Receipt(Paid, listOf("b"), 2), Id(1), 1L to Open, 1..4, 3u, emptyMap<Int, Int>())
+    check(akkord.compute(Task.call({ all: List<Any> -> all.asReversed() }, values)) == values.asReversed())
+}
+
+fun refuses(akkord: Session) {
+    val function = { x: Int -> x + 1 }
+    for ((task, cause) in listOf(
+        Task.call(function, 1) to "function types",
+        Task.call(Service()::next, 1) to "make Service a data class",
+        Task.call({ all: Sequence<Int> -> all.sum() }, listOf(1).asSequence()) to "toList()",
+    )) {
+        val refusal = runCatching { akkord.compute(task) }.exceptionOrNull()
+        check(refusal is OperationRefusedException && cause in refusal.toString()) { "$cause: $refusal" }
+    }
+}
+
+/** As a lambda of Java: allowed with its package, and never taken for one of another build. */
+fun isKnownAsLambda(lambda: Operation1<Int, Int>) {
+    val allowed = AllowList.of(listOf("example.*"))
+    val codec = ValueCodec(allowed, lambda.javaClass.classLoader)
+    val spec = OperationEncoder(codec).operation(lambda, Task.Kind.CALL)
+    OperationResolver(allowed, lambda.javaClass.classLoader, codec).resolve(spec)
+    check(spec.lambda())
+}
+
+fun main(args: Array<String>) {
+    isKnownAsLambda { it + 1 }
+    for (akkord in listOf(Akkord.inline(), Akkord.local(), Akkord.connect(args[0]))) {
+        akkord.use {
+            computes(it)
+            refuses(it)
+            println("right")
+        }
+    }
+}
