@@ -20,9 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Real worker processes, really killed. */
 class LocalOptionsTest {
 
-    private static final LocalOptions ONE_PROCESS = LocalOptions.DEFAULT
-            .withProcesses(1)
-            .withJavaOptions("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx200m");
+    private static final String[] QUICK = {"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx200m"};
 
     @TempDir
     private Path directory;
@@ -31,7 +29,9 @@ class LocalOptionsTest {
     void aWorkerProcessThatDiesIsReplacedAndAllEndWithTheSession() throws IOException {
         Path first = directory.resolve("first");
         long second;
-        try (Session akkord = Akkord.local(ONE_PROCESS.withDirectory(directory))) {
+        LocalOptions options = LocalOptions.DEFAULT.withProcesses(1).withThreads(2);
+        options = options.withJavaOptions(QUICK);
+        try (Session akkord = Akkord.local(options.withDirectory(directory))) {
             second = akkord.compute(Task.call(LocalOptionsTest::dieOnce, first, pid()), Duration.ofMinutes(3));
         }
         assertThat(second).isNotIn(pid(), Long.valueOf(Files.readString(first)));
@@ -86,7 +86,10 @@ class LocalOptionsTest {
     }
 
     public static void main(String[] args) {
-        Akkord.local(ONE_PROCESS.withDirectory(Path.of(args[0])))
+        Akkord.local(LocalOptions.DEFAULT
+                        .withProcesses(1)
+                        .withJavaOptions(QUICK)
+                        .withDirectory(Path.of(args[0])))
                 .compute(Task.call(LocalOptionsTest::hold, Path.of(args[0], "held")));
     }
 
