@@ -155,7 +155,7 @@ class SentCodeClusterTest {
 
             assertThat(eval(shell, "akkord.compute(task)")).isEqualTo("6m");
             assertThat(eval(shell, "rate = 5", "akkord.compute(task)")).isEqualTo("10m");
-            assertThat(eval(shell, "int scale(int x) { return x + rate; }", "akkord.compute(task)"))
+            assertThat(eval(shell, "int scale(int x) { assert x > 0; return x + rate; }", "akkord.compute(task)"))
                     .isEqualTo("7m");
             assertThat(eval(shell, "Object any = new Length(1);", "akkord.compute(Task.call(Object::toString, any))"))
                     .isEqualTo("\"1m\"");

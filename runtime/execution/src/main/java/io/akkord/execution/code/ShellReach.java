@@ -95,13 +95,13 @@ final class ShellReach {
         }
         ClassFile file = ClassFile.of(shell, name);
         classes.put(name, file);
-        boolean declared = DECLARED.matcher(name).matches();
+        
         for (String other : file.names()) {
             if ((DECLARED.matcher(other).matches() || name.startsWith(other + "$")) && exists(other)) {
                 add(other);
             }
         }
-        followAll(file.uses(method -> declared || method.equals("<clinit>")));
+        if (DECLARED.matcher(name).matches()) { followAll(file.uses(method -> true)); }
         return file;
     }
 
