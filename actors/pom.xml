@@ -97,6 +97,13 @@
                 <exclude>io/akkord/actors/worker/**</exclude>
                 <exclude>io/akkord/actors/catalogue/**</exclude>
                 <exclude>io/akkord/actors/gateway/**</exclude>
+                <exclude>io/akkord/actors/errand/**</exclude>
+                <exclude>io/akkord/actors/inline/**</exclude>
+                <exclude>io/akkord/actors/link/**</exclude>
+                <exclude>io/akkord/actors/membership/WorkerDirectory*</exclude>
+                <exclude>io/akkord/actors/membership/WorkerRemoval*</exclude>
+                <exclude>io/akkord/actors/membership/Lea*</exclude>
+                <exclude>io/akkord/actors/membership/*Register*</exclude>
               </excludes>
             </configuration>
           </execution>

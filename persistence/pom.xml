@@ -121,6 +121,11 @@
                 <exclude>io/akkord/persistence/replay/**</exclude>
                 <exclude>io/akkord/persistence/verify/**</exclude>
                 <exclude>io/akkord/persistence/schema/*V1*</exclude>
+                <exclude>io/akkord/persistence/schema/Graph*</exclude>
+                <exclude>io/akkord/persistence/schema/Catalogue*</exclude>
+                <exclude>io/akkord/persistence/postgres/Chained*</exclude>
+                <exclude>io/akkord/persistence/postgres/*Journal*</exclude>
+                <exclude>io/akkord/persistence/postgres/PostgresS*</exclude>
               </excludes>
             </configuration>
           </execution>

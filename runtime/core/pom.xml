@@ -50,6 +50,12 @@
                 <exclude>io/akkord/core/placement/**</exclude>
                 <exclude>io/akkord/core/ordering/**</exclude>
                 <exclude>io/akkord/core/worker/*</exclude>
+                <exclude>io/akkord/core/worker/dataflow/**</exclude>
+                <exclude>io/akkord/core/link/**</exclude>
+                <exclude>io/akkord/core/explain/Explainer*</exclude>
+                <exclude>io/akkord/core/explain/AttemptHistory*</exclude>
+                <exclude>io/akkord/core/explain/ChainBack*</exclude>
+                <exclude>io/akkord/core/explain/Timeline*</exclude>
               </excludes>
             </configuration>
           </execution>

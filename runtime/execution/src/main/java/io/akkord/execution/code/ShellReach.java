@@ -95,13 +95,15 @@ final class ShellReach {
         }
         ClassFile file = ClassFile.of(shell, name);
         classes.put(name, file);
-        
+
         for (String other : file.names()) {
             if ((DECLARED.matcher(other).matches() || name.startsWith(other + "$")) && exists(other)) {
                 add(other);
             }
         }
-        if (DECLARED.matcher(name).matches()) { followAll(file.uses(method -> true)); }
+        if (DECLARED.matcher(name).matches()) {
+            followAll(file.uses(method -> true));
+        }
         return file;
     }
 
