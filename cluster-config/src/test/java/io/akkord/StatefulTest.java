@@ -19,6 +19,7 @@ import io.akkord.api.TaskFuture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.LongStream;
@@ -169,6 +170,28 @@ class StatefulTest extends InEverySession {
             assertThatThrownBy(later::await).hasMessageContaining("no room");
             Files.createFile(room);
             assertThat(later.retry().await()).isEqualTo(2);
+        }
+    }
+
+    static final class Pages {
+        private final List<List<String>> all = new ArrayList<>();
+        private final List<String> last = new ArrayList<>();
+
+        Pages begin() {
+            all.add(last);
+            return this;
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    void aChangeableObjectInTwoPlacesIsRefusedInsteadOfBecomingTwo(Session session) {
+        try (OpenGraph graph = session.open()) {
+            assertThatThrownBy(graph.stateful("a", Pages::new).run(Pages::begin)::await)
+                    .hasMessageContaining("the same ArrayList");
+            assertThatThrownBy(graph.submit(
+                            graph.stateful("b", () -> new Pages().begin()).state())::await)
+                    .hasMessageContaining("the same ArrayList");
         }
     }
 }

@@ -2,6 +2,7 @@ package io.akkord.api;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -27,7 +28,7 @@ public interface OpenGraph extends AutoCloseable {
      * @param name unique in the graph; the keys {@code name@0}, {@code name@1} … are the object's
      */
     default <S> Stateful<S> stateful(String name, Operation0<S> constructor) {
-        return new Stateful<>(this, name, Task.call(constructor));
+        return new Stateful<>(this, name, Task.<S>of(Task.Kind.METHOD, Optional.of(constructor), List.of()));
     }
 
     /** As {@link #stateful(String, Operation0)}, with a copy of this object as the first state. */

@@ -1,13 +1,14 @@
 package io.akkord.execution.task;
 
 import io.akkord.api.Parts;
+import io.akkord.execution.value.Aliases;
 import io.akkord.execution.value.ValueCodec;
 import java.util.Arrays;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A call of a stateful object, which is its first input. The next call reads what this one leaves, so a call that goes wrong still has
+ * A call of a stateful object, which is its first input; without one, its constructor. The next call reads what this one leaves, so a call that goes wrong still has
  * a result: the state as it was before, and the failure for an {@link AnswerBody} to throw.
  *
  * @param method resolved within the call, so that the object outlives a method that is missing or not allowed
@@ -15,14 +16,17 @@ import org.jspecify.annotations.Nullable;
 record MethodBody(Supplier<TaskBody> method, ValueCodec codec) implements TaskBody {
 
     @Override
-    public Parts<?> run(byte[] literals, @Nullable Object[] inputs) throws Throwable {
+    public @Nullable Object run(byte[] literals, @Nullable Object[] inputs) throws Throwable {
+        if (inputs.length == 0) {
+            return kept(method.get().run(literals, inputs));
+        }
         Object before = inputs[0];
         Object state = codec.copy(before);
         inputs[0] = state;
         try {
             Object answer = method.get().run(literals, inputs);
-            // A copy is proof that the next call can read it, and nobody else has it.
-            return Parts.of(Arrays.asList(codec.copy(state), codec.copy(answer), null));
+
+            return Parts.of(Arrays.asList(kept(state), codec.copy(answer), null));
         } catch (InterruptedException | OutOfMemoryError ofThisAttempt) {
             throw ofThisAttempt;
         } catch (Throwable thrown) {
@@ -31,6 +35,13 @@ record MethodBody(Supplier<TaskBody> method, ValueCodec codec) implements TaskBo
             }
             return Parts.of(Arrays.asList(before, null, AnswerBody.asValue(Failures.of(thrown))));
         }
+    }
+
+    /** A copy is proof that the next call can read it, and nobody else has it. */
+    private @Nullable Object kept(@Nullable Object state) throws IllegalAccessException {
+        Object copy = codec.copy(state);
+        Aliases.refuse(state);
+        return copy;
     }
 
     @Override

@@ -65,7 +65,7 @@ final class TaskDrafter implements TaskWalk.Visitor {
         for (int position = 0; position < inputs.size(); position++) {
             addArgument(inputs.get(position), operation, position);
         }
-        if (task.kind() == Task.Kind.METHOD) {
+        if (task.kind() == Task.Kind.METHOD && !inputs.isEmpty()) {
             requireOwnObject(task);
         }
         interner.draft(task, operation, arguments);
