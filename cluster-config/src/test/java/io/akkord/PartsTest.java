@@ -152,4 +152,15 @@ class PartsTest extends InEverySession {
                 .isInstanceOf(GraphRejectedException.class)
                 .hasMessageContaining("reads other parts");
     }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    void anExchangeThatWouldLeavePartsUnreadFails(Session session) {
+        for (int length : LENGTHS) {
+            assertThat(session.compute(Parts.exchange(List.of(later(length)), 3)))
+                    .hasSize(3);
+            assertThatThrownBy(() -> session.compute(Parts.exchange(List.of(later(length)), 2)))
+                    .hasMessageContaining("an exchange of 2 parts reads a result of 3");
+        }
+    }
 }

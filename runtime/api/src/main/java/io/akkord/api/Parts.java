@@ -18,6 +18,9 @@ import java.util.stream.Stream;
  */
 public final class Parts<T> {
 
+    /** For runtimes: a bit beside the index of a part, which says that no other may follow it. */
+    public static final int LAST = 1 << 30;
+
     private final List<T> values;
 
     private Parts(List<T> values) {
@@ -45,7 +48,7 @@ public final class Parts<T> {
     /**
      * An exchange: for each index, the list of that part of all producers, in their order.
      *
-     * @param count how many parts each producer gives; further ones would be read by nobody
+     * @param count how many parts each producer gives; if one gives more or fewer, the last list fails
      * @throws IllegalArgumentException if the count is below 1
      */
     public static <T> List<Task<List<T>>> exchange(List<Task<Parts<T>>> producers, int count) {
@@ -54,7 +57,7 @@ public final class Parts<T> {
         }
         return IntStream.range(0, count)
                 .mapToObj(index -> Task.gather(producers.stream()
-                        .map(producer -> Task.part(producer, index))
+                        .map(producer -> Task.selecting(producer, index == count - 1 ? index | LAST : index))
                         .toList()))
                 .toList();
     }

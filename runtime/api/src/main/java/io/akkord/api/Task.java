@@ -274,9 +274,14 @@ public final class Task<T> {
      * @throws IllegalArgumentException if the index is negative
      */
     public static <T> Task<T> part(Task<Parts<T>> whole, int index) {
-        if (index < 0) {
-            throw new IllegalArgumentException("the index of the part is " + index + "; give one from 0 on");
+        if (index < 0 || index >= Parts.LAST) {
+            throw new IllegalArgumentException(
+                    "the index of the part is " + index + "; give one from 0 on, below " + Parts.LAST);
         }
+        return selecting(whole, index);
+    }
+
+    static <T> Task<T> selecting(Task<Parts<T>> whole, int index) {
         return new Task<>(
                 Kind.PART, Optional.empty(), List.of(whole), Optional.of(index), Optional.empty(), TaskOptions.DEFAULT);
     }
@@ -421,9 +426,15 @@ public final class Task<T> {
         return new Task<>(kind, operation, inputs, literal, Optional.of(value), options);
     }
 
-    /** The same task with other hints. */
+    /** The same task with other hints. A timer, or a wait for a signal, stays one of its own. */
     public Task<T> withOptions(TaskOptions value) {
-        return new Task<>(kind, operation, inputs, literal, key, value);
+        return new Task<>(
+                kind,
+                operation,
+                inputs,
+                literal,
+                key,
+                kind == Kind.AWAIT && options.impure() ? value.asImpure() : value);
     }
 
     /** Tries again when the operation throws. */

@@ -78,8 +78,8 @@ public final class CompiledGraph {
         int[] named = segment.inputParts();
         parts.setAll(inputs.size(), named);
         for (int at = 0; at < named.length; at++) {
-            if (named[at] >= partCount(segment.inputs()[at])) {
-                lastParts.put(segment.inputs()[at], named[at]);
+            if (PartColumn.index(named[at]) >= partCount(segment.inputs()[at])) {
+                lastParts.put(segment.inputs()[at], PartColumn.index(named[at]));
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.akkord.core.graph;
 
+import io.akkord.api.Parts;
 import io.akkord.core.collection.IntColumn;
 import java.util.Arrays;
 
@@ -16,6 +17,16 @@ public final class PartColumn {
     public static final int[] NONE = {};
 
     private final IntColumn parts = new IntColumn();
+
+    /** The index that an entry names, without {@link Parts#LAST}. */
+    public static int index(int part) {
+        return part == WHOLE ? WHOLE : part & ~Parts.LAST;
+    }
+
+    /** Whether a result of so many parts has what an entry names. */
+    public static boolean fits(int part, int count) {
+        return part == index(part) ? part < count : index(part) == count - 1;
+    }
 
     /** Places are set in ascending order; those that are left out are {@link #WHOLE}. */
     public void set(int place, int part) {

@@ -38,7 +38,9 @@ public sealed interface Kept {
         @Override
         public Kept part(int index) {
             List<?> all = value instanceof Parts<?> parts ? parts.toList() : List.of();
-            return index < all.size() ? shared(all.get(index)) : new Encoded(EncodedParts.absent(index, all.size()));
+            return PartColumn.fits(index, all.size())
+                    ? shared(all.get(PartColumn.index(index)))
+                    : new Encoded(EncodedParts.absent(index, all.size()));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.akkord.execution.value;
 
+import io.akkord.core.graph.PartColumn;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -24,7 +25,7 @@ public final class EncodedParts {
         }
 
         static long placeOf(int part) {
-            return PartsForm.HEAD_BYTES + (long) PartsForm.ENTRY_BYTES * part;
+            return PartsForm.HEAD_BYTES + (long) PartsForm.ENTRY_BYTES * PartColumn.index(part);
         }
 
         boolean isWithin(long size) {
@@ -37,7 +38,7 @@ public final class EncodedParts {
     /** One part of bytes that were checked as a whole. */
     public static byte[] cut(byte[] whole, int part) {
         int count = count(whole);
-        if (part >= count) {
+        if (!PartColumn.fits(part, count)) {
             return absent(part, count);
         }
         Entry entry = Entry.placeOf(count) > whole.length
@@ -45,7 +46,8 @@ public final class EncodedParts {
                 : Entry.read(numbers(whole).position((int) Entry.placeOf(part)));
         return entry != null && entry.isWithin(whole.length)
                 ? Arrays.copyOfRange(whole, entry.offset(), entry.offset() + entry.length())
-                : undecodable("damaged value: part " + part + " is not within its " + whole.length + " bytes");
+                : undecodable("damaged value: part " + PartColumn.index(part) + " is not within its " + whole.length
+                        + " bytes");
     }
 
     public static List<byte[]> cut(byte[] whole, int[] parts) {
@@ -63,7 +65,7 @@ public final class EncodedParts {
             int count = count(range(file, start, PartsForm.HEAD_BYTES));
             List<byte[]> found = new ArrayList<>();
             for (int part : parts) {
-                byte[] bytes = part < count ? intact(file, start, part) : null;
+                byte[] bytes = PartColumn.fits(part, count) ? intact(file, start, part) : null;
                 if (bytes == null) {
                     return Optional.empty();
                 }
@@ -91,8 +93,12 @@ public final class EncodedParts {
         return bytes;
     }
 
-    /** What stands for a part beyond the last of so many. */
+    /** What stands for a part that does not fit a result of so many. */
     public static byte[] absent(int part, int count) {
+        if (part != PartColumn.index(part)) {
+            return undecodable("an exchange of " + (PartColumn.index(part) + 1) + " parts reads a result of " + count
+                    + "; give it the number that its producers make");
+        }
         return undecodable(
                 "there is no part " + part + " in a result of " + count
                         + " parts; parts are numbered from 0, and the task that makes them must return Parts.of(…) with all that are read");

@@ -229,7 +229,9 @@ public final class SimPort implements WorkerPort {
     }
 
     Value part(int task, Value whole, int part) {
-        return part == PartColumn.WHOLE ? whole : whole.part(part, world.tasks().partCount(task));
+        return part == PartColumn.WHOLE
+                ? whole
+                : whole.part(PartColumn.index(part), world.tasks().partCount(task));
     }
 
     @Override
