@@ -21,7 +21,7 @@ abstract class InEverySession {
     static final Duration SHORT = Duration.ofMillis(50);
     static final Duration LONG = Duration.ofMinutes(1);
 
-    private static AkkordNode node;
+    static AkkordNode node;
     private static Session client;
     static Path data;
 

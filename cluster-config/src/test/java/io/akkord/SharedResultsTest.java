@@ -17,11 +17,14 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.TaskFuture;
+import io.akkord.cluster.cli.CommandRun;
+import io.akkord.cluster.node.ClusterClient;
 import java.io.File;
 import java.io.FileNotFoundException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -133,9 +136,7 @@ class SharedResultsTest extends InEverySession {
 
         assertThat(failure(session, "failing")).isInstanceOf(FileNotFoundException.class);
         assertThat(failure(session, "number")).hasMessageContaining("is a java.lang.Integer, not a java.lang.String");
-        assertThat(failure(session, "absent"))
-                .isInstanceOf(GraphNotFoundException.class)
-                .hasMessageContaining("absent");
+
         assertThat(failure(session, "itself")).hasMessageContaining("the very graph");
         Results.await(owner.cancel("enough"));
         assertThat(failure(session, "late")).isInstanceOf(GraphCancelledException.class);
@@ -156,6 +157,53 @@ class SharedResultsTest extends InEverySession {
             session.publish(name, Task.literal(7));
 
             assertThat(reader.retry().await()).isEqualTo(7);
+        }
+    }
+
+    @Test
+    void anOperatorDeletesWhatHasEndedAndNothingElse() {
+        Session session = node.akkord();
+        Task<String> word = session.publish(name, Task.awaiting("word", String.class));
+        String[] delete = {
+            "delete", "published." + name, "--cluster", node.address().toString()
+        };
+
+        assertThat(CommandRun.of(ClusterClient::connect, delete).err()).contains("has not ended");
+        session.signal("published." + name, "word", "x");
+        assertThat(session.compute(word)).isEqualTo("x");
+
+        assertThat(CommandRun.of(ClusterClient::connect, delete).code()).isZero();
+        assertThatThrownBy(() -> session.compute(word)).cause().hasMessageContaining("there is no graph");
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    void aKeyIsWaitedForAsLongAsItsGraphMayGrowIt(Session session) {
+        session.submit(name, Task.awaiting("word", String.class).flatMap(word -> Task.literal(word)
+                .withKey("grown")
+                .checkpointed()));
+        GraphHandle<String> reader = session.submit(Task.of(other, "grown", String.class));
+
+        session.signal(other, "word", "x");
+
+        assertThat(reader.await()).isEqualTo("x");
+        assertThat(failure(session, "absent"))
+                .isInstanceOf(GraphNotFoundException.class)
+                .hasMessageContaining("absent");
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    void anOpenGraphReadsANameAnewAndWorkThatFailedIsPublishedAgain(Session session) {
+        Task<Integer> frail = new Gates.Gate().failing(1);
+        try (OpenGraph graph = session.open()) {
+            assertThat(graph.submit(session.publish(name, Task.literal(7))).await())
+                    .isEqualTo(7);
+            session.unpublish(name);
+            assertThatThrownBy(graph.submit(session.publish(name, frail))::await)
+                    .isInstanceOf(TaskFailedException.class);
+
+            assertThat(graph.submit(session.publish(name, frail)).await()).isEqualTo(1);
         }
     }
 }

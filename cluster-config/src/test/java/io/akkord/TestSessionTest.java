@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.EffectToken;
 import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphId;
 import io.akkord.api.Results;
 import io.akkord.api.RetryPolicy;
 import io.akkord.api.Schedule;
@@ -111,5 +112,18 @@ class TestSessionTest {
                         .withKey("second"));
 
         assertThat(CALLS).containsExactly("g-0", "g-1", "g-1");
+    }
+
+    @Test
+    void thousandsOfGraphsThatWaitForEachOtherAllEnd() {
+        GraphHandle<String> last = akkord.submit(Task.awaiting("word", String.class));
+        GraphId first = last.id();
+        for (int i = 0; i < 2000; i++) {
+            last = akkord.submit(Task.of(last.id(), "result", String.class));
+        }
+
+        akkord.signal(first, "word", "x");
+
+        assertThat(last.await()).isEqualTo("x");
     }
 }

@@ -17,6 +17,7 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskCancelledException;
 import io.akkord.api.TaskFuture;
+import io.akkord.api.TaskOptions;
 import io.akkord.api.TaskValues;
 import io.akkord.api.WaitTimeoutException;
 import java.time.Instant;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -181,5 +183,35 @@ class TimersAndSignalsTest extends InEverySession {
 
         assertThatThrownBy(() -> session.schedule(name, Schedule.every("@daily"), Task.literal(2)))
                 .hasMessageContaining("the name is taken");
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    void whatOnlyACancelledFutureNeededTakesNoSignal(Session session) {
+        try (OpenGraph graph = session.open()) {
+            graph.submit(Task.awaiting("word", String.class).map(String::length))
+                    .cancel();
+            TaskFuture<String> word = graph.submit(Task.awaiting("word", String.class));
+
+            session.signal(graph.id(), "word", "x");
+
+            assertThat(word.await()).isEqualTo("x");
+            assertThat(Results.await(graph.seal()).state()).isEqualTo(GraphStatus.State.COMPLETED);
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    void waitsWithOptionsStayApartAndAreSignalledWhileTheirGraphIsOnItsWay(Session session) {
+        Supplier<Task<String>> word = () -> Task.awaiting("word", String.class).withOptions(TaskOptions.DEFAULT);
+        try (OpenGraph graph = session.open()) {
+            TaskFuture<List<String>> words =
+                    graph.submit(Task.gather(List.of(word.get(), word.get(), Task.literal("z".repeat(500_000)))));
+
+            session.signal(graph.id(), "word", "x");
+            session.signal(graph.id(), "word", "y");
+
+            assertThat(words.await()).startsWith("x", "y");
+        }
     }
 }

@@ -25,6 +25,7 @@ record GraphRequests(Session session, GatewayClient gateway, Submitter submitter
     private static final long SCATTERING = 0;
 
     void signal(GraphId graph, String name, Object value, ValueEncoder encoder) {
+        submitter.beginning(graph.value()).ifPresent(Results::await);
         send(graph, GraphNames.unique(), name, value, OutsideValues.signal(name, value, encoder));
     }
 

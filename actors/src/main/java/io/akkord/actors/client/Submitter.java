@@ -8,8 +8,11 @@ import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Sends a graph, an extension or a signal in parts of at most 128 KiB, and closes it. Everything may be repeated. */
 final class Submitter {
@@ -31,6 +34,7 @@ final class Submitter {
     }
 
     private final GatewayClient gateway;
+    private final Map<String, CompletionStage<GraphStatus>> beginning = new ConcurrentHashMap<>();
 
     Submitter(GatewayClient gateway) {
         this.gateway = gateway;
@@ -48,11 +52,21 @@ final class Submitter {
 
     /** Sends what has a sequence number: all parts but the last, then that one; the status once the journal has it. */
     CompletionStage<GraphStatus> send(String graph, long sequence, Encoded encoded, Closing closing) {
-        return send(
+        CompletionStage<GraphStatus> sent = send(
                 graph,
                 (index, part, client) -> new GraphCommand.SubmitPart(sequence, index, part, client),
                 encoded,
                 closing);
+        if (sequence == 0) {
+            beginning.put(graph, sent);
+            sent.whenComplete((status, error) -> beginning.remove(graph, sent));
+        }
+        return sent;
+    }
+
+    /** The first submission to a graph, while that is on its way. */
+    Optional<CompletionStage<GraphStatus>> beginning(String graph) {
+        return Optional.ofNullable(beginning.get(graph));
     }
 
     CompletionStage<GraphStatus> send(String graph, Carrier carrier, Encoded encoded, Closing closing) {

@@ -16,6 +16,7 @@ import io.akkord.persistence.checkpoint.CheckpointException;
 import io.akkord.persistence.checkpoint.GivenValues;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Takes a result of another graph when that has it: a small one as it is, a large one by a hold on its file. */
 final class ResultTaking extends Errand {
@@ -31,7 +32,7 @@ final class ResultTaking extends Errand {
     private final GivenValues values;
     private final int number;
     private final Outcome outcome;
-    private String missing = "";
+    private @Nullable GraphStatus ended;
 
     /** @param number under which a large result is stored */
     ResultTaking(Awaited.Result wanted, GivenValues values, int number, Outcome outcome) {
@@ -46,14 +47,22 @@ final class ResultTaking extends Errand {
         return new GraphCommand.GetResult(wanted.key(), self);
     }
 
-    /** A graph that is damaged may be repaired, and is waited for. */
+    /** A damaged graph may be repaired, and one that runs may grow the key: it is missing only behind the graph's end. */
     @Override
     boolean take(ClientReply reply, Consumer<Function<ActorRef<ClientReply>, GraphCommand>> ask) {
         if (reply instanceof ClientReply.ResultAt) {
             ask.accept(self -> new GraphCommand.GetStored(wanted.key(), self));
         } else if (reply instanceof ClientReply.ResultMissing none) {
-            missing = none.message();
+            if (ended != null) {
+                explain(none.message(), ended);
+                return true;
+            }
             ask.accept(GraphCommand.GetStatus::new);
+        } else if (reply instanceof ClientReply.Status known) {
+            if (known.status().epoch() == 0 || known.status().state().isFinal()) {
+                ended = known.status();
+                ask.accept(this::question);
+            }
         } else if (!(reply instanceof ClientReply.Damaged)) {
             end(reply);
             return true;
@@ -70,8 +79,7 @@ final class ResultTaking extends Errand {
             outcome.failed(failed.failure());
         } else if (reply instanceof ClientReply.ResultCancelled cancelled) {
             fail(TaskCancelledException.class, "in graph " + wanted.graph() + ", " + cancelled.message());
-        } else if (reply instanceof ClientReply.Status known) {
-            explainMissing(known.status());
+
         } else {
             fail(
                     GraphNotFoundException.class,
@@ -93,7 +101,7 @@ final class ResultTaking extends Errand {
         }
     }
 
-    private void explainMissing(GraphStatus status) {
+    private void explain(String missing, GraphStatus status) {
         if (status.state() == GraphStatus.State.CANCELLED) {
             fail(
                     GraphCancelledException.class,

@@ -31,6 +31,7 @@ final class CatalogueEntry {
     private final SpaceGauge space;
     private final ActorRef<CatalogueCommand> catalogue;
     private final ActorRef<CatalogueReply> self;
+    private final ActorRef<CatalogueReply> nobody;
     private final Lines lines;
     private final List<ActorRef<ClientReply>> waiting = new ArrayList<>();
     private boolean entered;
@@ -48,6 +49,7 @@ final class CatalogueEntry {
         this.id = id;
         this.scheduler = scheduler;
         this.space = space;
+        this.nobody = context.getSystem().ignoreRef();
         this.catalogue = catalogue;
         this.lines = Lines.get(context.getSystem());
         this.self = context.messageAdapter(CatalogueReply.class, SupervisorMessage.CatalogueAnswered::new);
@@ -100,6 +102,10 @@ final class CatalogueEntry {
     /** Has the catalogue wake the graph, a passivated one when it is due. One of which only parts are here is its client's care. */
     void haveWoken() {
         if (scheduler.isSubmitted() && !scheduler.isEnded() && !id.isTransient()) {
+            if (entered && later().isPresent()) {
+                // It will not be there to repeat that.
+                catalogue.tell(new CatalogueCommand.EnterGraph(id.value(), nobody));
+            }
             catalogue.tell(later().orElse(new CatalogueCommand.GraphAsleep(id.value())));
         }
     }

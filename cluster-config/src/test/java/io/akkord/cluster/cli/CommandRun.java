@@ -17,7 +17,7 @@ import java.util.List;
 public record CommandRun(int code, String out, String err) {
 
     /** Runs a command with a cluster that answers its connections. */
-    static CommandRun of(Connector connector, String... args) {
+    public static CommandRun of(Connector connector, String... args) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         Terminal terminal = new Terminal(

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.partitioningBy;
 import static java.util.stream.Collectors.toList;
 
 import io.akkord.api.GraphId;
+import io.akkord.api.StandingGraphs;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.persistence.checkpoint.CheckpointStore;
 import io.akkord.persistence.postgres.PostgresAccess;
@@ -93,7 +94,10 @@ public final class Housekeeping {
 
     private Plan plan(GraphJournal histories, RetentionPolicy policy, long nowMillis) {
         GraphCensus census = GraphCensus.of(histories);
-        List<String> expired = policy.expired(census.ended(), nowMillis);
+        List<String> expired = policy.expired(census.ended(), nowMillis).stream()
+                // When they were used last only a running catalogue says.
+                .filter(graph -> !StandingGraphs.isScattered(graph))
+                .toList();
         Set<String> kept = new TreeSet<>(census.graphs());
         kept.removeAll(expired);
         Set<String> gone = new TreeSet<>(expired);

@@ -198,15 +198,14 @@ public interface Session extends AutoCloseable {
     }
 
     /**
-     * Starts a graph whose result is kept for all programs, until it is {@linkplain #unpublish unpublished}.
+     * Starts a graph whose result is kept for all programs, until it is {@linkplain #unpublish unpublished}. The same work again
+     * runs only if it had failed or was cancelled.
      *
      * @return as {@link #published(String)}
      * @throws GraphRejectedException if other work is published under the name
      */
     default <T> Task<T> publish(String name, Task<T> task) {
-        submit(
-                new Graph(Map.of(StandingGraphs.VALUE, task)),
-                GraphOptions.DEFAULT.withId(StandingGraphs.published(name).value()));
+        StandingGraphs.publish(this, name, task);
         return published(name);
     }
 

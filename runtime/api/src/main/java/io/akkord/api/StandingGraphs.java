@@ -1,7 +1,9 @@
 package io.akkord.api;
 
 import java.time.Instant;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** For runtimes: the graphs that stand for published results, scattered values and schedules. */
 public final class StandingGraphs {
@@ -42,7 +44,7 @@ public final class StandingGraphs {
 
     /** Sees to it that the graph of a scattered value is there; whether it may still lack the value. */
     public static boolean openScattered(Session session, GraphId id) {
-        return !Results.await(open(session, id.value(), Task.awaiting(VALUE, Object.class))
+        return !Results.await(open(session, id, () -> session.submit(id.value(), Task.awaiting(VALUE, Object.class)))
                         .status())
                 .state()
                 .isFinal();
@@ -54,7 +56,12 @@ public final class StandingGraphs {
             throw new IllegalArgumentException("the schedule's name is \"" + name + "\"; give at most "
                     + LONGEST_SCHEDULE + " characters, a letter or digit first");
         }
-        return open(session, name, Task.awaiting(new Awaited.Runs()));
+        return open(session, new GraphId(name), () -> session.submit(name, Task.<Void>awaiting(new Awaited.Runs())));
+    }
+
+    static void publish(Session session, String name, Task<?> task) {
+        GraphOptions options = GraphOptions.DEFAULT.withId(published(name).value());
+        open(session, published(name), () -> session.submit(new Graph(Map.of(VALUE, task)), options));
     }
 
     /** What each run of a schedule is. */
@@ -63,13 +70,22 @@ public final class StandingGraphs {
     }
 
     /** One that has failed or was cancelled begins anew; other work under the name is refused before anything is deleted. */
-    private static <T> GraphHandle<T> open(Session session, String name, Task<T> task) {
-        GraphHandle<T> graph = session.submit(name, task);
-        GraphStatus.State state = Results.await(graph.status()).state();
-        if (state != GraphStatus.State.FAILED && state != GraphStatus.State.CANCELLED) {
+    private static <T> GraphHandle<T> open(Session session, GraphId id, Supplier<GraphHandle<T>> submission) {
+        boolean isFutile = hasEndedBadly(session, id);
+        GraphHandle<T> graph = submission.get();
+        if (!isFutile) {
             return graph;
         }
-        session.delete(graph.id());
-        return session.submit(name, task);
+        session.delete(id);
+        return submission.get();
+    }
+
+    private static boolean hasEndedBadly(Session session, GraphId id) {
+        try {
+            GraphStatus.State state = Results.await(session.attach(id).status()).state();
+            return state == GraphStatus.State.FAILED || state == GraphStatus.State.CANCELLED;
+        } catch (GraphNotFoundException none) {
+            return false;
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.akkord.cluster.cli;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.CommandGroup;
 import io.akkord.cluster.cli.graph.CancelCommand;
+import io.akkord.cluster.cli.graph.DeleteCommand;
 import io.akkord.cluster.cli.graph.ExplainCommand;
 import io.akkord.cluster.cli.graph.ListCommand;
 import io.akkord.cluster.cli.graph.ResultCommand;
@@ -54,6 +55,7 @@ public final class Main {
                 .add("status", () -> new StatusCommand(context))
                 .add("wait", () -> new WaitCommand(context))
                 .add("cancel", () -> new CancelCommand(context))
+                .add("delete", () -> new DeleteCommand(context))
                 .add("resume", () -> new ResumeCommand(context))
                 .add("result", () -> new ResultCommand(context))
                 .add("explain", () -> new ExplainCommand(context))

@@ -56,7 +56,8 @@ public final class Compaction {
     private boolean isWanted(int task) {
         return state.tasks().has(task, TaskTable.OUTPUT)
                 || state.tasks().openDependents(task) > 0
-                || state.graph().options(task).impure();
+                || state.graph().options(task).impure()
+                || (state.graph().options(task).checkpoint() && state.graph().hasKey(task));
     }
 
     /**

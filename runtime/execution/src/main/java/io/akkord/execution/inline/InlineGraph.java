@@ -15,6 +15,7 @@ import io.akkord.core.graph.SegmentComparison;
 import io.akkord.core.graph.growth.NamedTask;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +58,7 @@ final class InlineGraph {
     private @Nullable GraphStatus told;
 
     private int promisesSeen;
+    private boolean hasCancelled;
     private volatile boolean open;
     private volatile Optional<String> cancelled = Optional.empty();
     private volatile Optional<String> waitsFor = Optional.empty();
@@ -104,8 +106,17 @@ final class InlineGraph {
         });
     }
 
+    /** A task does not wait for a graph that is busy, which may be signalling its own: what it sends is kept unchecked. */
     void signal(String name, Object value, byte[] encoded) {
-        turns.run(() -> waits.signal(name, value, encoded));
+        Runnable checked = () -> {
+            waits.check(name, value);
+            waits.signal(name, encoded);
+        };
+        if (!Turns.isInAny()) {
+            turns.run(checked);
+        } else if (!turns.tryRun(checked)) {
+            post(() -> waits.signal(name, encoded));
+        }
     }
 
     void schedule(Schedule times, byte[] run) {
@@ -126,16 +137,17 @@ final class InlineGraph {
         return turns.call(() -> {
             if (state(name) == TaskStatus.State.WAITING && tasks.vertex(name) >= 0) {
                 runner.cancel(tasks.vertex(name));
+                hasCancelled = true;
             }
             return state(name) == TaskStatus.State.CANCELLED;
         });
     }
 
-    /** Ends the graph if it waits; what runs in another thread comes that far first. */
+    /** Ends the graph if it waits or is open; what runs in another thread comes that far first. */
     CompletionStage<GraphStatus> cancel(String reason) {
         CompletableFuture<GraphStatus> done = new CompletableFuture<>();
         post(() -> {
-            if (!hasEnded() && !tasks.allHaveEnded()) {
+            if (!hasEnded()) {
                 cancelled = Optional.of(reason);
                 runner.stop();
             }
@@ -163,9 +175,16 @@ final class InlineGraph {
     /** Ends a turn: runs what can run, and gives what is to be told of that. */
     private List<Runnable> rest() {
         runner.runRest();
+        if (hasCancelled) {
+            BitSet unneeded = waits.needOnly(tasks.neededBy(outputNames()));
+            if (!open) {
+                unneeded.stream().filter(task -> !tasks.hasEnded(task)).forEach(runner::cancel);
+            }
+            runner.runRest();
+        }
         waits.setAlarm();
         waitsFor = waits.status();
-        world.rests(this, !hasEnded() && !tasks.allHaveEnded());
+        world.rests(this, !hasEnded());
         GraphStatus status = status();
         List<Runnable> news = new ArrayList<>();
         int first = status.equals(told) ? promisesSeen : 0;
@@ -180,11 +199,11 @@ final class InlineGraph {
     }
 
     private <T> CompletionStage<T> promise(Supplier<Optional<CompletionStage<T>>> outcome) {
-        return turns.call(() -> outcome.get().orElseGet(() -> {
-            Promise<T> promise = new Promise<>(outcome, new CompletableFuture<>());
-            promises.add(promise);
-            return promise.future();
-        }));
+        Promise<T> promise = new Promise<>(outcome, new CompletableFuture<>());
+        if (!turns.tryRun(() -> promise.keeping().ifPresentOrElse(Runnable::run, () -> promises.add(promise)))) {
+            post(() -> promises.add(promise));
+        }
+        return promise.future();
     }
 
     /** Tells the status now, and whenever the graph has come further. */
@@ -212,11 +231,9 @@ final class InlineGraph {
         return promise(() -> outcome(name));
     }
 
-    /** As {@link #result}, for another graph, which must not wait for a turn. */
+    /** As {@link #result}, for another graph: a key that is not there may still come. */
     CompletionStage<Object> share(String name) {
-        Promise<Object> promise = new Promise<>(() -> outcome(name), new CompletableFuture<>());
-        post(() -> promises.add(promise));
-        return promise.future();
+        return promise(() -> hasEnded() || tasks.isKnown(name) ? outcome(name) : Optional.empty());
     }
 
     private Optional<CompletionStage<Object>> outcome(String name) {

@@ -130,7 +130,7 @@ final class InlineTasks {
 
     /** Takes back what threw of a task and of all that it needs, and what could not run without; gives these. */
     int[] revive(String name) {
-        BitSet obstacles = Obstacles.of(vertex(name), growth, task -> failures[task] != null);
+        BitSet obstacles = Obstacles.of(List.of(vertex(name)), growth, task -> failures[task] != null);
         int[] again = IntStream.range(0, graph.taskCount())
                 .filter(task ->
                         failures[task] != null && (obstacles.get(task) || (isOfClient(task) && !threw.get(task))))
@@ -154,7 +154,7 @@ final class InlineTasks {
         return again;
     }
 
-    private boolean isOfClient(int task) {
+    boolean isOfClient(int task) {
         return growth.calls().of(task) == CallTable.NONE;
     }
 
@@ -166,6 +166,19 @@ final class InlineTasks {
     int vertex(String name) {
         NamedTask found = growth.find(name, task -> false);
         return found instanceof NamedTask.Late late ? late.vertex() : ((NamedTask.Known) found).task();
+    }
+
+    boolean isKnown(String name) {
+        NamedTask found = find(name);
+        return found instanceof NamedTask.Known || found instanceof NamedTask.Late;
+    }
+
+    /** The tasks that outputs need which are not cancelled. */
+    BitSet neededBy(List<String> outputs) {
+        return Obstacles.of(
+                outputs.stream().map(this::vertex).toList(),
+                growth,
+                task -> !(failures[task] instanceof TaskCancelledException));
     }
 
     boolean hasEnded(int task) {

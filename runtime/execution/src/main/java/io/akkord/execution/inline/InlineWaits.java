@@ -1,7 +1,6 @@
 package io.akkord.execution.inline;
 
 import io.akkord.api.Awaited;
-import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Results;
@@ -12,6 +11,7 @@ import io.akkord.core.await.ScheduleState;
 import io.akkord.core.await.WaitRules;
 import io.akkord.core.await.WaitTable;
 import io.akkord.core.await.Waiters;
+import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.execution.value.type.Supertypes;
 import java.time.Instant;
@@ -35,6 +35,9 @@ final class InlineWaits implements Waiters.Host {
     private final Waiters waiters;
     private final ScheduleState schedule = new ScheduleState();
     private final BitSet over = new BitSet();
+
+    /** Tasks that only cancelled futures needed. */
+    private final BitSet unneeded = new BitSet();
 
     /** Why there is no result for tasks that are about to run. */
     private final Map<Integer, Throwable> missing = new HashMap<>();
@@ -75,17 +78,32 @@ final class InlineWaits implements Waiters.Host {
         return table.literals(task);
     }
 
-    void signal(String name, Object value, byte[] encoded) {
+    /** Throws if the graph does not take such a signal now. */
+    void check(String name, Object value) {
         waiters.advance(world.clock.millis());
         waiters.refusal(owner.hasEnded(), name, Supertypes.of(value)).ifPresent(refusal -> {
             throw new GraphRejectedException(refusal);
         });
+    }
+
+    void signal(String name, byte[] encoded) {
         table.receive(0, name, Given.of(encoded));
         waiters.deliver(name);
     }
 
     void schedule(Schedule times, byte[] run) {
         schedule.set(times, run, world.clock.millis());
+    }
+
+    /** What a client's other tasks wait for does not come to them, until they are needed again; gives those. */
+    BitSet needOnly(BitSet needed) {
+        for (int task = 0; task < tasks.graph.taskCount(); task++) {
+            if (unneeded.get(task) && needed.get(task)) {
+                owner.wake(task);
+            }
+            unneeded.set(task, !needed.get(task) && tasks.isOfClient(task) && !tasks.hasEnded(task));
+        }
+        return unneeded;
     }
 
     /** Sets the alarm for what is due next. */
@@ -105,11 +123,17 @@ final class InlineWaits implements Waiters.Host {
         waiters.advance(world.clock.millis());
         schedule.dueAt(world.clock.millis()).filter(due -> !owner.hasEnded()).ifPresent(due -> {
             schedule.due(due);
-            GraphId run = Schedule.runOf(owner.id().value(), Instant.ofEpochMilli(due));
-            schedule.submitted(world.findOrMake(run, false, due)
-                    .submit(0, SegmentCodec.decode(schedule.run()), false)
-                    .orElse(""));
+            schedule.submitted("");
+            GraphSegment run = SegmentCodec.decode(schedule.run());
+            world.clock.alarm(due, true, () -> begin(run, due));
         });
+    }
+
+    /** Outside of the schedule's turn, so that a long run holds up no other. */
+    private void begin(GraphSegment run, long dueMillis) {
+        world.findOrMake(Schedule.runOf(owner.id().value(), Instant.ofEpochMilli(dueMillis)), false, dueMillis)
+                .submit(0, run, false)
+                .ifPresent(refusal -> owner.post(() -> schedule.submitted(refusal)));
     }
 
     Optional<String> status() {
@@ -118,7 +142,7 @@ final class InlineWaits implements Waiters.Host {
 
     @Override
     public boolean wants(int task) {
-        return !owner.hasEnded() && !tasks.hasEnded(task);
+        return !owner.hasEnded() && !tasks.hasEnded(task) && !unneeded.get(task);
     }
 
     @Override

@@ -9,18 +9,18 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.IntPredicate;
 
-/** Finds the failed tasks that stand between a task and its value. */
+/** Finds the tasks of some kind, such as failed ones, that stand between tasks and their values. */
 final class Obstacles {
     private Obstacles() {}
 
-    /** @param vertex as in {@link io.akkord.core.graph.growth.LateTasks} */
-    static BitSet of(int vertex, GrowingGraph growth, IntPredicate failed) {
+    /** @param vertices as in {@link io.akkord.core.graph.growth.LateTasks} */
+    static BitSet of(List<Integer> vertices, GrowingGraph growth, IntPredicate isOfKind) {
         BitSet found = new BitSet();
         Set<Integer> seen = new HashSet<>();
-        Deque<Integer> open = new ArrayDeque<>(List.of(vertex));
+        Deque<Integer> open = new ArrayDeque<>(vertices);
         while (!open.isEmpty()) {
             int at = open.remove();
-            if ((at < 0 || failed.test(at)) && seen.add(at)) {
+            if ((at < 0 || isOfKind.test(at)) && seen.add(at)) {
                 growth.inputs(at).forEach(open::add);
                 growth.answers(at).forEach(open::add);
             }

@@ -1,6 +1,8 @@
 package io.akkord.core.graph.compiler;
 
+import io.akkord.api.Awaited;
 import io.akkord.api.GraphRejectedException;
+import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.core.graph.PartColumn;
 import java.nio.charset.StandardCharsets;
@@ -65,10 +67,20 @@ final class DraftInterner {
             }
         }
         task.key().ifPresent(key -> hash.add(KEYED, 0).add(key));
+        if (task.kind() == Task.Kind.AWAIT && mayHaveChanged(task)) {
+            hash.add(IMPURE, ~drafts.firstId());
+        }
         if (task.options().impure()) {
             hash.add(IMPURE, registry.nextId());
         }
         hash.end();
+    }
+
+    /** What another graph gives under a name is read anew in each submission. */
+    private static boolean mayHaveChanged(Task<?> task) {
+        return task.key().isEmpty()
+                && task.awaited().orElseThrow() instanceof Awaited.Result result
+                && !StandingGraphs.isScattered(result.graph().value());
     }
 
     private void requireFree(String key, int operation) {
