@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 record Page(Path file, String text) {
 
     private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```\\w*$(.*?)^ *```$");
-    private static final Pattern SPAN = Pattern.compile("`([^`]+)`");
+    static final Pattern SPAN = Pattern.compile("`([^`]+)`");
     private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)\\s]+)\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
 
@@ -62,7 +62,7 @@ record Page(Path file, String text) {
         return BLOCK.matcher(text).replaceAll("");
     }
 
-    private static Stream<String> found(Pattern pattern, String text) {
+    static Stream<String> found(Pattern pattern, String text) {
         return pattern.matcher(text).results().map((MatchResult result) -> result.group(1));
     }
 }
