@@ -2,6 +2,7 @@ package io.akkord.actors.supervisor;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
+import io.akkord.actors.entity.HistoryEraser;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;

@@ -19,6 +19,7 @@ import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.Recovery;
 import akka.persistence.typed.javadsl.SignalHandler;
+import io.akkord.actors.entity.Backlog;
 import io.akkord.actors.inline.InlineResults;
 import io.akkord.actors.inline.JournalInlineResults;
 import io.akkord.actors.protocol.CatalogueCommand;

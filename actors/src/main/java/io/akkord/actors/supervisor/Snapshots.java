@@ -1,6 +1,7 @@
 package io.akkord.actors.supervisor;
 
 import akka.actor.typed.javadsl.ActorContext;
+import io.akkord.actors.entity.HistoryEraser;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.core.space.SnapshotRule;
 

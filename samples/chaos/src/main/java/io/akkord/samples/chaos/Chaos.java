@@ -131,7 +131,8 @@ final class Chaos {
     }
 
     private void strike(Stage stage) throws InterruptedException {
-        Schedule schedule = Schedule.draw(orders.seed(), orders.seconds(), orders.everySeconds(), orders.kinds());
+        FaultSchedule schedule =
+                FaultSchedule.draw(orders.seed(), orders.seconds(), orders.everySeconds(), orders.kinds());
         Faults faults = new Faults(schedule, stage, log);
         while (log.seconds() < orders.seconds()) {
             faults.look();

@@ -1,6 +1,6 @@
 package io.akkord.samples.chaos;
 
-import io.akkord.samples.chaos.Schedule.Blow;
+import io.akkord.samples.chaos.FaultSchedule.Blow;
 import io.akkord.samples.chaos.nemesis.Nemesis.Fault;
 import io.akkord.samples.chaos.stage.Stage;
 import java.util.ArrayList;
@@ -24,7 +24,7 @@ final class Faults {
     private final List<Blow> waiting = new ArrayList<>();
     private final PriorityQueue<Open> open = new PriorityQueue<>(Comparator.comparingDouble(Open::until));
 
-    Faults(Schedule schedule, Stage stage, FaultLog log) {
+    Faults(FaultSchedule schedule, Stage stage, FaultLog log) {
         this.stage = stage;
         this.log = log;
         waiting.addAll(schedule.blows());

@@ -4,18 +4,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.SettingsException;
-import io.akkord.samples.chaos.Schedule.Blow;
+import io.akkord.samples.chaos.FaultSchedule.Blow;
 import io.akkord.samples.chaos.nemesis.Kinds;
 import io.akkord.samples.chaos.nemesis.Nemesis;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class ScheduleTest {
+class FaultScheduleTest {
 
     private static final int HALF_AN_HOUR = 1800;
 
-    private static Schedule draw(long seed) {
-        return Schedule.draw(seed, HALF_AN_HOUR, 18, Kinds.all());
+    private static FaultSchedule draw(long seed) {
+        return FaultSchedule.draw(seed, HALF_AN_HOUR, 18, Kinds.all());
     }
 
     private static List<String> kinds(List<Blow> blows) {

@@ -1,4 +1,4 @@
-package io.akkord.actors.supervisor;
+package io.akkord.actors.entity;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +12,7 @@ import io.akkord.actors.node.TestNode;
 import io.akkord.actors.node.TestSettings;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.CatalogueReply;
+import io.akkord.actors.supervisor.Leftovers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

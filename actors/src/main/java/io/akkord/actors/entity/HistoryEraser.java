@@ -1,4 +1,4 @@
-package io.akkord.actors.supervisor;
+package io.akkord.actors.entity;
 
 import akka.actor.Props;
 import akka.actor.typed.ActorRef;

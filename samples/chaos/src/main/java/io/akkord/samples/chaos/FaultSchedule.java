@@ -11,7 +11,7 @@ import java.util.SplittableRandom;
  *
  * @param blows in the order of their start
  */
-record Schedule(List<Blow> blows) {
+record FaultSchedule(List<Blow> blows) {
 
     /**
      * One fault to come.
@@ -25,7 +25,7 @@ record Schedule(List<Blow> blows) {
     /** Before the first fault. */
     private static final int QUIET_SECONDS = 5;
 
-    Schedule {
+    FaultSchedule {
         blows = List.copyOf(blows);
     }
 
@@ -34,7 +34,7 @@ record Schedule(List<Blow> blows) {
      *
      * @param everySeconds how long after one the next starts, on average: half to one and a half of it
      */
-    static Schedule draw(long seed, int totalSeconds, int everySeconds, List<Nemesis> kinds) {
+    static FaultSchedule draw(long seed, int totalSeconds, int everySeconds, List<Nemesis> kinds) {
         SplittableRandom random = new SplittableRandom(seed);
         List<Blow> blows = new ArrayList<>();
         List<Nemesis> bag = new ArrayList<>();
@@ -48,6 +48,6 @@ record Schedule(List<Blow> blows) {
             blows.add(new Blow(at, nemesis, Math.min(seconds, totalSeconds - at), random.nextLong()));
             at += everySeconds / 2 + random.nextInt(everySeconds + 1);
         }
-        return new Schedule(blows);
+        return new FaultSchedule(blows);
     }
 }
