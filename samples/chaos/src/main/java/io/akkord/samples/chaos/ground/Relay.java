@@ -7,11 +7,13 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Forwards connections to another address. It can hold everything back: connections stay and new ones are taken, but not a
@@ -28,6 +30,7 @@ public final class Relay implements AutoCloseable {
     private final Set<Socket> servers = ConcurrentHashMap.newKeySet();
 
     private boolean held;
+    private byte @Nullable [] heldEnding;
 
     private Relay(ServerSocket listening, InetSocketAddress target) {
         this.listening = listening;
@@ -63,9 +66,25 @@ public final class Relay implements AutoCloseable {
         held = true;
     }
 
+    /** Holds everything back from the next write on that ends with these bytes; what it has before them still gets through. */
+    public synchronized void holdBefore(byte[] ending) {
+        heldEnding = ending.clone();
+    }
+
+    /** How many of these bytes may pass now, once any may. */
+    private synchronized int passing(byte[] bytes, int length) throws IOException {
+        awaitOpen();
+        byte[] ending = heldEnding;
+        held = ending != null
+                && length >= ending.length
+                && Arrays.equals(bytes, length - ending.length, length, ending, 0, ending.length);
+        return ending != null && held ? length - ending.length : length;
+    }
+
     /** Lets everything through again, also what was held back. */
     public synchronized void goOn() {
         held = false;
+        heldEnding = null;
         notifyAll();
     }
 
@@ -132,8 +151,12 @@ public final class Relay implements AutoCloseable {
                 to) {
             OutputStream out = to.getOutputStream();
             for (int read = read(from, buffer); read >= 0; read = read(from, buffer)) {
-                awaitOpen();
-                out.write(buffer, 0, read);
+                int passing = passing(buffer, read);
+                out.write(buffer, 0, passing);
+                if (passing < read) {
+                    awaitOpen();
+                    out.write(buffer, passing, read - passing);
+                }
             }
             awaitOpen();
         } catch (IOException e) {

@@ -8,7 +8,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -16,14 +15,15 @@ import java.util.stream.Collectors;
 
 /**
  * A coordinator's machine is gone between an INSERT and its COMMIT, without a word to the database: the row stays locked, and who
- * supervises the graph next has to write just that one. The settings of the connection promise that the database gives it up.
+ * supervises the graph next has to write just that one. The fault ends as the server's keep-alive would end it, which the relay
+ * answers in the machine's place.
  */
 final class LoseMachine implements Nemesis {
 
-    /** After {@code idle_in_transaction_session_timeout}, and some time to do it. */
-    private static final Duration PROMISED = Duration.ofSeconds(24);
+    /** An append commits with the message Sync of PostgreSQL's protocol, the last five bytes that are sent for it. */
+    private static final byte[] SYNC = {'S', 0, 0, 0, 4};
 
-    private static final int TRIES = 200;
+    private static final int TRIES = 50;
 
     @Override
     public String kind() {
@@ -32,12 +32,12 @@ final class LoseMachine implements Nemesis {
 
     @Override
     public int shortestSeconds() {
-        return 25;
+        return 11;
     }
 
     @Override
     public int longestSeconds() {
-        return 35;
+        return 25;
     }
 
     @Override
@@ -46,11 +46,8 @@ final class LoseMachine implements Nemesis {
                 .filter(node -> stopsInTransaction(stage, node))
                 .map(node -> {
                     stage.nodes().kill(List.of(node));
-                    long since = System.nanoTime();
+
                     return new Fault("lost the machine of " + node + " between INSERT and COMMIT", () -> {
-                        if (System.nanoTime() - since > PROMISED.toNanos()) {
-                            requireGivenUp(stage, node);
-                        }
                         stage.terrain().relay(node).lose();
                         stage.nodes().release(node);
                     });
@@ -63,12 +60,11 @@ final class LoseMachine implements Nemesis {
         try (Connection connection = stage.database().server().access().connect("chaos");
                 Statement statement = connection.createStatement()) {
             for (int tries = 0; tries < TRIES; tries++) {
-                relay.hold();
+                relay.holdBefore(SYNC);
                 if (isInTransaction(statement, relay)) {
                     return true;
                 }
                 relay.goOn();
-                statement.execute("SELECT pg_sleep(0.003)");
             }
         } catch (SQLException | JournalUnavailableException e) {
             relay.goOn();
@@ -79,23 +75,10 @@ final class LoseMachine implements Nemesis {
     /** Whether a session has written something and waits for more; what was under way when all was held back has arrived. */
     private static boolean isInTransaction(Statement statement, Relay relay) throws SQLException {
         String ports = relay.ports().stream().map(port -> "," + port).collect(Collectors.joining("", "0", ""));
-        statement.execute("SELECT pg_sleep(0.01)");
-        try (ResultSet found =
-                statement.executeQuery("SELECT 1 FROM pg_stat_activity WHERE state = 'idle in transaction'"
-                        + " AND backend_xid IS NOT NULL AND client_port IN (" + ports + ")")) {
+        statement.execute("SELECT pg_sleep(0.05)");
+        try (ResultSet found = statement.executeQuery("SELECT 1 FROM pg_stat_activity WHERE wait_event = 'ClientRead'"
+                + " AND backend_xid IS NOT NULL AND client_port IN (" + ports + ")")) {
             return found.next();
-        }
-    }
-
-    private static void requireGivenUp(Stage stage, NodeId node) {
-        try (Connection connection = stage.database().server().access().connect("chaos");
-                Statement statement = connection.createStatement()) {
-            if (isInTransaction(statement, stage.terrain().relay(node))) {
-                throw new IllegalStateException("the database still has the transaction of " + node
-                        + ", whose machine has been gone for " + PROMISED.toSeconds() + " s");
-            }
-        } catch (SQLException | JournalUnavailableException e) {
-            // Another fault has the database, and the transaction is gone with it or will be.
         }
     }
 }
