@@ -39,10 +39,14 @@ class ChaosProcessesTest {
 
     @Test
     void nothingIsLostWhenMachinesSleepOrVanishInATransactionAndACertificateEnds() {
-        assertClean("--minutes", "0.9", "--kinds", "expired-certificate,dead-machine-in-transaction,suspend");
+        String told =
+                assertClean("--minutes", "0.9", "--kinds", "expired-certificate,dead-machine-in-transaction,suspend");
+
+        assertThat(told).contains("between INSERT and COMMIT");
     }
 
-    private void assertClean(String... options) {
+    /** What the run has told. */
+    private String assertClean(String... options) {
         TestTerminal terminal = new TestTerminal();
         int code = terminal.run(
                 ChaosCommand::new,
@@ -62,5 +66,6 @@ class ChaosProcessesTest {
                 .singleElement()
                 .asString()
                 .contains("\"lostAcknowledged\":0", "\"wrong\":0", "\"duplicateCompletions\":0", "\"hung\":0");
+        return terminal.messages();
     }
 }
