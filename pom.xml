@@ -89,6 +89,9 @@
     <!-- With false, one compile shows all warnings; with true, Error Prone stops at the first class that has one. -->
     <failOnWarning>true</failOnWarning>
 
+    <!-- Tests with real processes mostly wait, for leases and for faults: two classes run at a time, as two modules do. -->
+    <forkCount>2</forkCount>
+
     <!-- The coverage agent puts itself in here; empty when it is off. -->
     <argLine/>
   </properties>
