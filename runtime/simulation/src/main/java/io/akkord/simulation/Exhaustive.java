@@ -68,7 +68,7 @@ public final class Exhaustive {
                 new Exhaustive("calm", scenario(1, Troubles.NONE, 8)),
                 new Exhaustive("stragglers", stragglers()),
                 new Exhaustive("growing", growing(scenario(7, Troubles.NONE, 8), Scenario.RETURNED)),
-                new Exhaustive("calling", growing(scenario(7, Troubles.NONE, 8), Scenario.CALLED)),
+                new Exhaustive("calling", growing(scenario(5, Troubles.NONE, 8), Scenario.CALLED)),
                 new Exhaustive("limited", scenario(13, Troubles.NONE, 8)),
                 new Exhaustive("failures", scenario(5, Troubles.NONE, 8, 0.1)),
                 new Exhaustive("supervisor-crash", scenario(2, supervisorsCrash, 8)),

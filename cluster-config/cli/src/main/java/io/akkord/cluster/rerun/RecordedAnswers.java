@@ -25,6 +25,7 @@ record RecordedAnswers(GraphId id, Function<CallId, @Nullable Object> recorded) 
     @Override
     public void submit(Call call) {}
 
+    @SuppressWarnings("DoNotCallSuggester") // it stands where others give a session
     static Session noOtherGraph() {
         throw new InputsGoneException(
                 "the task uses its session for more than its own graph, which needs a cluster; debug it with Akkord.inline()");

@@ -46,7 +46,7 @@ public final class Aliases {
         }
     };
 
-    private final Map<Object, String> places = new IdentityHashMap<>();
+    private final IdentityHashMap<Object, String> places = new IdentityHashMap<>();
 
     private Aliases() {}
 
