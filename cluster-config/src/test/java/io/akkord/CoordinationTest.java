@@ -26,6 +26,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -155,15 +156,17 @@ class CoordinationTest extends InEverySession {
                 .limit(40)
                 .toList()
                 .forEach(CompletableFuture::join);
-        long token = first.coordination().lock(name).call(LONG, fence -> {
-            first.close();
-            return fence.token();
-        });
+        AtomicLong token = new AtomicLong();
+        assertThatThrownBy(() -> first.coordination().lock(name).run(LONG, fence -> {
+                    token.set(fence.token());
+                    first.close();
+                }))
+                .isInstanceOf(ClusterUnavailableException.class);
         assertThatThrownBy(busy::get).isInstanceOf(ClusterUnavailableException.class);
 
         try (Session next = Akkord.local(directory)) {
             assertThat(next.coordination().lock(name).call(Duration.ZERO, Fence::token))
-                    .isGreaterThan(token);
+                    .isGreaterThan(token.get());
             assertThat(next.coordination().queue(name, String.class).poll(Duration.ZERO))
                     .contains("early");
             assertThat(next.coordination().variable(name, Integer.class).get()).contains(20);

@@ -10,6 +10,7 @@ import akka.persistence.typed.javadsl.Effect;
 import akka.persistence.typed.javadsl.EventHandler;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.AwakeClock;
+import io.akkord.actors.membership.SleeplessClock;
 import io.akkord.actors.membership.WorkerIdentity;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.SpaceGauge;
@@ -93,7 +94,7 @@ final class CoordinationEntity extends SingletonEntity<CoordinationEvent, Coordi
 
     @Override
     void recovered(CoordinationState state) {
-        arbiter = new Arbiter(state, lease);
+        arbiter = new Arbiter(state, lease, SleeplessClock::nanoTime);
     }
 
     private Arbiter arbiter() {
@@ -156,10 +157,9 @@ final class CoordinationEntity extends SingletonEntity<CoordinationEvent, Coordi
             return Effect().none();
         }
 
-        long now = AwakeClock.nanoTime();
-        Arbiter.Ruling ruling = arbiter().decide(now);
+        Arbiter.Ruling ruling = arbiter().decide(AwakeClock.nanoTime());
         arbiter()
-                .nextDecision(now)
+                .nextDecision()
                 .filter(pause -> pause.compareTo(TICK) < 0)
                 .ifPresent(pause -> timers.startSingleTimer(new Decide(), pause));
         if (ruling.events().isEmpty()) {

@@ -33,6 +33,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -279,7 +280,8 @@ class CatalogueKeeperTest {
         long lease = 0;
         for (int version = 0; version < 30; version++) {
             List<Request.Entry> reads = LongStream.range(50L * version, 50L * version + 50)
-                    .mapToObj(number -> new Request.Entry(number, Request.Phase.WAITING, Ask.of(Ask.Kind.READ, "v")))
+                    .mapToObj(number ->
+                            new Request.Entry(number, Request.Phase.WAITING, Optional.of(Ask.of(Ask.Kind.READ, "v"))))
                     .toList();
             catalogue.tell(new CatalogueCommand.ToArbiter(new Request("o", lease, version, 0, reads), asker.ref()));
             lease = asker.expectMessageClass(ClientReply.Coordinated.class, PATIENCE)

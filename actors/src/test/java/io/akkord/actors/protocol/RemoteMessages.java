@@ -259,6 +259,7 @@ public final class RemoteMessages {
     }
 
     private static Request request() {
-        return new Request("w-1", 7, 3, -5, List.of(new Request.Entry(2, Request.Phase.WAITING, Ask.lock("x"))));
+        return new Request(
+                "w-1", 7, 3, -5, List.of(new Request.Entry(2, Request.Phase.WAITING, Optional.of(Ask.lock("x")))));
     }
 }

@@ -14,7 +14,7 @@ public interface SharedQueue<T> {
 
     /**
      * Takes the first value, as soon as there is one; empty if there is none by then. An interrupt loses none: what was taken meanwhile is
-     * returned, and the thread stays interrupted.
+     * returned, and the thread stays interrupted. A value that cannot be read as a {@code T} goes to the end of the queue, and this throws.
      */
     Optional<T> poll(Duration wait);
 

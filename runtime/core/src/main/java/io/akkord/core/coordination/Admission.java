@@ -4,6 +4,7 @@ import io.akkord.core.coordination.Request.Phase;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /**
  * Who of those that wait for places gets them, in one pass from the oldest on. Nobody overtakes at a counter that an earlier one found
@@ -28,8 +29,10 @@ final class Admission {
             lease.answers.values().forEach(answered -> answered.holds().forEach(this::take));
             lease.entries().stream()
                     .filter(entry -> entry.phase() == Phase.AWAY)
-                    .flatMap(entry -> entry.ask().needs().stream())
-                    .forEach(need -> counter(need).hasHolderAway = !need.isRate());
+                    .map(entry -> lease.answers.get(entry.number()))
+                    .filter(Objects::nonNull)
+                    .flatMap(answered -> answered.holds().stream())
+                    .forEach(need -> counter(need).hasHolderAway = true);
         }
     }
 

@@ -17,7 +17,7 @@ public record Answer(long ask, Outcome outcome, long number, byte[] value) {
         FENCED,
         /** There is no room for its value. */
         FULL,
-        /** Said by the asker itself: its lease has ended, and with it the arbiter's memory of what was done. */
+        /** The arbiter does not know the ask. If that is because the lease has ended, it may have been done all the same. */
         UNKNOWN
     }
 

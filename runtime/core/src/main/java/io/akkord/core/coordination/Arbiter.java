@@ -14,12 +14,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
 /**
  * The decisions of one life of a cluster's coordination. Owners have leases and grants have tokens, as the sessions and sequencers of
  * Chubby (Burrows, 2006). Every answer is a fact, that of a read too, and is kept until its owner leaves the ask out: so nothing is
- * done twice, and a life that was superseded answers nothing. Who waits is not recorded: owners say it again.
+ * done twice, and a life that was superseded answers nothing new. It does renew leases, which takes no write. Who waits is not recorded:
+ * owners say it again.
+ *
+ * <p>Leases go by the {@code nowNanos} of each call, which leave out when this process stood still and could hear nobody.
  *
  * <p>A decision costs time in proportion to the asks that are open.
  */
@@ -46,6 +50,7 @@ public final class Arbiter {
 
     private final CoordinationState state;
     private final Duration leaseTime;
+    private final LongSupplier sleeplessNanos;
     private final WaitingAsks asks;
     private final List<CoordinationEvent> events = new ArrayList<>();
     private final Set<String> toTell = new TreeSet<>();
@@ -53,22 +58,28 @@ public final class Arbiter {
     private long startMillis;
     private int restatedEvents;
 
-    public Arbiter(CoordinationState state, Duration leaseTime) {
+    /** @param sleeplessNanos the clock of rates: it never stands still, as the next life judges their uses by its time of day */
+    public Arbiter(CoordinationState state, Duration leaseTime, LongSupplier sleeplessNanos) {
+        this.sleeplessNanos = sleeplessNanos;
         this.state = state;
         this.leaseTime = leaseTime;
-        this.asks = new WaitingAsks(state, this::record);
+        this.asks = new WaitingAsks(state, this::record, this::rateMillis);
     }
 
     /** Begins the life; each owner has a whole lease from now on. */
     public void start(String node, long wallMillis, long nowNanos) {
-        startNanos = nowNanos;
+        startNanos = sleeplessNanos.getAsLong();
         startMillis = Math.max(wallMillis, state.rates.latestMillis());
-        state.leases.values().forEach(lease -> lease.heardMillis = startMillis);
+        state.leases.values().forEach(lease -> lease.heardMillis = millis(nowNanos));
         record(new CoordinationStarted(state.epoch() + 1, node, Math.max(state.token, wallMillis * TOKENS_A_MILLI)));
     }
 
-    private long millis(long nanos) {
-        return startMillis + (nanos - startNanos) / NANOS_A_MILLI;
+    private static long millis(long nanos) {
+        return nanos / NANOS_A_MILLI;
+    }
+
+    private long rateMillis() {
+        return startMillis + millis(sleeplessNanos.getAsLong() - startNanos);
     }
 
     private void record(CoordinationEvent event) {
@@ -80,23 +91,23 @@ public final class Arbiter {
     }
 
     public void received(Request request, long nowNanos) {
-        Lease lease = leaseOf(request, millis(nowNanos));
+        Lease lease = leaseOf(request);
         lease.heardMillis = millis(nowNanos);
         lease.sentNanos = request.sentNanos();
         toTell.add(lease.owner);
         if (request.lease() == lease.number && request.version() >= lease.version()) {
-            asks.replace(lease, request, millis(nowNanos));
+            asks.replace(lease, request);
         }
     }
 
     /** An owner that knows a later lease than the journal, which has lost it, gets a still later one. */
-    private Lease leaseOf(Request request, long millis) {
+    private Lease leaseOf(Request request) {
         Lease known = state.leases.get(request.owner());
         if (known != null && known.number >= request.lease()) {
             return known;
         }
         if (known != null) {
-            asks.end(known, millis);
+            asks.end(known);
         }
         record(new LeaseBegun(request.owner(), Math.max(state.token, request.lease()) + 1, 0));
         return Objects.requireNonNull(state.leases.get(request.owner()));
@@ -106,14 +117,14 @@ public final class Arbiter {
     public void expire(Predicate<String> isDead, long nowNanos) {
         for (Lease lease : List.copyOf(state.leases.values())) {
             if (millis(nowNanos) - lease.heardMillis > leaseTime.toMillis() || isDead.test(lease.owner)) {
-                asks.end(lease, millis(nowNanos));
+                asks.end(lease);
             }
         }
     }
 
     /** Decides on all that has arrived since the last call. */
     public Ruling decide(long nowNanos) {
-        state.rates.advance(millis(nowNanos));
+        state.rates.advance(rateMillis());
         asks.serve(millis(nowNanos));
 
         Map<String, Reply> replies = new TreeMap<>();
@@ -141,7 +152,7 @@ public final class Arbiter {
 
     /** Values that do not fit come when the owner has left out those that did. */
     private Reply reply(Lease lease) {
-        List<Answer> answers = new ArrayList<>();
+        List<Answer> answers = new ArrayList<>(asks.unknown(lease));
         int room = VALUE_BYTES_A_REPLY;
         for (AskAnswered answered : lease.answers.values()) {
             if (answered.answer().value().length <= room) {
@@ -153,11 +164,11 @@ public final class Arbiter {
     }
 
     /** When to decide again although nothing arrives, as a rate has room then; empty if nobody could wait for that. */
-    public Optional<Duration> nextDecision(long nowNanos) {
+    public Optional<Duration> nextDecision() {
         long free = state.rates.nextFreeMillis();
         return asks.isEmpty() || free == Long.MAX_VALUE
                 ? Optional.empty()
-                : Optional.of(Duration.ofMillis(Math.max(1, free - millis(nowNanos))));
+                : Optional.of(Duration.ofMillis(Math.max(1, free - rateMillis())));
     }
 
     /** Who has a lease; a live view. */

@@ -30,6 +30,8 @@ public record Ask(Kind kind, String name, byte[] value, byte[] expected, long fe
         WRITE,
         SWAP,
         PUT,
+        /** Puts an item that was taken, also if another one has its room by now. */
+        PUT_BACK,
         TAKE,
         COUNT;
 
@@ -38,8 +40,12 @@ public record Ask(Kind kind, String name, byte[] value, byte[] expected, long fe
             return this == PERMIT || this == LOCK;
         }
 
+        boolean mayWait() {
+            return holds() || this == AWAIT || this == TAKE;
+        }
+
         boolean changes() {
-            return this == WRITE || this == SWAP || this == PUT || this == TAKE;
+            return this == WRITE || this == SWAP || this == PUT || this == PUT_BACK || this == TAKE;
         }
     }
 

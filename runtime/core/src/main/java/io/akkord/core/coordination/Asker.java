@@ -2,9 +2,14 @@ package io.akkord.core.coordination;
 
 import io.akkord.core.coordination.Answer.Outcome;
 import io.akkord.core.coordination.Request.Phase;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,8 +23,14 @@ public final class Asker {
 
     public static final long BEAT_MILLIS = 500;
 
-    /** Of a request, for each of permits, writes and the rest: those who wait leave room for what they wait for. */
-    private static final int BYTES_A_SHARE = 64 * 1024;
+    /** Of the asks that one request spells out. Those that the arbiter has heard go by their numbers. */
+    private static final int BYTES_A_REQUEST = 64 * 1024;
+
+    /** So many entries, and as many answers, fit a message. */
+    private static final int MOST_ENTRIES = 6500;
+
+    /** Asks that may wait leave room for what they wait for. */
+    private static final int MOST_ENTRIES_TO_WAIT = 6000;
 
     private static final long SPARE_NANOS = 2_000_000_000L;
 
@@ -30,6 +41,12 @@ public final class Asker {
         private Phase phase = Phase.WAITING;
         private boolean sent;
         private @Nullable Answer answer;
+
+        /** The version that first spelled it out; 0 if that is still to come, or to come again. */
+        private long spelledIn;
+
+        /** Replies to later versions have its answer. */
+        private long answeredIn;
 
         private Ticket(long number, Ask ask) {
             this.number = number;
@@ -43,10 +60,6 @@ public final class Asker {
         /** Whether a body has begun by this permit and not ended. */
         public boolean isInUse() {
             return phase == Phase.BEGUN || phase == Phase.AWAY;
-        }
-
-        private int share() {
-            return ask.kind() == Ask.Kind.PERMIT ? 0 : ask.value().length > 0 ? 1 : 2;
         }
     }
 
@@ -137,11 +150,20 @@ public final class Asker {
 
     /** What to send now. */
     public Request request(long nowNanos) {
-        boolean hasTime = isCertain(nowNanos + SPARE_NANOS);
-        boolean more = hasTime && admitUnsent();
-        version = more ? version + 1 : nextVersion();
-        changed = !hasTime && open.values().stream().anyMatch(ticket -> !ticket.sent);
+        boolean isNew = changed
+                || open.values().stream().anyMatch(ticket -> ticket.answer != null && ticket.answeredIn == version);
+        changed = false;
         underWay = true;
+        Set<Ticket> spelled = toSpellOut(isCertain(nowNanos + SPARE_NANOS));
+        List<Ticket> fresh =
+                spelled.stream().filter(ticket -> ticket.spelledIn == 0).toList();
+        if (isNew || !fresh.isEmpty()) {
+            version++;
+        }
+        for (Ticket ticket : fresh) {
+            ticket.sent = true;
+            ticket.spelledIn = version;
+        }
         return new Request(
                 owner,
                 lease,
@@ -149,21 +171,38 @@ public final class Asker {
                 nowNanos,
                 open.values().stream()
                         .filter(ticket -> ticket.sent)
-                        .map(ticket -> new Request.Entry(ticket.number, ticket.phase, ticket.ask))
+                        .map(ticket -> new Request.Entry(
+                                ticket.number,
+                                ticket.phase,
+                                spelled.contains(ticket) ? Optional.of(ticket.ask) : Optional.empty()))
                         .toList());
     }
 
-    private boolean admitUnsent() {
-        int[] bytes = new int[3];
-        boolean any = false;
-        for (Ticket ticket : open.values()) {
-            bytes[ticket.share()] += ticket.ask.messageBytes();
-            if (!ticket.sent && bytes[ticket.share()] <= BYTES_A_SHARE) {
-                ticket.sent = true;
-                any = true;
+    /** What has to wait for the next request is news. */
+    private Set<Ticket> toSpellOut(boolean hasTime) {
+        Set<Ticket> chosen = new HashSet<>();
+        long entries = open.values().stream().filter(ticket -> ticket.sent).count();
+        int bytes = 0;
+        for (Ticket ticket : unheard()) {
+            if (ticket.sent || entries < (ticket.ask.kind().mayWait() ? MOST_ENTRIES_TO_WAIT : MOST_ENTRIES)) {
+                bytes += ticket.ask.messageBytes();
+                if (bytes > BYTES_A_REQUEST || !(ticket.sent || hasTime)) {
+                    changed = true;
+                    break;
+                }
+                entries += ticket.sent ? 0 : 1;
+                chosen.add(ticket);
             }
         }
-        return any;
+        return chosen;
+    }
+
+    /** Bodies that have begun come first, so that they count before others are admitted. */
+    private List<Ticket> unheard() {
+        return open.values().stream()
+                .filter(ticket -> ticket.spelledIn == 0 || !isHeard(ticket.spelledIn))
+                .sorted(Comparator.comparing(ticket -> !ticket.phase.hasBegun()))
+                .toList();
     }
 
     public void received(Reply reply) {
@@ -179,15 +218,37 @@ public final class Asker {
         // It may go back: a new life of the arbiter can take a late request for the latest.
         heardVersion = reply.version();
         underWay &= heardVersion < version;
-        reply.answers().forEach(this::answered);
+        Map<Long, Answer> answers = reply.answers().stream().collect(Collectors.toMap(Answer::ask, answer -> answer));
+        List.copyOf(open.values()).forEach(ticket -> heard(ticket, answers.get(ticket.number)));
     }
 
-    private void answered(Answer answer) {
-        Ticket ticket = open.get(answer.ask());
-        if (ticket == null || (ticket.answer != null && answer.done())) {
+    /** A new life of the arbiter does not know who waits, nor grants that its journal has lost. */
+    private void heard(Ticket ticket, @Nullable Answer answer) {
+        if (answer != null && answer.outcome() != Outcome.UNKNOWN) {
+            answered(ticket, answer);
+        } else if (ticket.answer == null
+                ? answer != null && isHeard(ticket.spelledIn)
+                : isHeard(ticket.answeredIn + 1)) {
+            forgotten(ticket);
+        }
+    }
+
+    private void forgotten(Ticket ticket) {
+        changed = true;
+        if (ticket.ask.kind() == Ask.Kind.LOCK && ticket.answer != null) {
+            remove(ticket);
+        } else {
+            ticket.answer = null;
+            ticket.spelledIn = 0;
+        }
+    }
+
+    private void answered(Ticket ticket, Answer answer) {
+        if (ticket.answer != null && answer.done()) {
             return;
         }
         ticket.answer = answer;
+        ticket.answeredIn = version;
         if (!answer.done() || !ticket.ask.kind().holds()) {
             remove(ticket);
         }
@@ -200,11 +261,9 @@ public final class Asker {
         underWay = false;
         for (Ticket ticket : List.copyOf(open.values())) {
             if (ticket.sent && ticket.ask.kind().changes()) {
-                answered(Answer.of(ticket.number, Outcome.UNKNOWN));
-            } else if (ticket.ask.kind() == Ask.Kind.LOCK && ticket.answer != null) {
-                remove(ticket);
+                answered(ticket, Answer.of(ticket.number, Outcome.UNKNOWN));
             } else {
-                ticket.answer = null;
+                forgotten(ticket);
             }
         }
     }

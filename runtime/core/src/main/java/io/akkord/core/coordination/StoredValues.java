@@ -63,7 +63,7 @@ public final class StoredValues {
         if (ask.kind() == Ask.Kind.SWAP && !Arrays.equals(present, ask.expected())) {
             return Optional.of(new Answer(number, Outcome.DENIED, 0, present));
         }
-        if (!hasRoom(ask.kind() == Ask.Kind.PUT ? NONE : present, ask.value())) {
+        if (ask.kind() != Ask.Kind.PUT_BACK && !hasRoom(ask.kind() == Ask.Kind.PUT ? NONE : present, ask.value())) {
             return Optional.of(Answer.of(number, Outcome.FULL));
         }
 
@@ -85,7 +85,7 @@ public final class StoredValues {
     private static Optional<CoordinationEvent> change(Ask ask) {
         return switch (ask.kind()) {
             case WRITE, SWAP -> Optional.of(new VariableSet(ask.name(), ask.value()));
-            case PUT -> Optional.of(new ItemPut(ask.name(), ask.value()));
+            case PUT, PUT_BACK -> Optional.of(new ItemPut(ask.name(), ask.value()));
             case TAKE -> Optional.of(new ItemTaken(ask.name()));
             default -> Optional.empty();
         };

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 /** The asks without an answer, in the order in which this life first heard of them; and what becomes of those that have one. */
@@ -22,18 +23,22 @@ final class WaitingAsks {
 
     private record Key(Lease lease, long ask) {}
 
+    private record Waiter(long number, Phase phase, Ask ask) {}
+
     private final CoordinationState state;
     private final Consumer<CoordinationEvent> recorder;
-    private final Map<Key, Request.Entry> line = new LinkedHashMap<>();
+    private final LongSupplier rateMillis;
+    private final Map<Key, Waiter> line = new LinkedHashMap<>();
 
     /** @param recorder applies each fact at once */
-    WaitingAsks(CoordinationState state, Consumer<CoordinationEvent> recorder) {
+    WaitingAsks(CoordinationState state, Consumer<CoordinationEvent> recorder, LongSupplier rateMillis) {
         this.state = state;
+        this.rateMillis = rateMillis;
         this.recorder = recorder;
     }
 
     /** Takes a request for all that the owner wants now. */
-    void replace(Lease lease, Request request, long millis) {
+    void replace(Lease lease, Request request) {
         Set<Long> wanted = request.entries().stream().map(Request.Entry::number).collect(Collectors.toSet());
         withdraw(lease, wanted);
         lease.request = request;
@@ -42,13 +47,32 @@ final class WaitingAsks {
                 recorder.accept(new AskForgotten(lease.owner, lease.version(), ask));
             }
         }
-        for (Request.Entry entry : request.entries()) {
+        request.entries().forEach(entry -> enter(lease, entry));
+    }
+
+    private void enter(Lease lease, Request.Entry entry) {
+        Key key = new Key(lease, entry.number());
+        AskAnswered before = lease.answers.get(entry.number());
+        Waiter waiter = line.get(key);
+        Ask ask = waiter == null ? entry.ask().orElse(null) : waiter.ask();
+        if (before != null) {
             if (entry.phase().hasBegun()) {
-                begun(lease, entry, millis);
-            } else if (!lease.answers.containsKey(entry.number())) {
-                line.put(new Key(lease, entry.number()), entry);
+                begun(lease, entry, before.holds());
             }
+        } else if (ask != null && entry.phase().hasBegun()) {
+            begun(lease, entry, ask.needs());
+        } else if (ask != null) {
+            line.put(key, new Waiter(entry.number(), entry.phase(), ask));
         }
+    }
+
+    /** For the asks of which this life has heard only the numbers. */
+    List<Answer> unknown(Lease lease) {
+        return lease.entries().stream()
+                .map(Request.Entry::number)
+                .filter(ask -> !lease.answers.containsKey(ask) && !line.containsKey(new Key(lease, ask)))
+                .map(ask -> Answer.of(ask, Outcome.UNKNOWN))
+                .toList();
     }
 
     private void withdraw(Lease lease, Set<Long> except) {
@@ -58,31 +82,31 @@ final class WaitingAsks {
     }
 
     /** A body that runs has its places, also one that began under a lease that has ended. */
-    private void begun(Lease lease, Request.Entry entry, long millis) {
+    private void begun(Lease lease, Request.Entry entry, List<Need> held) {
         line.remove(new Key(lease, entry.number()));
         AskAnswered before = lease.answers.get(entry.number());
-        List<Need> held = before == null ? entry.ask().needs() : before.holds();
         Outcome outcome = entry.phase() == Phase.ENDED ? Outcome.DENIED : Outcome.DONE;
         List<Need> kept = held.stream()
                 .filter(need -> outcome == Outcome.DONE && !need.isRate())
                 .toList();
 
-        useRates(held, millis);
+        useRates(held);
         if (before == null || before.answer().outcome() != outcome || !kept.equals(held)) {
             recorder.accept(new AskAnswered(lease.owner, lease.version(), Answer.of(entry.number(), outcome), kept));
         }
     }
 
-    private void useRates(List<Need> needs, long millis) {
+    private void useRates(List<Need> needs) {
         needs.stream()
                 .filter(Need::isRate)
-                .forEach(rate -> recorder.accept(new RateUsed(rate.counter(), millis, rate.periodMillis())));
+                .forEach(rate ->
+                        recorder.accept(new RateUsed(rate.counter(), rateMillis.getAsLong(), rate.periodMillis())));
     }
 
     /** Nobody knows whether the owner has used the rates that it was granted, so they count. */
-    void end(Lease lease, long millis) {
+    void end(Lease lease) {
         withdraw(lease, Set.of());
-        lease.answers.values().forEach(answered -> useRates(answered.holds(), millis));
+        lease.answers.values().forEach(answered -> useRates(answered.holds()));
         recorder.accept(new LeaseEnded(lease.owner));
     }
 
@@ -100,7 +124,7 @@ final class WaitingAsks {
         }
     }
 
-    private boolean serve(Lease lease, Request.Entry entry, Admission admission) {
+    private boolean serve(Lease lease, Waiter entry, Admission admission) {
         Optional<Answer> answer = answer(entry.number(), entry.ask(), admission);
         if (answer.isEmpty() && entry.phase() != Phase.LAST_TRY) {
             return false;

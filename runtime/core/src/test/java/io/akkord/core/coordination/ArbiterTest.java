@@ -10,6 +10,7 @@ import io.akkord.core.coordination.Request.Phase;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class ArbiterTest {
@@ -142,7 +143,7 @@ class ArbiterTest {
         assertThat(holds(beside)).isTrue();
         one.drop(beside);
         assertThat(holds(next)).isFalse();
-        court.pass(court.arbiter.nextDecision(court.now).orElseThrow());
+        court.pass(court.arbiter.nextDecision().orElseThrow());
         assertThat(holds(next)).isTrue();
     }
 
@@ -155,5 +156,68 @@ class ArbiterTest {
         assertThat(court.ask(one, PUT).answer().outcome()).isEqualTo(Outcome.FULL);
         court.ask(one, Ask.of(Kind.TAKE, "q"));
         assertThat(court.ask(one, large).answer().done()).isTrue();
+        assertThat(court.ask(one, Ask.of(Kind.PUT_BACK, "q").with(large.value()))
+                        .answer()
+                        .done())
+                .isTrue();
+    }
+
+    @Test
+    void bodiesThatWaitLeaveRoomForWhatTheyWaitForAndAllCountAgainUnderANewLease() {
+        Limit outer = new Limit("outer", 1000, Duration.ZERO);
+        List<Ticket> bodies = Stream.generate(() -> one.ask(Ask.permit(List.of(outer))))
+                .limit(1000)
+                .toList();
+        court.hear(one);
+        bodies.forEach(body -> one.advance(body, Phase.AWAY));
+        Ticket tooMany = permit(outer);
+
+        assertThat(holds(permit(X))).isTrue();
+        court.pass(Court.LEASE.plusSeconds(1));
+        assertThat(holds(tooMany)).isFalse();
+        one.drop(bodies.get(0));
+        assertThat(holds(tooMany)).isTrue();
+    }
+
+    @Test
+    void asksThatWaitForFullLimitsKeepNoneFromAFreeOne() {
+        IntStream.range(0, 2000).forEach(i -> one.ask(Ask.permit(List.of(new Limit("x" + i / 2, 1, Duration.ZERO)))));
+
+        assertThat(holds(permit(Y))).isTrue();
+    }
+
+    @Test
+    void theHolderOfALockReadsHoweverManyWaitForIt() {
+        IntStream.range(0, 7000).forEach(i -> one.ask(Ask.lock("l")));
+
+        assertThat(court.ask(one, Ask.of(Kind.READ, "v")).answer()).isNotNull();
+        assertThat(one.request(court.now).entries()).hasSize(6000);
+    }
+
+    @Test
+    void ofGrantsThatTheJournalHasLostALockIsGoneAndAPermitIsAskedAgain() {
+        court.hear(one);
+        int kept = court.journal.size();
+        Ticket lock = court.ask(one, Ask.lock("l"));
+        Ticket permit = permit(X);
+        court.journal.subList(kept, court.journal.size()).clear();
+        court.restart();
+        Ticket successor = court.ask(other, Ask.permit(List.of(X)));
+
+        assertThat(holds(permit)).isFalse();
+        assertThat(holds(lock)).isFalse();
+        other.drop(successor);
+        court.hear(other);
+        assertThat(holds(permit)).isTrue();
+    }
+
+    @Test
+    void aRateThatWasUsedAfterASleepHoldsInTheNextLife() {
+        court.slept = Duration.ofDays(1).toNanos();
+        one.advance(permit(HOURLY), Phase.BEGUN);
+        court.hear(one);
+        court.restart();
+
+        assertThat(holds(permit(HOURLY))).isFalse();
     }
 }

@@ -15,6 +15,9 @@ final class Court {
     Arbiter arbiter;
     long now;
 
+    /** For how long the arbiter has stood still, which {@link #now} leaves out. */
+    long slept;
+
     Court() {
         restart();
     }
@@ -22,8 +25,8 @@ final class Court {
     void restart() {
         CoordinationState state = new CoordinationState();
         journal.forEach(state::apply);
-        arbiter = new Arbiter(state, LEASE);
-        arbiter.start("node", now / 1_000_000, now);
+        arbiter = new Arbiter(state, LEASE, () -> now + slept);
+        arbiter.start("node", (now + slept) / 1_000_000, now);
         decide();
     }
 

@@ -130,13 +130,14 @@ public final class CoordinationClient {
             refusal = null;
         }
         Ticket ticket = ask(ask);
+        boolean mayLoseItem = ask.kind() == Ask.Kind.TAKE || ask.kind() == Ask.Kind.PUT_BACK;
         boolean interrupted = !await(() -> ticket.answer() != null, TimeUnit.NANOSECONDS.convert(wait));
-        if (ticket.answer() == null && (!interrupted || ask.kind() == Ask.Kind.TAKE)) {
+        if (ticket.answer() == null && (!interrupted || mayLoseItem)) {
             advance(ticket, Phase.LAST_TRY);
             long last = beats + (interrupted ? BEATS_UNTIL_DOUBT * 2 : BEATS_OF_PATIENCE);
             while (!await(() -> ticket.answer() != null || beats > last, Long.MAX_VALUE)) {
                 interrupted = true;
-                if (ask.kind() != Ask.Kind.TAKE) {
+                if (!mayLoseItem) {
                     break;
                 }
             }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** An arbiter in memory, for one client. Its lease never ends, however long a debugger holds it. */
 public final class MemoryChannel implements ArbiterChannel {
 
-    private final Arbiter arbiter = new Arbiter(new CoordinationState(), Duration.ofDays(365));
+    private final Arbiter arbiter = new Arbiter(new CoordinationState(), Duration.ofDays(365), System::nanoTime);
     private @Nullable Future<?> next;
 
     public MemoryChannel() {
@@ -28,7 +28,7 @@ public final class MemoryChannel implements ArbiterChannel {
         if (next != null) {
             next.cancel(false);
         }
-        next = arbiter.nextDecision(nanoTime())
+        next = arbiter.nextDecision()
                 .map(pause -> client.after(pause, () -> decide(client)))
                 .orElse(null);
     }

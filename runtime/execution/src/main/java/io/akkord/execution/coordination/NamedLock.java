@@ -34,9 +34,11 @@ record NamedLock(CoordinationClient client, String name) implements FencedLock {
         Fence fence = new Fence(name, grant.number());
         try {
             HELD.get().add(this);
-            requireHeld(ticket, fence);
+            if (!client.holds(ticket)) {
+                requireHeld(fence);
+            }
             T value = action.apply(fence);
-            requireHeld(ticket, fence);
+            requireHeld(fence);
             return value;
         } finally {
             HELD.get().remove(this);
@@ -44,13 +46,19 @@ record NamedLock(CoordinationClient client, String name) implements FencedLock {
         }
     }
 
-    /** A lease that is not certain here may have lasted all the same, as while no coordinator ran. */
-    private void requireHeld(Ticket ticket, Fence fence) {
+    /** Only the arbiter knows: a lease that is not certain here may have lasted, and a grant may be lost under one that is. */
+    private void requireHeld(Fence fence) {
         Ask check = Ask.of(Ask.Kind.READ, "").under(fence.token());
-        if (!client.holds(ticket)
-                && !Objects.requireNonNull(client.answered(check, Duration.ZERO).answer())
-                        .done()) {
-            throw new LockLostException(fence);
+        boolean interrupted = Thread.interrupted();
+        try {
+            if (!Objects.requireNonNull(client.answered(check, Duration.ZERO).answer())
+                    .done()) {
+                throw new LockLostException(fence);
+            }
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
         }
     }
 }

@@ -6,6 +6,7 @@ import io.akkord.api.Limit;
 import io.akkord.api.SharedEvent;
 import io.akkord.api.SharedQueue;
 import io.akkord.api.SharedVariable;
+import io.akkord.core.coordination.Answer;
 import io.akkord.core.coordination.Ask;
 import io.akkord.execution.value.ValueCodec;
 import java.time.Duration;
@@ -47,7 +48,13 @@ record NamedObjects(CoordinationClient client, ValueCodec codec) implements Coor
 
         @Override
         public Optional<T> poll(Duration wait) {
-            return values.decode(values.answer(values.ask(Ask.Kind.TAKE), wait));
+            Answer taken = values.answer(values.ask(Ask.Kind.TAKE), wait);
+            try {
+                return values.decode(taken);
+            } catch (RuntimeException | LinkageError unreadable) {
+                values.answer(values.ask(Ask.Kind.PUT_BACK).with(taken.value()), Duration.ZERO);
+                throw unreadable;
+            }
         }
 
         @Override
