@@ -1,5 +1,6 @@
 package io.akkord.core.supervisor.limits;
 
+import io.akkord.api.Limit;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.supervisor.decision.WorkerSessions;
@@ -10,34 +11,53 @@ import io.akkord.core.supervisor.workers.TaskReports;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Lets as many tasks with limits go to workers as keep the slots busy, for each row of options. A task that waits there takes no credit, so
+ * Lets as many tasks with limits go to workers as keep the slots busy, for each list of limits. A task that waits there takes no credit, so
  * without this gate a million would follow it. Policy, not truth: a new life begins to count anew.
+ *
+ * <p>Each task may have limits of its own, so there is also a bound for all together. Each call has its own, as those that have passed may
+ * wait for the places of its caller; and it widens while nothing moves, as they may wait for anything else.
  */
 public final class LimitGate implements Gate {
 
     private static final int TASKS_A_SLOT = 2;
+    private static final int LINES_AT_ONCE = 32;
     private static final long SECOND = 1_000_000_000L;
 
-    /** The tasks of one row. */
-    private static final class Line {
+    /** The tasks with the same limits. */
+    private static class Line {
         final Set<Integer> passed = new HashSet<>();
         final Deque<Integer> waiting = new ArrayDeque<>();
+
+        boolean isEmpty() {
+            return passed.isEmpty() && waiting.isEmpty();
+        }
+    }
+
+    /** The tasks of one call, or of the clients. Who waits here has not come to its line yet; who waits there takes no room here. */
+    private static final class Group extends Line {
+        int width = LINES_AT_ONCE;
+        boolean moved;
     }
 
     private final GraphView state;
     private final WorkerSessions sessions;
     private final LimitCircles circles;
     private final HeldBackTasks heldBack;
-    private final Map<Integer, Line> lines = new TreeMap<>();
+    private final Map<List<Limit>, Line> lines = new LinkedHashMap<>();
+    private final Map<Integer, Group> groups = new TreeMap<>();
     private final Set<Line> changed = new LinkedHashSet<>();
+    private final Set<Group> changedGroups = new LinkedHashSet<>();
     private int knownRows;
     private boolean used;
     private long lookedNanos;
@@ -73,15 +93,43 @@ public final class LimitGate implements Gate {
     /** What is dispatched again always passes: those that have passed may wait for it. */
     @Override
     public boolean lets(int task) {
-        Line line = lines.computeIfAbsent(state.graph().optionsRow(task), row -> new Line());
-        if (state.tasks().attempt(task) > 0
-                || line.passed.contains(task)
-                || (line.waiting.isEmpty() && line.passed.size() < room())) {
-            line.passed.add(task);
+        Group group = group(task);
+        if (state.tasks().attempt(task) > 0 || group.passed.contains(task)) {
+            pass(task);
             return true;
+        }
+        if (group.waiting.isEmpty() && hasRoom(group)) {
+            return passesLine(task);
+        }
+        group.waiting.add(task);
+        return false;
+    }
+
+    private boolean passesLine(int task) {
+        Line line = line(task);
+        if (line.waiting.isEmpty() && line.passed.size() < room()) {
+            return pass(task);
         }
         line.waiting.add(task);
         return false;
+    }
+
+    /** False if it has passed before. */
+    private boolean pass(int task) {
+        group(task).passed.add(task);
+        return line(task).passed.add(task);
+    }
+
+    private Line line(int task) {
+        return lines.computeIfAbsent(state.graph().options(task).limits(), limits -> new Line());
+    }
+
+    private Group group(int task) {
+        return groups.computeIfAbsent(state.calls().of(task), call -> new Group());
+    }
+
+    private boolean hasRoom(Group group) {
+        return group.passed.size() < (long) group.width * room();
     }
 
     private int room() {
@@ -97,9 +145,13 @@ public final class LimitGate implements Gate {
     }
 
     private void mayHaveRoom(int task) {
-        Line line = lines.get(state.graph().optionsRow(task));
+        Line line = lines.get(state.graph().options(task).limits());
         if (line != null && line.passed.remove(task)) {
             changed.add(line);
+            Group group = group(task);
+            group.passed.remove(task);
+            group.moved = true;
+            changedGroups.add(group);
         }
     }
 
@@ -109,13 +161,24 @@ public final class LimitGate implements Gate {
         for (Line line : changed) {
             for (int room = room(); !line.waiting.isEmpty() && line.passed.size() < room; ) {
                 int task = line.waiting.remove();
-                if (!state.tasks().isFinal(task) && line.passed.add(task)) {
+                if (!state.tasks().isFinal(task) && pass(task)) {
                     opened.add(task);
                 }
             }
         }
         changed.clear();
+        changedGroups.forEach(group -> moveUp(group, opened));
+        changedGroups.clear();
         return opened.toArray();
+    }
+
+    private void moveUp(Group group, IntList opened) {
+        while (!group.waiting.isEmpty() && hasRoom(group)) {
+            int task = group.waiting.remove();
+            if (!state.tasks().isFinal(task) && passesLine(task)) {
+                opened.add(task);
+            }
+        }
     }
 
     /** To be called in each decision, before anything is dispatched. */
@@ -134,11 +197,19 @@ public final class LimitGate implements Gate {
 
     /** Nobody tells of tasks that were halted before their dispatch, of bodies that wait for known calls, or of new slots. */
     private void sweep() {
-        lines.values()
+        Stream.concat(lines.values().stream(), groups.values().stream())
                 .forEach(line -> line.passed.removeIf(task -> state.tasks().isFinal(task)
                         || sessions.all().stream().anyMatch(session -> session.waitsFor.containsKey(task))));
-        lines.values().removeIf(line -> line.passed.isEmpty() && line.waiting.isEmpty());
+        lines.values().removeIf(Line::isEmpty);
         changed.addAll(lines.values());
+        groups.values().removeIf(Line::isEmpty);
+        for (Group group : groups.values()) {
+            if (!group.moved && !hasRoom(group) && !group.waiting.isEmpty()) {
+                group.width++;
+            }
+            group.moved = false;
+        }
+        changedGroups.addAll(groups.values());
     }
 
     @Override
