@@ -93,6 +93,8 @@ final class BodyCalls {
     private void cancel(int call) {
         if (outcome(call).isEmpty()) {
             futures.cancel(state.answerOf(call));
+        } else if (state.failures().ofCall(call) != null) {
+            futures.cancelRest(call);
         }
     }
 

@@ -97,7 +97,10 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
     @SuppressWarnings("FutureReturnValueIgnored") // telling throws nothing
     public @Nullable Object answer(Call call, Duration limit) {
         requireNotUnwound();
-        if (!answers.containsKey(call.id())) {
+        if (limit.compareTo(Duration.ZERO) <= 0) {
+            // Also if it is answered: a failure leaves other tasks open.
+            worker.tell(row, new ToSupervisor.Withdrawn(message(call)));
+        } else if (!answers.containsKey(call.id())) {
             CompletableFuture<Call> due = new CompletableFuture<>();
             timer = due;
             due.completeOnTimeout(call, TimeUnit.NANOSECONDS.convert(limit), TimeUnit.NANOSECONDS)

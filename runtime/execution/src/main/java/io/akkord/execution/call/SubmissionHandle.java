@@ -57,6 +57,7 @@ final class SubmissionHandle<T> extends BodyHandle<T> {
 
     @Override
     public CompletionStage<GraphStatus> cancel(String reason) {
+        outcome = null; // A failure that is known has left other tasks open.
         outcome(Duration.ZERO);
         return status();
     }

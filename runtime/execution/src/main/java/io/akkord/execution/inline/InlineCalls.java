@@ -71,7 +71,9 @@ final class InlineCalls implements OwnGraph {
     public @Nullable Object answer(Call asked, Duration limit) {
         int call = enter(asked);
         long dueMillis = world.clock.millis() + TimeUnit.NANOSECONDS.toMillis(TimeUnit.NANOSECONDS.convert(limit));
-        if (!tasks.isAnswered(call) && (limit.compareTo(Duration.ZERO) <= 0 || !runsWithin(limit, call))) {
+        if (limit.compareTo(Duration.ZERO) <= 0) {
+            withdraw(call);
+        } else if (!tasks.isAnswered(call) && !runsWithin(limit, call)) {
             cancel(call);
         }
         cancelAt(dueMillis, call);
@@ -141,8 +143,21 @@ final class InlineCalls implements OwnGraph {
         }
     }
 
+    /** A call that has failed keeps that answer. */
+    private void withdraw(int call) {
+        if (!tasks.isAnswered(call)) {
+            cancel(call);
+        } else if (tasks.hasFailed(call)) {
+            cancelRest(call);
+        }
+    }
+
     private void cancel(int call) {
         tasks.cancelCall(call);
+        cancelRest(call);
+    }
+
+    private void cancelRest(int call) {
         IntStream.range(firstTasks.get(call), tasks.graph.taskCount())
                 .filter(task -> calls.of(task) == call && !tasks.hasEnded(task))
                 .forEach(runner::cancel);
@@ -154,7 +169,7 @@ final class InlineCalls implements OwnGraph {
             return;
         }
         unwound.remove(task);
-        calls.computedBy(task).filter(call -> !tasks.isAnswered(call)).forEach(this::cancel);
+        calls.computedBy(task).forEach(this::withdraw);
         int call = calls.of(task);
         if (call != CallTable.NONE && tasks.isAnswered(call)) {
             Optional.ofNullable(alarms.remove(call)).ifPresent(Runnable::run);

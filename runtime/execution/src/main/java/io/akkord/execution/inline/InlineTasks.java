@@ -213,9 +213,13 @@ final class InlineTasks {
                 call, new TaskCancelledException(CallFailure.CANCELLED.cause().message()));
     }
 
+    boolean hasFailed(int call) {
+        return failedCalls.containsKey(call);
+    }
+
     boolean isAnswered(int call) {
         int answer = growth.calls().answer(call);
-        return failedCalls.containsKey(call) || (answer != CallTable.NONE && ended.get(answer));
+        return hasFailed(call) || (answer != CallTable.NONE && ended.get(answer));
     }
 
     /** Gives the value of a call that {@link #isAnswered}, or throws its failure. */

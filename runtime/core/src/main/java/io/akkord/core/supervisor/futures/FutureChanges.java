@@ -41,9 +41,28 @@ public final class FutureChanges {
     /** The same, by its vertex. */
     public void cancel(int vertex) {
         if (mayBeCancelled(vertex)) {
-            recorder.record(new GraphEvent.TaskCancelled(vertex, Skipping.with(state, vertex)));
-            reports.dropHalted();
+            cancel(vertex, Skipping.with(state, vertex));
         }
+    }
+
+    private void cancel(int vertex, int[] skipped) {
+        recorder.record(new GraphEvent.TaskCancelled(vertex, skipped));
+        reports.dropHalted();
+    }
+
+    /** Cancels what is open of a call that has failed. The fact names another task than its answer, which stays that failure. */
+    public void cancelRest(int call) {
+        if (state.isEnded()) {
+            return;
+        }
+        int[] rest = Skipping.restOf(state, call);
+        Arrays.stream(rest)
+                .filter(each -> each >= 0
+                        && each != state.answerOf(call)
+                        && state.calls().of(each) == call)
+                .findFirst()
+                .ifPresent(named -> cancel(
+                        named, Arrays.stream(rest).filter(each -> each != named).toArray()));
     }
 
     private boolean mayBeCancelled(int vertex) {

@@ -1,6 +1,7 @@
 package io.akkord.core.supervisor.futures;
 
 import io.akkord.core.collection.IntList;
+import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.supervisor.state.GraphView;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -19,6 +20,9 @@ final class Skipping {
     private final IntList found = new IntList();
     private final Map<Integer, Integer> readsLeft = new HashMap<>();
 
+    /** Tasks of calls that a failure has ended: they count as readers no more, but their other inputs go on. */
+    private final IntList halted = new IntList();
+
     private Skipping(GraphView state) {
         this.state = state;
         this.readers = new Readers(state);
@@ -34,18 +38,43 @@ final class Skipping {
         for (int next = 0; next < found.size(); next++) {
             readers.of(found.get(next)).forEach(this::add);
         }
-        for (int next = 0; next < found.size(); next++) {
-            state.inputs(found.get(next)).forEach(this::readLess);
-            state.calls().computedBy(found.get(next)).map(state::answerOf).forEach(this::add);
-        }
+        addUnread();
         return Arrays.stream(found.toArray()).skip(1).sorted().toArray();
     }
 
-    private void readLess(int input) {
-        int left = readsLeft.computeIfAbsent(input, readers::openReads) - 1;
+    /** The vertices that are open although their call has failed. */
+    static int[] restOf(GraphView state, int call) {
+        Skipping rest = new Skipping(state);
+        rest.abandon(state.answerOf(call));
+        rest.addUnread();
+        return Arrays.stream(rest.found.toArray()).sorted().toArray();
+    }
+
+    private void addUnread() {
+        int next = 0;
+        while (next < found.size() || !halted.isEmpty()) {
+            if (halted.isEmpty()) {
+                int vertex = found.get(next++);
+                state.inputs(vertex).forEach(input -> readLess(input, 1));
+                state.calls().computedBy(vertex).map(state::answerOf).forEach(this::abandon);
+            } else {
+                state.inputs(halted.removeLast()).forEach(input -> readLess(input, 0));
+            }
+        }
+    }
+
+    private void readLess(int input, int reads) {
+        int left = readsLeft.computeIfAbsent(input, readers::openReads) - reads;
         readsLeft.put(input, left);
         if (left == 0 && !readers.isRequested(input)) {
-            add(input);
+            abandon(input);
+        }
+    }
+
+    private void abandon(int vertex) {
+        add(vertex);
+        if (vertex >= 0 && state.halt(vertex) != 0 && state.calls().of(vertex) != CallTable.NONE && seen.add(vertex)) {
+            halted.add(vertex);
         }
     }
 
