@@ -3,10 +3,12 @@ package io.akkord.samples.drill;
 import io.akkord.Akkord;
 import io.akkord.api.Graph;
 import io.akkord.api.Session;
+import io.akkord.api.Task;
 import io.akkord.samples.search.Evaluation;
 import io.akkord.samples.search.Halving;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 /**
  * Candidates that are as good as a seed draws, and seem better or worse the less is spent on them.
@@ -37,7 +39,7 @@ public record RandomTrial(int candidates, Trace trace) implements Evaluation, Dr
 
     @Override
     public Graph graph() {
-        return Graph.of(Halving.best(this, candidates));
+        return Graph.of(search());
     }
 
     /** Half as many in each round. */
@@ -50,7 +52,11 @@ public record RandomTrial(int candidates, Trace trace) implements Evaluation, Dr
     public int wrong(Map<String, Object> outputs) {
         RandomTrial untraced = new RandomTrial(candidates, new Trace(trace.seed(), 0, ""));
         try (Session inline = Akkord.inline()) {
-            return inline.compute(Halving.best(untraced, candidates)).equals(outputs.get("result")) ? 0 : 1;
+            return inline.compute(untraced.search()).equals(outputs.get("result")) ? 0 : 1;
         }
+    }
+
+    private Task<Integer> search() {
+        return Halving.among(this, IntStream.range(0, candidates).boxed().toList(), 1);
     }
 }

@@ -30,7 +30,7 @@ public record RandomWeb(int pages, Trace trace) implements Web, DrillWork {
 
     @Override
     public Graph graph() {
-        return Graph.of(Crawler.crawl(this, 0));
+        return Graph.of(Crawler.crawl(this, Set.of(), Set.of(0)));
     }
 
     @Override

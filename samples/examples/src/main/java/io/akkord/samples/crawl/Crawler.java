@@ -1,58 +1,37 @@
 package io.akkord.samples.crawl;
 
 import io.akkord.api.Task;
-import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
-/** Reads every page that can be reached from one, each once: a task a page, and a task that returns those that are next. */
+/** Reads every page that can be reached, each once: a task a page, and a task that returns those that are next. */
 public final class Crawler {
-
-    /** Pages whose tasks are returned together. */
-    private static final int TOGETHER = 1000;
 
     private Crawler() {}
 
-    /** All pages that can be reached from one. */
-    public static Task<Set<Integer>> crawl(Web web, int first) {
-        return follow(web, Set.of(first), List.of(first));
-    }
-
-    /** The pages that are known, and those that the new ones among them lead to. */
-    public static Task<Set<Integer>> follow(Web web, Set<Integer> known, List<Integer> fresh) {
-        Task<Set<Integer>> before = Task.literal(known);
-        if (fresh.isEmpty()) {
-            return before;
+    /** The pages that were read, those that were found, and all that these lead to. */
+    public static Task<Set<Integer>> crawl(Web web, Set<Integer> read, Set<Integer> found) {
+        if (read.containsAll(found)) {
+            return Task.literal(read);
         }
-        List<Task<List<List<Integer>>>> parts = new ArrayList<>();
-        for (int from = 0; from < fresh.size(); from += TOGETHER) {
-            List<Integer> part = List.copyOf(fresh.subList(from, Math.min(from + TOGETHER, fresh.size())));
-            parts.add(Task.flatMap(Crawler::read, Task.literal(web), Task.literal(part)));
-        }
-        Task<List<Integer>> found = Task.combine(Crawler::fresh, before, Task.gather(parts));
-        return Task.flatMap(Crawler::follow, Task.literal(web), Task.combine(Crawler::join, before, found), found);
+        var fresh = found.stream().filter(page -> !read.contains(page));
+        var links = fresh.collect(Collectors.groupingBy(page -> page / 1000)).values().stream()
+                .map(pages -> Task.flatMap(Crawler::links, Task.literal(web), Task.literal(pages)));
+        Task<Set<Integer>> next = Task.gather(links.toList()).map(Crawler::union);
+        Task<Set<Integer>> known = Task.call((a, b) -> union(List.of(a, b)), read, found);
+        return Task.flatMap(Crawler::crawl, Task.literal(web), known, next);
     }
 
-    /** The links of some pages. */
-    public static Task<List<List<Integer>>> read(Web web, List<Integer> pages) {
-        return Task.gather(pages.stream()
-                .map(page -> Task.call(Web::links, web, page).withKey("page-" + page))
-                .toList());
+    /** Of a thousand pages at most, as a task cannot return any number of tasks. */
+    public static Task<Set<Integer>> links(Web web, List<Integer> pages) {
+        var each = pages.stream().map(page -> Task.call(Web::links, web, page).withKey("page-" + page));
+        return Task.gather(each.toList()).map(Crawler::union);
     }
 
-    /** Pages behind the links that are not known yet. */
-    public static List<Integer> fresh(Set<Integer> known, List<List<List<Integer>>> links) {
-        Set<Integer> fresh = new TreeSet<>();
-        links.forEach(part -> part.forEach(fresh::addAll));
-        fresh.removeAll(known);
-        return List.copyOf(fresh);
-    }
-
-    /** All pages of both. */
-    public static Set<Integer> join(Set<Integer> known, List<Integer> fresh) {
-        Set<Integer> all = new TreeSet<>(known);
-        all.addAll(fresh);
-        return all;
+    public static Set<Integer> union(List<? extends Collection<Integer>> some) {
+        return some.stream().flatMap(Collection::stream).collect(Collectors.toCollection(TreeSet::new));
     }
 }

@@ -13,11 +13,6 @@ public final class Halving {
 
     private Halving() {}
 
-    /** The best of the candidates from 0 up. */
-    public static Task<Integer> best(Evaluation trial, int candidates) {
-        return among(trial, IntStream.range(0, candidates).boxed().toList(), 1);
-    }
-
     /** The best of some, tried with this effort first. */
     public static Task<Integer> among(Evaluation trial, List<Integer> candidates, int effort) {
         if (candidates.size() == 1) {

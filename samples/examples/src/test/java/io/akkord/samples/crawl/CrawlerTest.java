@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.akkord.Akkord;
 import io.akkord.api.Session;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -25,7 +26,7 @@ class CrawlerTest {
     @Test
     void everyPageThatCanBeReachedIsReadOnce() {
         try (Session inline = Akkord.inline()) {
-            assertThat(inline.compute(Crawler.crawl(new Tree(3_000), 1)))
+            assertThat(inline.compute(Crawler.crawl(new Tree(3_000), Set.of(), Set.of(1))))
                     .containsExactlyElementsOf(
                             IntStream.rangeClosed(1, 3_000).boxed().toList());
         }

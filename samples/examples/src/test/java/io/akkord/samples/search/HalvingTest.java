@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.akkord.Akkord;
 import io.akkord.api.Session;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class HalvingTest {
@@ -22,8 +23,10 @@ class HalvingTest {
     @Test
     void theBestCandidateIsFoundAlthoughMostAreGivenUpEarly() {
         try (Session inline = Akkord.inline()) {
-            assertThat(inline.compute(Halving.best(new Hill(), 200))).isEqualTo(70);
-            assertThat(inline.compute(Halving.best(new Hill(), 1))).isZero();
+            assertThat(inline.compute(Halving.among(
+                            new Hill(), IntStream.range(0, 200).boxed().toList(), 1)))
+                    .isEqualTo(70);
+            assertThat(inline.compute(Halving.among(new Hill(), List.of(0), 1))).isZero();
         }
     }
 
