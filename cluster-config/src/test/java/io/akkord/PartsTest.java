@@ -122,9 +122,9 @@ class PartsTest extends InEverySession {
     void whoReadsAPartThatIsNotThereFails(Session session) {
         for (int length : LENGTHS) {
             assertThatThrownBy(() -> session.compute(
-                            Task.part(later(length), Integer.MAX_VALUE).map(String::strip)))
+                            Task.part(later(length), 1_000_000_000).map(String::strip)))
                     .isInstanceOf(TaskFailedException.class)
-                    .hasMessageContainingAll("String.strip", "no part 2147483647 in a result of 3 parts");
+                    .hasMessageContainingAll("String.strip", "no part 1000000000 in a result of 3 parts");
         }
     }
 

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class InlineCalls implements OwnGraph {
 
     /** Calls within calls share one stack. */
-    private static final int DEEPEST = 200;
+    private static final int DEEPEST = 100;
 
     private final GraphId id;
     private final InlineGraphs world;
