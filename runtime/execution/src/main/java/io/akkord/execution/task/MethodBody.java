@@ -1,7 +1,6 @@
 package io.akkord.execution.task;
 
 import io.akkord.api.Parts;
-import io.akkord.execution.value.Aliases;
 import io.akkord.execution.value.ValueCodec;
 import java.util.Arrays;
 import java.util.function.Supplier;

@@ -1,4 +1,4 @@
-package io.akkord.execution.value;
+package io.akkord.execution.task;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import io.akkord.api.OperationRefusedException;
@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds a changeable object that stands in two places of one value: whoever reads the value would get two. */
-public final class Aliases {
+final class Aliases {
 
     /**
      * @param isChangeable whether objects of the class can be changed themselves, whatever they hold
@@ -55,7 +55,7 @@ public final class Aliases {
      *
      * @throws OperationRefusedException with both places, if there is such an object
      */
-    public static void refuse(@Nullable Object value) throws IllegalAccessException {
+    static void refuse(@Nullable Object value) throws IllegalAccessException {
         new Aliases().visit(value, "the value itself");
     }
 
