@@ -378,6 +378,9 @@
               <include>**/*Spec.*</include>
             </includes>
             <argLine>@{argLine} -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xmx768m --enable-native-access=ALL-UNNAMED</argLine>
+            <systemPropertyVariables>
+              <testkit.archives>${project.build.directory}</testkit.archives>
+            </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           </configuration>

@@ -52,9 +52,12 @@ public final class NodeProcess implements AutoCloseable {
      */
     static NodeProcess start(String name, Path log, JvmFlags flags, List<String> prefix, List<String> arguments) {
         List<String> command = new ArrayList<>(prefix);
-        command.add(Path.of(System.getProperty("java.home", ""), "bin", "java").toString());
+        String java =
+                Path.of(System.getProperty("java.home", ""), "bin", "java").toString();
+        command.add(java);
         command.addAll(flags.complete());
-        command.addAll(List.of("-cp", System.getProperty("java.class.path", ""), Main.class.getName(), "node"));
+        command.addAll(ClassArchive.OF_THIS_JVM.options());
+        command.addAll(List.of(Main.class.getName(), "node"));
         command.addAll(arguments);
         command.addAll(
                 List.of("--exit-with", Long.toString(ProcessHandle.current().pid())));
@@ -66,7 +69,9 @@ public final class NodeProcess implements AutoCloseable {
             Process process = builder.start();
             Children.add(process);
             process.getOutputStream().close();
-            return new NodeProcess(name, process, log, ReadyLine.of(process, log));
+            NodeProcess node = new NodeProcess(name, process, log, ReadyLine.of(process, log));
+            ClassArchive.OF_THIS_JVM.started(node, java);
+            return node;
         } catch (IOException e) {
             throw new UncheckedIOException("the node " + name + " could not be started: " + e.getMessage(), e);
         }
