@@ -136,6 +136,17 @@ class WaitDecisionsTest {
     }
 
     @Test
+    void aCheckpointedResultWithAKeyOutlastsCompactionsForOtherGraphsToRead() {
+        Task<Long> kept = Task.call(() -> 1L).withKey("kept").checkpointed();
+        submit(true, List.of(kept.map(value -> value)));
+        bench.complete("a", Completions.INLINE, 0, 1);
+        bench.scheduler.compaction().record(Map.of(), 0);
+        bench.decide();
+
+        assertThat(bench.scheduler.compaction().wanted()).contains(0);
+    }
+
+    @Test
     void eachLifeAsksForAResultUntilOneHasTakenIt() {
         submit(false, List.of(Task.of(new GraphId("other"), "model")));
         bench.crash();
