@@ -1,5 +1,7 @@
 package io.akkord.core.collection;
 
+import java.util.function.Predicate;
+
 import java.util.Arrays;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -123,15 +125,21 @@ public final class IntMap<V> {
 
     /** The keys, ascending. */
     public int[] sortedKeys() {
-        int[] all = new int[size];
-        int n = 0;
-        for (int key : keys) {
-            if (key != FREE) {
-                all[n++] = key;
+        return sortedKeys(any -> true);
+    }
+
+    /** The keys of some values, ascending; only these are sorted. */
+    @SuppressWarnings("unchecked")
+    public int[] sortedKeys(Predicate<V> wanted) {
+        IntList found = new IntList();
+        for (int at = 0; at < keys.length; at++) {
+            if (keys[at] != FREE && wanted.test((V) values[at])) {
+                found.add(keys[at]);
             }
         }
-        Arrays.sort(all);
-        return all;
+        int[] sorted = found.toArray();
+        Arrays.sort(sorted);
+        return sorted;
     }
 
     public void clear() {

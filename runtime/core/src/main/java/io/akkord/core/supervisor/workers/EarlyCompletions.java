@@ -47,12 +47,8 @@ final class EarlyCompletions {
     /** Takes out what fits, in ascending order of tasks. */
     List<Completion> removeIf(Predicate<Completion> unwanted) {
         List<Completion> removed = new ArrayList<>();
-        for (int task : byTask.sortedKeys()) {
-            Completion completion = Objects.requireNonNull(byTask.get(task));
-            if (unwanted.test(completion)) {
-                byTask.remove(task);
-                removed.add(completion);
-            }
+        for (int task : byTask.sortedKeys(unwanted)) {
+            removed.add(Objects.requireNonNull(byTask.remove(task)));
         }
         return removed;
     }

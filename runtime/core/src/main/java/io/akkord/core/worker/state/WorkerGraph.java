@@ -116,11 +116,8 @@ public final class WorkerGraph {
     /** The tasks of which something certain is known, in ascending order; takes as long as there are tasks. */
     public List<LocalTask> all(Predicate<LocalTask> wanted) {
         List<LocalTask> found = new ArrayList<>();
-        for (int task : tasks.sortedKeys()) {
-            LocalTask local = Objects.requireNonNull(tasks.get(task));
-            if (wanted.test(local)) {
-                found.add(local);
-            }
+        for (int task : tasks.sortedKeys(wanted)) {
+            found.add(Objects.requireNonNull(tasks.get(task)));
         }
         return found;
     }
