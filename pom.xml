@@ -64,6 +64,10 @@
     <opencv.version>4.13.0-1.5.13</opencv.version>
     <openblas.version>0.3.31-1.5.13</openblas.version>
     <javacpp.version>1.5.13</javacpp.version>
+    <calcite.version>1.42.0</calcite.version>
+    <duckdb.version>2.0.0.1</duckdb.version>
+    <tpch.version>1.2</tpch.version>
+    <guava.version>33.4.8-jre</guava.version>
     <aircompressor.version>2.0.3</aircompressor.version>
     <!-- Set by the profiles of platforms below. -->
     <native.platform>linux-x86_64</native.platform>
@@ -243,6 +247,26 @@
         <groupId>io.airlift</groupId>
         <artifactId>aircompressor</artifactId>
         <version>${aircompressor.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.calcite</groupId>
+        <artifactId>calcite-core</artifactId>
+        <version>${calcite.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.google.guava</groupId>
+        <artifactId>guava</artifactId>
+        <version>${guava.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.duckdb</groupId>
+        <artifactId>duckdb_jdbc</artifactId>
+        <version>${duckdb.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.trino.tpch</groupId>
+        <artifactId>tpch</artifactId>
+        <version>${tpch.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

@@ -77,6 +77,21 @@
       </dependency>
       <dependency>
         <groupId>io.akkord</groupId>
+        <artifactId>akkord-storage</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.akkord</groupId>
+        <artifactId>akkord-bag</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.akkord</groupId>
+        <artifactId>akkord-table</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.akkord</groupId>
         <artifactId>akkord-actors</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -19,8 +19,11 @@
     <module>core</module>
     <module>execution</module>
     <module>simulation</module>
+    <module>storage</module>
     <module>array</module>
     <module>image</module>
+    <module>bag</module>
+    <module>table</module>
   </modules>
 
   <profiles>

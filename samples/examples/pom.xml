@@ -34,6 +34,18 @@
     </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
+      <artifactId>akkord-bag</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-table</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.trino.tpch</groupId>
+      <artifactId>tpch</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
       <artifactId>akkord-logging</artifactId>
       <scope>test</scope>
     </dependency>

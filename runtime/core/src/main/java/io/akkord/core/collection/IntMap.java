@@ -1,9 +1,8 @@
 package io.akkord.core.collection;
 
-import java.util.function.Predicate;
-
 import java.util.Arrays;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,0 +1,2 @@
+/** Bags: typed records in partitions. For programs, from any thread. */
+package io.akkord.bag;

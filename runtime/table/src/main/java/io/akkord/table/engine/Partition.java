@@ -1,0 +1,26 @@
+package io.akkord.table.engine;
+
+import io.akkord.table.schema.Column;
+import io.akkord.table.schema.TableException;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** A piece of a table that one task reads: a record, as it travels. It gives the same rows in the same order each time, or fails. */
+public interface Partition {
+    /**
+     * A query that gives the rows for as long as the workspace is open; it may run several times, or only in part.
+     *
+     * @param columns of the table: the query has their types in their order, by whichever names
+     * @param needed numbers of the columns that will be looked at; the others may be null
+     */
+    String open(Workspace workspace, List<Column> columns, Set<Integer> needed) throws SQLException, IOException;
+
+    /** After a statement that read this partition, among others, has failed: what is wrong with it, if anything. */
+    default Optional<TableException> diagnose(Workspace workspace, List<Column> columns, SQLException failure)
+            throws SQLException, IOException {
+        return Optional.empty();
+    }
+}

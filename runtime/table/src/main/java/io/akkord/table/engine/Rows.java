@@ -1,0 +1,61 @@
+package io.akkord.table.engine;
+
+import io.akkord.api.Blob;
+import io.akkord.table.schema.Column;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+
+/** Rows between two tasks, as a Parquet file with the columns {@code c0}, {@code c1} and so on. */
+public record Rows(Blob parquet, long count) implements Partition {
+    /** Encodings of the second version make whole numbers smaller than Snappy does, in less time than none. */
+    private static final String FORMAT =
+            "(FORMAT parquet, COMPRESSION uncompressed, PARQUET_VERSION v2, DICTIONARY_SIZE_LIMIT 2000, WRITE_BLOOM_FILTER false)";
+
+    /** Keeps the rows of each task. */
+    public record Keep() implements Sink<Partition> {
+        @Override
+        public Partition take(Workspace workspace, String select, List<Column> columns, int partition)
+                throws SQLException, IOException {
+            return of(workspace, select, columns);
+        }
+    }
+
+    /** Runs a query whose first columns are these. */
+    public static Rows of(Workspace workspace, String select, List<Column> columns) throws SQLException, IOException {
+        Path file = workspace.newFile(".parquet");
+        String stored = Sql.list(
+                columns.size(),
+                i -> Sql.cast("#" + (i + 1), StoredTypes.of(columns.get(i).type())) + " AS c" + i);
+        long count = workspace.execute(
+                "COPY (SELECT " + stored + " FROM (" + select + ")) TO " + Sql.text(file) + " " + FORMAT);
+        return new Rows(Blob.take(file), count);
+    }
+
+    @Override
+    public String open(Workspace workspace, List<Column> columns, Set<Integer> needed) throws IOException {
+        return open(List.of(this), workspace, columns);
+    }
+
+    /** One query for many, in their order. */
+    public static String open(List<Rows> all, Workspace workspace, List<Column> columns) throws IOException {
+        List<Path> files = new ArrayList<>();
+        for (Rows rows : all) {
+            if (rows.count > 0) {
+                Path file = workspace.newFile(".parquet");
+                rows.parquet.copyTo(file);
+                files.add(file);
+            }
+        }
+        return files.isEmpty()
+                ? Sql.empty(columns)
+                : "SELECT "
+                        + Sql.list(
+                                columns.size(),
+                                i -> Sql.cast("c" + i, columns.get(i).type()) + " AS c" + i) + " FROM read_parquet(["
+                        + Sql.list(files, Sql::text) + "], hive_partitioning = false)";
+    }
+}

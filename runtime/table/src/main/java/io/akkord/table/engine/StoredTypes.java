@@ -1,0 +1,22 @@
+package io.akkord.table.engine;
+
+import java.util.regex.Pattern;
+
+/** The types in which values pass through Parquet unchanged; a cast leads there and back. */
+final class StoredTypes {
+    private static final String NAME = "\"(?:[^\"]|\"\")*+\"";
+    private static final String ENDS_TYPE = "(?=[,)\\[]|$)";
+
+    /** Parquet would round them, or has nothing for them. Quoted names are matched to be passed over. */
+    private static final Pattern AS_TEXT = Pattern.compile(NAME
+            + "|\\b(ENUM\\((?:'[^']*+'|[, ])*+\\)|U?HUGEINT|BIGNUM|INTERVAL|BIT|TIME WITH TIME ZONE|TIME_NS|TIMESTAMPTZ_NS|TIMESTAMP_M?S)"
+            + ENDS_TYPE);
+
+    private StoredTypes() {}
+
+    static String of(String type) {
+        return type.equals("HUGEINT")
+                ? "DECIMAL(38,0)"
+                : AS_TEXT.matcher(type).replaceAll(found -> found.group(1) == null ? "$0" : "VARCHAR");
+    }
+}

@@ -1,0 +1,28 @@
+package io.akkord.table.query;
+
+import io.akkord.api.Task;
+import io.akkord.table.engine.Binding;
+import io.akkord.table.engine.Partition;
+import io.akkord.table.source.Source;
+import io.akkord.table.source.TableFacts;
+import java.util.List;
+import java.util.Map;
+
+/** How the rows of a table come about. Rows keep their order through filters, derived columns, limits and unions. */
+public sealed interface Relation {
+    /** The rows of a source, as it is when a query is planned. */
+    record Scan(Source source) implements Relation {}
+
+    /** @param partitions at least one; they run with the query, not for its plan */
+    record Computed(TableFacts facts, List<Task<Partition>> partitions) implements Relation {}
+
+    /**
+     * One query in DuckDB's dialect.
+     *
+     * @param tables by the names that they have in this text
+     */
+    record Select(String sql, Map<String, Relation> tables, List<Binding> bindings) implements Relation {}
+
+    /** A query that sees one partition at a time, as the table {@code input}, and its number as {@code getvariable('partition')}. */
+    record EachPartition(String sql, Relation input) implements Relation {}
+}
