@@ -24,14 +24,21 @@ class CollectionsTest {
     private static final String API = "io.akkord.api..";
     private static final String ARRAY = "io.akkord.array..";
     private static final String IMAGE = "io.akkord.image..";
+    private static final String STORAGE = "io.akkord.storage..";
+    private static final String BAG = "io.akkord.bag..";
+    private static final String TABLE = "io.akkord.table..";
 
     private static final Map<String, String[]> ARROWS = Map.of(
-            ARRAY, new String[] {API, ARRAY},
-            IMAGE, new String[] {API, ARRAY, IMAGE});
+            STORAGE, new String[] {API, STORAGE},
+            ARRAY, new String[] {API, STORAGE, ARRAY},
+            IMAGE, new String[] {API, STORAGE, ARRAY, IMAGE},
+            BAG, new String[] {API, STORAGE, BAG},
+            TABLE, new String[] {API, STORAGE, ARRAY, BAG, TABLE});
 
     private static final JavaClasses COLLECTIONS = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages("io.akkord.array", "io.akkord.image");
+            .importPackages(
+                    "io.akkord.storage", "io.akkord.array", "io.akkord.image", "io.akkord.bag", "io.akkord.table");
 
     @Test
     void enoughClassesWereImported() {

@@ -5,6 +5,7 @@ import io.akkord.execution.naming.StableNames;
 import java.lang.reflect.Modifier;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -21,7 +22,7 @@ import java.util.Set;
  * </ul>
  *
  * <p>Public methods of the JDK's numbers, of {@code Math} and of {@code String} are always allowed, such as {@code
- * Integer::sum}.
+ * Integer::sum}. {@code io.akkord.table.**} includes bags, and {@code io.akkord.bag.**} the storage that they read from.
  *
  * <p>The first two also allow the bodies of lambdas in these classes, and records, enums and other values of them.
  */
@@ -29,6 +30,10 @@ public final class AllowList {
 
     private static final AllowList EVERYTHING = new AllowList(List.of(), true);
     private static final int SYNTHETIC = 0x1000;
+
+    /** The library that another one is of no use without. */
+    private static final Map<String, String> BUILT_ON =
+            Map.of("io.akkord.table.**", "io.akkord.bag.**", "io.akkord.bag.**", "io.akkord.storage.**");
 
     private final boolean everything;
     private final Set<String> packages = new HashSet<>();
@@ -57,6 +62,9 @@ public final class AllowList {
     }
 
     private void add(String text) {
+        if (BUILT_ON.containsKey(text)) {
+            add(BUILT_ON.get(text));
+        }
         AllowEntry entry = AllowEntry.parse(text);
         switch (entry.form()) {
             case PACKAGE -> packages.add(entry.name());
