@@ -67,7 +67,7 @@ public final class GatewaySession implements ClusterSession {
     private final GatewayClient gateway;
     private final TransferClient transfer;
     private final ValueCodec codec;
-    private final ValueEncoder encoder;
+    private final OperationEncoder encoder;
     private volatile Supplier<ValueEncoder> encoders;
     private final ResultFetcher fetcher;
     private final Submitter submitter;

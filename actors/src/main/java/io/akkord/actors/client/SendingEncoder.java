@@ -8,6 +8,7 @@ import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.execution.code.ProgramOrigin;
 import io.akkord.execution.code.ShellCode;
+import io.akkord.execution.operation.OperationEncoder;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -29,8 +30,8 @@ final class SendingEncoder implements ValueEncoder {
     private final Set<ProgramCode.ClassVersion> classes = new LinkedHashSet<>();
 
     /** @param callers the user's classes that opened the session */
-    SendingEncoder(ValueEncoder encoder, CodeSender sender, List<Class<?>> callers) {
-        this.encoder = encoder;
+    SendingEncoder(OperationEncoder encoder, CodeSender sender, List<Class<?>> callers) {
+        this.encoder = encoder.within(this);
         this.sender = sender;
         this.callers = callers;
         this.shell = callers.stream()

@@ -48,7 +48,7 @@ public final class TableCodec {
         }
     }
 
-    static OperationSpec readOperation(PackedReader in) {
+    public static OperationSpec readOperation(PackedReader in) {
         int number = in.unsignedInt();
         int kind = number & ~WITH_PROGRAM;
         if (kind >= KINDS.length) {

@@ -32,8 +32,18 @@ public final class OperationEncoder implements ValueEncoder {
 
     /** @param program code that the cluster has already, and that goes with the graph */
     public OperationEncoder(ValueCodec codec, ProgramCode program) {
-        this.codec = codec;
+        this(codec, program, null);
+    }
+
+    private OperationEncoder(ValueCodec codec, ProgramCode program, @Nullable ValueEncoder outer) {
+        ValueEncoder names = outer == null ? this : outer;
+        this.codec = codec.naming(function -> LibraryCodec.nameOf(names.operation(function, Task.Kind.CALL)));
         this.program = program;
+    }
+
+    /** For an encoder that wraps this one, and is to see the functions inside of values too. */
+    public OperationEncoder within(ValueEncoder outer) {
+        return new OperationEncoder(codec, program, outer);
     }
 
     @Override

@@ -47,7 +47,7 @@ public final class OperationResolver {
     }
 
     private ResolvedOperation find(OperationSpec spec) {
-        MethodHandle handle = spec.methodName().isEmpty() ? functionObject(spec) : method(spec);
+        MethodHandle handle = bound(spec, false);
         verify(spec).ifPresent(difference -> {
             if (spec.lambda()) {
                 throw new OperationMissingException(
@@ -56,13 +56,28 @@ public final class OperationResolver {
             }
             log.warn("{}; the present code runs", difference);
         });
-        return ResolvedOperation.of(spec, handle, methods.isOwn(spec));
+        return ResolvedOperation.of(spec, handle, methods.isOwn(spec) ? new LibraryCodec(this, codec) : null);
     }
 
-    private MethodHandle method(OperationSpec spec) {
+    /** A function that came inside a value, for one task. It is in no operation table, so nobody can have accepted a change of it. */
+    MethodHandle resolvePortable(OperationSpec spec) {
+        MethodHandle handle = bound(spec, true);
+        verify(spec).ifPresent(difference -> {
+            throw new OperationMissingException(
+                    difference + ". Give the workers the jar that the program has, and submit it as another graph");
+        });
+        return ResolvedOperation.generic(handle);
+    }
+
+    /** @param forOneTask whether all calls may share what was captured */
+    private MethodHandle bound(OperationSpec spec, boolean forOneTask) {
+        return spec.methodName().isEmpty() ? functionObject(spec, forOneTask) : method(spec, forOneTask);
+    }
+
+    private MethodHandle method(OperationSpec spec, boolean forOneTask) {
         MethodHandle handle = methods.find(spec);
         try {
-            return Captured.bind(handle, codec, spec.captured(), methods.isOwn(spec));
+            return Captured.bind(handle, codec, spec.captured(), forOneTask || methods.isOwn(spec));
         } catch (IllegalArgumentException | ClassCastException e) {
             throw new OperationMissingException(
                     "operation " + spec.displayName() + ": its captured arguments do not fit " + handle.type()
@@ -71,7 +86,7 @@ public final class OperationResolver {
         }
     }
 
-    private MethodHandle functionObject(OperationSpec spec) {
+    private MethodHandle functionObject(OperationSpec spec, boolean forOneTask) {
         allowed.requireValue(spec.className());
         methods.classOf(spec);
         OperationShape shape = shape(spec);
@@ -80,7 +95,7 @@ public final class OperationResolver {
             throw new OperationMissingException("operation " + spec.displayName() + ": the encoded function is not a "
                     + spec.className() + " that implements " + shape + "; use the same jar on all nodes");
         }
-        return Captured.bindOne(shape.handle(), codec, function, methods.isOwn(spec));
+        return Captured.bindOne(shape.handle(), codec, function, forOneTask || methods.isOwn(spec));
     }
 
     private static boolean isOfClass(Object function, String className) {

@@ -18,19 +18,23 @@ public final class ResolvedOperation {
     private final OperationSpec spec;
     private final MethodHandle invoker;
     private final int arity;
-    private final boolean isOwn;
+    private final @Nullable LibraryCodec library;
 
-    private ResolvedOperation(OperationSpec spec, MethodHandle bound, boolean isOwn) {
+    private ResolvedOperation(OperationSpec spec, MethodHandle bound, @Nullable LibraryCodec library) {
         this.spec = spec;
         this.arity = bound.type().parameterCount();
-        this.isOwn = isOwn;
-        this.invoker =
-                fitting(bound).asType(MethodType.genericMethodType(arity)).asSpreader(Object[].class, arity);
+        this.library = library;
+        this.invoker = generic(bound).asSpreader(Object[].class, arity);
     }
 
-    /** Wraps the function whose parameters are what is left after the captured arguments. */
-    static ResolvedOperation of(OperationSpec spec, MethodHandle bound, boolean isOwn) {
-        return new ResolvedOperation(spec, bound, isOwn);
+    /** Wraps the function whose parameters are what is left after the captured arguments; a user's has no library codec. */
+    static ResolvedOperation of(OperationSpec spec, MethodHandle bound, @Nullable LibraryCodec library) {
+        return new ResolvedOperation(spec, bound, library);
+    }
+
+    /** The function as one that takes and returns objects. */
+    static MethodHandle generic(MethodHandle bound) {
+        return fitting(bound).asType(bound.type().generic());
     }
 
     private static MethodHandle fit() {
@@ -61,7 +65,7 @@ public final class ResolvedOperation {
 
     /** Whether it belongs to Akkord's libraries, whose operations change nothing that they were given or have returned. */
     public boolean isOwn() {
-        return isOwn;
+        return library != null;
     }
 
     /** Number of arguments that {@link #invoke} takes. */
@@ -76,7 +80,7 @@ public final class ResolvedOperation {
      * @throws Throwable what the function throws, as it is; a ClassCastException if an argument does not fit
      */
     public @Nullable Object invoke(@Nullable Object[] arguments) throws Throwable {
-        return (Object) invoker.invokeExact(arguments);
+        return library == null ? (Object) invoker.invokeExact(arguments) : library.invoke(invoker, arguments);
     }
 
     @Override

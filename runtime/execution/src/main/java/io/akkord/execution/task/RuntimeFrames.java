@@ -7,6 +7,8 @@ final class RuntimeFrames {
 
     private static final String ENTRY = ResolvedOperation.class.getName();
 
+    private static final String LIBRARY_ENTRY = ResolvedOperation.class.getPackageName() + ".LibraryCodec";
+
     private RuntimeFrames() {}
 
     /** How many frames from the top are above the runtime's call of the user's function; all if it is not among them. */
@@ -16,9 +18,13 @@ final class RuntimeFrames {
             entry--;
         }
         int end = entry;
-        while (end > 0 && frames[end - 1].getClassName().startsWith("java.lang.invoke.")) {
+        while (end > 0 && onlyCalls(frames[end - 1].getClassName())) {
             end--;
         }
         return end <= 0 ? frames.length : end;
+    }
+
+    private static boolean onlyCalls(String className) {
+        return className.startsWith("java.lang.invoke.") || className.equals(LIBRARY_ENTRY);
     }
 }

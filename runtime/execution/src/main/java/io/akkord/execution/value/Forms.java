@@ -1,5 +1,6 @@
 package io.akkord.execution.value;
 
+import io.akkord.api.Portable;
 import io.akkord.execution.value.bean.RefusedClasses;
 import io.akkord.execution.value.type.Unencodable;
 import java.time.ZoneId;
@@ -81,6 +82,7 @@ final class Forms {
         TABLE.add(Tags.BEAN, BeanForm::read);
         TABLE.add(Tags.FIELDS, FieldForm::read);
         TABLE.add(Tags.SINGLETON, SingletonForm::read);
+        TABLE.add(Tags.PORTABLE, Portable.class, ValueWriter::function, in -> Portable.named(in.bytes()));
     }
 
     private static final ClassValue<Form> FORMS = new ClassValue<>() {

@@ -100,6 +100,8 @@ final class Tags {
     /** One of the orders that the JDK has one object for each. */
     static final int ORDER = 118;
 
+    static final int PORTABLE = 120;
+
     /** Tags are below this. */
     static final int COUNT = 128;
 

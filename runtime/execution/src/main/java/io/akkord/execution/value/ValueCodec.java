@@ -1,5 +1,6 @@
 package io.akkord.execution.value;
 
+import io.akkord.api.Operation;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.allow.NotAllowedException;
@@ -11,6 +12,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -48,12 +50,24 @@ public final class ValueCodec {
     /** For what was encoded by this process, of classes that it has already. */
     private final ClassFinder present;
 
+    private final @Nullable Function<Operation, byte[]> naming;
+
     /**
      * A codec that makes objects only of the classes that the list allows, found by the loader. Encoding needs neither.
      */
     public ValueCodec(AllowList allowed, ClassLoader loader) {
-        this.classes = new ClassFinder(allowed, loader);
-        this.present = new ClassFinder(AllowList.everything(), loader);
+        this(new ClassFinder(allowed, loader), new ClassFinder(AllowList.everything(), loader), null);
+    }
+
+    private ValueCodec(ClassFinder classes, ClassFinder present, @Nullable Function<Operation, byte[]> naming) {
+        this.classes = classes;
+        this.present = present;
+        this.naming = naming;
+    }
+
+    /** A codec whose {@code encode} also takes a {@link io.akkord.api.Portable} that has not travelled yet. */
+    public ValueCodec naming(Function<Operation, byte[]> functions) {
+        return new ValueCodec(classes, present, functions);
     }
 
     /**
@@ -77,6 +91,7 @@ public final class ValueCodec {
     /** As {@link #encode(Object, String)}; the path is asked for only if there is a message. */
     public byte[] encode(@Nullable Object value, Supplier<String> path) {
         ValueWriter out = ValueWriter.keeping(Integer.MAX_VALUE);
+        out.nameFunctionsBy(naming);
         try {
             write(out, value, path);
         } catch (ValueWriter.TooLarge e) {

@@ -1,11 +1,14 @@
 package io.akkord.execution.value;
 
+import io.akkord.api.Operation;
+import io.akkord.api.Portable;
 import io.akkord.execution.value.type.Unencodable;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +51,7 @@ final class ValueWriter {
     private int size;
     private int depth;
     private @Nullable List<Class<?>> types;
+    private @Nullable Function<Operation, byte[]> naming;
 
     private ValueWriter(int capacity, int limit, @Nullable Drain drain) {
         this.bytes = new byte[capacity];
@@ -238,6 +242,22 @@ final class ValueWriter {
         }
         size += length + 1;
         return true;
+    }
+
+    void nameFunctionsBy(@Nullable Function<Operation, byte[]> names) {
+        naming = names;
+    }
+
+    void function(Portable<?> function) {
+        byte[] name = function.name(unnamed -> {
+            if (naming == null) {
+                throw new Unencodable(
+                        "a function becomes a value only where a graph is submitted; give it as a literal");
+            }
+            return naming.apply(unnamed);
+        });
+        unsigned(name.length);
+        raw(name);
     }
 
     /** A class: its name and shape the first time, afterwards its place among the first 64 classes of the value. */

@@ -1,0 +1,59 @@
+package io.akkord.execution.operation;
+
+import io.akkord.api.Operation;
+import io.akkord.api.TaskCodec;
+import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.TableCodec;
+import io.akkord.core.packed.PackedReader;
+import io.akkord.core.packed.PackedWriter;
+import io.akkord.execution.value.ValueCodec;
+import java.lang.invoke.MethodHandle;
+import org.jspecify.annotations.Nullable;
+
+/** What the operations of Akkord's libraries get of a graph's code. */
+final class LibraryCodec extends TaskCodec {
+    private final OperationResolver resolver;
+    private final ValueCodec codec;
+
+    LibraryCodec(OperationResolver resolver, ValueCodec codec) {
+        this.resolver = resolver;
+        this.codec = codec;
+    }
+
+    static byte[] nameOf(OperationSpec function) {
+        PackedWriter out = new PackedWriter();
+        TableCodec.write(out, function);
+        return out.toBytes();
+    }
+
+    /** Calls an operation with this as the current codec. */
+    @Nullable
+    Object invoke(MethodHandle operation, @Nullable Object[] arguments) throws Throwable {
+        TaskCodec before = bind(this);
+        try {
+            return (Object) operation.invokeExact(arguments);
+        } finally {
+            bind(before);
+        }
+    }
+
+    @Override
+    public byte[] encode(@Nullable Object value) {
+        return codec.encode(value);
+    }
+
+    @Override
+    public @Nullable Object decode(byte[] bytes) {
+        return codec.decode(bytes);
+    }
+
+    @Override
+    public @Nullable Object copy(@Nullable Object value) {
+        return codec.copy(value);
+    }
+
+    @Override
+    protected Operation function(byte[] name) {
+        return HandleFunctions.of(resolver.resolvePortable(TableCodec.readOperation(new PackedReader(name))));
+    }
+}
