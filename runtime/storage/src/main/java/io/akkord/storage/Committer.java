@@ -1,0 +1,36 @@
+package io.akkord.storage;
+
+import io.akkord.storage.OutputFolder.Part;
+import io.akkord.storage.store.Location;
+import io.akkord.storage.store.Store;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.NoSuchFileException;
+import java.util.List;
+
+/** How one kind of store keeps the promise of an {@link OutputFolder}. */
+interface Committer {
+    /** The file that says which writing a folder is from. */
+    String MARKER = "_SUCCESS";
+
+    /** Fails if there is content that must not be overwritten. */
+    void requireFree() throws IOException;
+
+    void write(Part part, Store.Bytes bytes) throws IOException;
+
+    /** May be cut off anywhere, and then repeated. */
+    void commit(List<Part> parts) throws IOException;
+
+    static IOException taken(Location target) {
+        return new FileAlreadyExistsException(
+                target.toString(), null, "exists already; write to another folder, or ask for overwriting");
+    }
+
+    static IOException lost(Location target, Part part) {
+        return new NoSuchFileException(
+                target.toString(),
+                null,
+                "the part " + part.name() + " is gone before its commit; all workers must see the same folder,"
+                        + " and only one graph may write it at a time");
+    }
+}

@@ -1,0 +1,166 @@
+package io.akkord.storage;
+
+import io.akkord.api.TaskEnvironment;
+import io.akkord.storage.store.Entry;
+import io.akkord.storage.store.Guard;
+import io.akkord.storage.store.LocalStore;
+import io.akkord.storage.store.Location;
+import io.akkord.storage.store.Store;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Files by URL or plain path. For any thread; all calls block.
+ *
+ * <p>What is missing is a {@link NoSuchFileException}, what is forbidden an {@link AccessDeniedException}, a malformed
+ * URL an {@link IllegalArgumentException}. Every message names the file.
+ */
+public final class Storage {
+    private final Guard guard;
+
+    /** Writes the bytes of a file, once. It may close the stream. If it throws, no file appears. */
+    @FunctionalInterface
+    public interface Content {
+        void writeTo(OutputStream out) throws IOException;
+
+        /** The bytes of a local file, which stays. */
+        static Content of(Path file) {
+            return out -> Files.copy(file, out);
+        }
+
+        static Content of(byte[] bytes) {
+            return out -> out.write(bytes);
+        }
+    }
+
+    private Storage(Guard guard) {
+        this.guard = guard;
+    }
+
+    /** For tasks: reaches only what {@code akkord.files.allow} of the worker allows. */
+    public static Storage guarded() {
+        return allowing(TaskEnvironment.current().allowedFiles());
+    }
+
+    /** Reaches all that this process may. */
+    public static Storage unguarded() {
+        return allowing(List.of("*"));
+    }
+
+    /** Reaches only what lies below these folders and URLs, wherever links and redirects lead. */
+    public static Storage allowing(List<String> folders) {
+        return new Storage(new Guard(folders));
+    }
+
+    /** A URL, path or pattern as it means the same in every process; local ones as plain paths. Touches no file. */
+    public static String absolute(String url) {
+        return Location.of(url).url();
+    }
+
+    /** The URL of something in a folder. */
+    public static String resolve(String folder, String relative) {
+        return Location.of(folder).resolve(relative).url();
+    }
+
+    /**
+     * The files of a pattern, sorted by URL. {@code *} and {@code ?} match within a name, {@code **} any folders,
+     * <code>{a,b}</code> either. A folder stands for all below it. Unless the pattern spells them so, names that begin
+     * with {@code .} or {@code _} or end in {@code .crc} are left out; so is output that is not committed.
+     *
+     * @return nothing only for a folder without files
+     * @throws NoSuchFileException if nothing matches
+     */
+    public List<StoredFile> list(String pattern) throws IOException {
+        Location location = Location.of(pattern);
+        return location.isWeb() ? List.of(stat(pattern)) : new Listing(store(location), guard).of(location);
+    }
+
+    /** The file with exactly this URL. */
+    public StoredFile stat(String url) throws IOException {
+        return find(url)
+                .orElseThrow(() -> new NoSuchFileException(Location.of(url).toString(), null, "no such file"));
+    }
+
+    /** The file with exactly this URL; empty if there is none, or a folder. */
+    public Optional<StoredFile> find(String url) throws IOException {
+        Location location = locate(url);
+        Entry found = store(location).stat(location).orElse(null);
+        return found == null || found.isFolder() ? Optional.empty() : Optional.of(StoredFile.of(found));
+    }
+
+    /** All bytes, as {@link #open(StoredFile, long, long)} gives them. */
+    public InputStream open(StoredFile file) throws IOException {
+        return open(file, 0, file.size());
+    }
+
+    /**
+     * A range of bytes, shorter where the file ends; not buffered. If the file is no longer that version, then opening,
+     * reading or, at the latest, closing fails.
+     */
+    public InputStream open(StoredFile file, long offset, long length) throws IOException {
+        if (offset < 0 || length < 0) {
+            throw new IllegalArgumentException("Cannot read " + length + " bytes at " + offset + " of " + file.name());
+        }
+        long within = Math.max(0, Math.min(length, file.size() - offset));
+        return new RangeStream(store(locate(file.url())), file.entry(), offset, within);
+    }
+
+    /** A range of bytes, shorter where the file ends. */
+    public byte[] read(StoredFile file, long offset, int length) throws IOException {
+        try (InputStream in = open(file, offset, length)) {
+            byte[] bytes = new byte[(int) Math.max(0, Math.min(length, file.size() - offset))];
+            in.readNBytes(bytes, 0, bytes.length);
+            return bytes;
+        }
+    }
+
+    /** The path of a local file, which is still that version. Who reads it calls {@link #requireUnchanged} after that. */
+    public Optional<Path> localPath(StoredFile file) throws IOException {
+        Location location = locate(file.url());
+        if (!location.isLocal()) {
+            return Optional.empty();
+        }
+        requireUnchanged(file);
+        return Optional.of(location.toPath());
+    }
+
+    /** Fails if the file is no longer that version. */
+    public void requireUnchanged(StoredFile file) throws IOException {
+        store(locate(file.url())).requireUnchanged(file.entry());
+    }
+
+    /** Makes a file appear whole or not at all, in place of one that is there. Folders are made. */
+    public void write(String url, Content content) throws IOException {
+        Location file = locate(url);
+        store(file).write(file, content::writeTo, true);
+    }
+
+    /** As {@link #write}, but leaves a file that is there, and then gives false. Of many at once, one wins. */
+    public boolean createIfAbsent(String url, Content content) throws IOException {
+        Location file = locate(url);
+        return store(file).write(file, content::writeTo, false);
+    }
+
+    /** Deletes a file, or a folder with all in it, if it is there. */
+    public void delete(String url) throws IOException {
+        Location location = locate(url);
+        store(location).delete(location);
+    }
+
+    Location locate(String url) throws IOException {
+        return guard.check(Location.of(url));
+    }
+
+    Store store(Location location) throws IOException {
+        if (!location.isLocal()) {
+            throw new IOException(location + ": there is no store for " + location.scheme() + ":");
+        }
+        return new LocalStore();
+    }
+}

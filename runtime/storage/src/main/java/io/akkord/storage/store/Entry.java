@@ -1,0 +1,24 @@
+package io.akkord.storage.store;
+
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+
+/** A file or a folder as a store saw it. */
+public record Entry(Location location, boolean isFolder, long size, String version) {
+    public static Entry file(Location location, long size, String version) {
+        return new Entry(location, false, size, version);
+    }
+
+    public static Entry folder(Location location) {
+        return new Entry(location, true, 0, "");
+    }
+
+    /** What to throw when the file is found in another version. */
+    public IOException changed() {
+        return new FileSystemException(
+                location.toString(),
+                null,
+                "was changed or deleted after it had been listed with " + size
+                        + " bytes; compute anew when nobody writes to it");
+    }
+}

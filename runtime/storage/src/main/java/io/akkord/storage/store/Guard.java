@@ -1,0 +1,48 @@
+package io.akkord.storage.store;
+
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Keeps access below the folders and URLs of {@code akkord.files.allow}; {@code *} stands for all. */
+public record Guard(List<String> allowed) {
+    /** What some web servers take for a way up: encoded separators, twice encoded text, parameters after dots. */
+    private static final Pattern AMBIGUOUS = Pattern.compile("(?i)%(2f|5c|25|00|c0|c1|u)|\\\\|/\\.\\.");
+
+    public Guard {
+        allowed = List.copyOf(allowed);
+    }
+
+    /** Gives back what is allowed. */
+    public Location check(Location location) throws IOException {
+        if (!allows(location)) {
+            throw new AccessDeniedException(
+                    location.toString(),
+                    null,
+                    "is, or leads, outside of what this worker may read and write, " + allowed
+                            + "; add its folder to akkord.files.allow on the workers");
+        }
+        return location;
+    }
+
+    public boolean allows(Location location) throws IOException {
+        if (allowed.contains("*")) {
+            return true;
+        }
+        Location real = LocalStore.real(location);
+        for (String url : allowed) {
+            Location root = LocalStore.real(Location.of(url));
+            if (root.contains(real) && !mayLeave(root, real)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean mayLeave(Location root, Location below) {
+        return root.isWeb()
+                && !root.path().isEmpty()
+                && AMBIGUOUS.matcher(below.path()).find(root.path().length());
+    }
+}

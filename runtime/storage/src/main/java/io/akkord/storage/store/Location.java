@@ -1,0 +1,137 @@
+package io.akkord.storage.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.net.URLDecoder;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * A URL or path in the one form that is both checked and used, so that no store reads it differently than the guard.
+ *
+ * @param path empty for the root, else names with a slash before each, none of them empty, {@code .} or {@code ..};
+ *     percent-encoded only on the web
+ * @param query on the web what follows the path: a last slash, the question mark and its text
+ */
+public record Location(String scheme, String authority, String path, String query) {
+    private static final Pattern URL = Pattern.compile("(?s)([a-zA-Z][a-zA-Z0-9+-]+)://([^/]*)(.*)");
+    private static final Pattern FILE_URL = Pattern.compile("(?is)file:(?://([^/]*))?(.*)");
+    private static final Pattern AUTHORITY = Pattern.compile("([\\w.-]+|\\[[\\p{XDigit}:.]+])(:\\d{1,5})?");
+    private static final Pattern WEB_PATH = Pattern.compile("(?s)([^?#]*?)(/?(?:\\?[^#]*)?)(?:#.*)?");
+
+    public static Location of(String url) {
+        if (url.isEmpty() || url.indexOf(0) >= 0) {
+            throw new IllegalArgumentException("'" + url + "' is neither a path nor a URL");
+        }
+        Matcher file = FILE_URL.matcher(url);
+        if (file.matches()) {
+            String host = file.group(1);
+            if (host != null && !host.isEmpty() && !host.equals("localhost")) {
+                throw new IllegalArgumentException(url + " names the host '" + host + "': write file:///folder/name");
+            }
+            return of(Path.of(decoded(file.group(2))));
+        }
+        Matcher remote = URL.matcher(url);
+        return remote.matches()
+                ? remote(remote.group(1).toLowerCase(Locale.ROOT), remote.group(2), remote.group(3))
+                : of(Path.of(url));
+    }
+
+    public static Location of(Path file) {
+        return new Location("file", "", normal(file.toAbsolutePath().toString()), "");
+    }
+
+    private static Location remote(String scheme, String authority, String rest) {
+        if (!AUTHORITY.matcher(authority).matches()) {
+            // Without the text, which may hold a password.
+            throw new IllegalArgumentException("After " + scheme + ":// must come a bucket or a host, and no user or"
+                    + " password: URLs are journaled, so credentials belong in the environment of the workers");
+        }
+        Matcher web = WEB_PATH.matcher(rest);
+        if (isWeb(scheme) && web.matches()) {
+            String path = normal(web.group(1).replaceAll("%2[eE]", ".").replace(" ", "%20"));
+            return new Location(
+                    scheme,
+                    authority.toLowerCase(Locale.ROOT),
+                    path,
+                    web.group(2).replace(" ", "%20"));
+        }
+        return new Location(scheme.equals("s3a") ? "s3" : scheme, authority, normal(rest), "");
+    }
+
+    private static String decoded(String path) {
+        return URLDecoder.decode(path.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), UTF_8);
+    }
+
+    private static String normal(String path) {
+        Deque<String> names = new ArrayDeque<>();
+        for (String name : path.split("/")) {
+            if (name.equals("..")) {
+                names.pollLast();
+            } else if (!name.isEmpty() && !name.equals(".")) {
+                names.add("/" + name);
+            }
+        }
+        return String.join("", names);
+    }
+
+    public boolean isLocal() {
+        return scheme.equals("file");
+    }
+
+    public boolean isWeb() {
+        return isWeb(scheme);
+    }
+
+    private static boolean isWeb(String scheme) {
+        return scheme.equals("http") || scheme.equals("https");
+    }
+
+    public Path toPath() {
+        return Path.of(path.isEmpty() ? "/" : path);
+    }
+
+    public String name() {
+        return path.substring(path.lastIndexOf('/') + 1);
+    }
+
+    /** The root is its own parent. */
+    public Location parent() {
+        return resolve("..");
+    }
+
+    public Location resolve(String relative) {
+        return withPath(path + "/" + relative);
+    }
+
+    public Location withPath(String other) {
+        return new Location(scheme, authority, normal(other), "");
+    }
+
+    /** Whether the other is this or lies below it. */
+    public boolean contains(Location other) {
+        return scheme.equals(other.scheme)
+                && authority.equals(other.authority)
+                && (other.path + "/").startsWith(path + "/");
+    }
+
+    /** The way from here to what lies below. */
+    public String relative(Location below) {
+        return below.path.substring(path.length() + 1);
+    }
+
+    /** For local files the plain path. */
+    public String url() {
+        return isLocal() ? toPath().toString() : scheme + "://" + authority + path + query;
+    }
+
+    /** For messages: without the query, which may hold a signature. */
+    @Override
+    public String toString() {
+        return withPath(path).url();
+    }
+}

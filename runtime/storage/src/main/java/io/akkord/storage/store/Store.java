@@ -1,0 +1,40 @@
+package io.akkord.storage.store;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.util.List;
+import java.util.Optional;
+
+/** The files of one file system, bucket or server. For any thread. */
+public interface Store {
+    /** Writes the bytes of a file; the stream need not be closed. */
+    interface Bytes {
+        void writeTo(OutputStream out) throws IOException;
+    }
+
+    Optional<Entry> stat(Location location) throws IOException;
+
+    /** What lies directly in a folder; nothing if there is none. */
+    List<Entry> children(Location folder) throws IOException;
+
+    /** At least this range, which is within the file. The caller sees to its end and to the version. */
+    InputStream open(Entry file, long offset, long length) throws IOException;
+
+    /**
+     * Makes a file appear whole, and its folders with it.
+     *
+     * @return false if it exists and is not to be replaced
+     */
+    boolean write(Location file, Bytes bytes, boolean replace) throws IOException;
+
+    /** Deletes a file, or a folder with all in it, if it is there. */
+    void delete(Location location) throws IOException;
+
+    /** Throws unless the file is still as it was seen. */
+    default void requireUnchanged(Entry file) throws IOException {
+        if (!stat(file.location()).equals(Optional.of(file))) {
+            throw file.changed();
+        }
+    }
+}
