@@ -12,7 +12,7 @@ import org.duckdb.DuckDBConnection;
 /** An instance of DuckDB. It has no threads of its own: each caller computes in its own, and so always in the same order. */
 final class Engine {
     private static final String URL =
-            "jdbc:duckdb:;threads=1;async_threads=1;autoinstall_known_extensions=false;autoload_known_extensions=false;TimeZone=UTC";
+            "jdbc:duckdb:;threads=1;async_threads=1;autoinstall_known_extensions=false;autoload_known_extensions=false";
     private static final Map<List<String>, DuckDBConnection> OPEN = new HashMap<>();
 
     private Engine() {}
@@ -23,6 +23,7 @@ final class Engine {
         if (first == null) {
             first = DriverManager.getConnection(URL).unwrap(DuckDBConnection.class);
             try (Statement statement = first.createStatement()) {
+                statement.execute("SET GLOBAL TimeZone = 'UTC'");
                 for (String sql : setup) {
                     statement.execute(sql);
                 }
