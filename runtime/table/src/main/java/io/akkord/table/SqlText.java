@@ -1,0 +1,100 @@
+package io.akkord.table;
+
+import io.akkord.table.schema.TableException;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Reads as much of SQL as it takes to tell what stands outside of strings, quoted names and comments. */
+public final class SqlText {
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\d{1,9})}");
+    private static final Pattern COMMENT_MARK = Pattern.compile("/\\*|\\*/");
+    private static final Pattern OPAQUE = Pattern.compile(
+            "--[^\\n\\r]*+|/\\*|(?<![\\w$])[eE]'(?:[^'\\\\]++|\\\\.|'')*+'?|'[^']*+'?|\"[^\"]*+\"?"
+                    + "|(?<![\\w$])(\\$(?:[\\p{L}_][\\p{L}\\w]*+)?\\$).*?(?:\\1|\\z)",
+            Pattern.DOTALL);
+
+    private SqlText() {}
+
+    /** The statements of a script, without semicolons, and without the comments between them. */
+    public static List<String> statements(String script) {
+        List<String> statements = new ArrayList<>();
+        int begin = 0;
+        for (String piece : masked(script).split(";")) {
+            if (!piece.isBlank()) {
+                statements.add(script.substring(
+                        begin + piece.length() - piece.stripLeading().length(),
+                        begin + piece.stripTrailing().length()));
+            }
+            begin += piece.length() + 1;
+        }
+        return List.copyOf(statements);
+    }
+
+    /** Whether each statement of a script has its semicolon. */
+    public static boolean isComplete(String script) {
+        String code = masked(script).strip();
+        return code.isEmpty() || code.endsWith(";");
+    }
+
+    /** The only query or expression of a text. */
+    static String single(String text) {
+        List<String> statements = statements(text);
+        if (statements.size() != 1) {
+            throw new TableException("the text has " + statements.size() + " statements; give one: " + text);
+        }
+        return statements.get(0);
+    }
+
+    /** Replaces {@code {0}}, {@code {1}} and so on; each must be there. */
+    static String fill(String text, List<String> arguments) {
+        StringBuilder filled = new StringBuilder();
+        BitSet used = new BitSet();
+        int end = 0;
+        for (Matcher found = PLACEHOLDER.matcher(masked(text)); found.find(); end = found.end()) {
+            int index = Integer.parseInt(found.group(1));
+            if (index >= arguments.size()) {
+                throw new TableException(found.group() + " has no argument: there are " + arguments.size()
+                        + ", counted from {0}, for: " + text);
+            }
+            used.set(index);
+            filled.append(text, end, found.start()).append(arguments.get(index));
+        }
+        if (used.cardinality() < arguments.size()) {
+            throw new TableException("an argument is not used; write {" + used.nextClearBit(0)
+                    + "} without quotes around it, in: " + text);
+        }
+        return filled.append(text, end, text.length()).toString();
+    }
+
+    /** A text of the same length, in which comments are blanks, and what is quoted or never closed is quotes. */
+    private static String masked(String text) {
+        char[] masked = text.toCharArray();
+        Matcher found = OPAQUE.matcher(text);
+        int end = 0;
+        while (found.find(end)) {
+            boolean isBlock = text.startsWith("/*", found.start());
+            int closed = isBlock ? endOfComment(text, found.start()) : found.end();
+            boolean isComment = closed >= 0 && (isBlock || text.startsWith("--", found.start()));
+            end = closed < 0 ? text.length() : closed;
+            Arrays.fill(masked, found.start(), end, isComment ? ' ' : '\'');
+        }
+        return new String(masked);
+    }
+
+    /** Comments nest; -1 if this one does not end. */
+    private static int endOfComment(String text, int begin) {
+        Matcher mark = COMMENT_MARK.matcher(text).region(begin, text.length());
+        int depth = 0;
+        while (mark.find()) {
+            depth += mark.group().equals("/*") ? 1 : -1;
+            if (depth == 0) {
+                return mark.end();
+            }
+        }
+        return -1;
+    }
+}
