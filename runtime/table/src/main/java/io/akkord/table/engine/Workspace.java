@@ -2,6 +2,7 @@ package io.akkord.table.engine;
 
 import io.akkord.api.TaskEnvironment;
 import io.akkord.table.schema.Column;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ public final class Workspace implements AutoCloseable {
 
     private final DuckDBConnection connection;
     private final List<Path> files = new ArrayList<>();
+    private final List<Closeable> checks = new ArrayList<>();
 
     private Workspace(List<String> setup) throws SQLException {
         this.connection = Engine.connect(setup);
@@ -48,6 +50,11 @@ public final class Workspace implements AutoCloseable {
         Path file = TaskEnvironment.current().scratch().resolve(UUID.randomUUID() + ending);
         files.add(file);
         return file;
+    }
+
+    /** Has a check run last of all; what it throws fails the task. */
+    public void onClose(Closeable check) {
+        checks.add(check);
     }
 
     /** Runs one statement, and says how many rows it wrote. */
@@ -92,6 +99,9 @@ public final class Workspace implements AutoCloseable {
         connection.close();
         for (Path file : files) {
             Files.deleteIfExists(file);
+        }
+        for (Closeable check : checks) {
+            check.close();
         }
     }
 }

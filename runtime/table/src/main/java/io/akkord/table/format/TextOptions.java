@@ -1,0 +1,42 @@
+package io.akkord.table.format;
+
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** What can be said of both CSV and JSON. What is not said is guessed. */
+public sealed interface TextOptions<O extends TextOptions<O>> extends FileOptions<O> permits CsvOptions, JsonOptions {
+    /** Such as {@code windows-1251}; a byte order mark overrules it. */
+    default O encoding(String charset) {
+        return with("encoding", charset);
+    }
+
+    /** The types of some columns by their names, such as {@code VARCHAR} or {@code DECIMAL(15,2)}. */
+    default O types(Map<String, String> types) {
+        return with(new Option(
+                "types",
+                types.entrySet().stream()
+                        .sorted(Map.Entry.comparingByKey())
+                        .flatMap(type -> Stream.of(type.getKey(), type.getValue()))
+                        .toList()));
+    }
+
+    /** As for {@code strptime}, such as {@code %d/%m/%Y}. */
+    default O dateFormat(String format) {
+        return with("date_format", format);
+    }
+
+    /** As for {@code strptime}, such as {@code %d/%m/%Y %H:%M}. */
+    default O timestampFormat(String format) {
+        return with("timestamp_format", format);
+    }
+
+    /** From how many rows types are guessed; -1 for all rows of all files. Default: 20,000. */
+    default O sampleSize(int rows) {
+        return with("sample_size", rows);
+    }
+
+    /** Rows of more bytes are refused. Default: 2 MiB. */
+    default O maxLineSize(int bytes) {
+        return with("max_line_size", bytes);
+    }
+}

@@ -1,0 +1,63 @@
+package io.akkord.table.source;
+
+import io.akkord.table.format.Option;
+import io.akkord.table.schema.TableException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+
+/** Reads options by their names, and refuses those for which nobody has asked. For one thread. */
+public final class GivenOptions {
+    private final Map<String, Option> left = new TreeMap<>();
+    private final Set<String> known = new TreeSet<>();
+
+    private GivenOptions() {}
+
+    /** What a reader makes of options, all of which it must know. */
+    public static <T> T read(List<Option> given, Function<GivenOptions, T> reader) {
+        GivenOptions options = new GivenOptions();
+        given.forEach(option -> options.left.put(option.name(), option));
+        T settings = reader.apply(options);
+        if (!options.left.isEmpty()) {
+            throw new TableException("There is no option %s here; there are: %s"
+                    .formatted(String.join(" or ", options.left.keySet()), String.join(", ", options.known)));
+        }
+        return settings;
+    }
+
+    public List<String> list(String name) {
+        known.add(name);
+        Option option = left.remove(name);
+        return option == null ? List.of() : option.values();
+    }
+
+    /** @param form a regular expression, which {@code expected} puts into words */
+    public Optional<String> text(String name, String form, String expected) {
+        List<String> values = list(name);
+        if (values.size() > 1 || !values.stream().allMatch(value -> value.matches(form))) {
+            throw wrong(name, String.join(", ", values), expected);
+        }
+        return values.stream().findFirst();
+    }
+
+    public Optional<String> text(String name) {
+        return text(name, ".+", "one text");
+    }
+
+    public Optional<Boolean> flag(String name) {
+        return text(name, "(?i)true|false|0|1", "true or false")
+                .map(flag -> flag.equals("1") || Boolean.parseBoolean(flag));
+    }
+
+    public Optional<Integer> count(String name) {
+        return text(name, "\\d{1,9}", "a number from 0 to 999999999").map(Integer::valueOf);
+    }
+
+    public static TableException wrong(String name, String value, String expected) {
+        return new TableException("The option %s is '%s', and must be %s".formatted(name, value, expected));
+    }
+}

@@ -1,0 +1,54 @@
+package io.akkord.table.source.file;
+
+import io.akkord.storage.Storage;
+import io.akkord.storage.StoredFile;
+import io.akkord.table.schema.TableException;
+import io.akkord.table.source.GivenOptions;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The files that make a table.
+ *
+ * @param patterns absolute
+ */
+public record FileSet(List<String> patterns, boolean unionByName, boolean hivePartitioning, boolean filename) {
+    /** Relative paths become absolute here. */
+    public static FileSet of(List<String> patterns, GivenOptions options) {
+        if (patterns.isEmpty()) {
+            throw new TableException("A table needs at least one file, folder or pattern");
+        }
+        return new FileSet(
+                patterns.stream().map(Storage::absolute).toList(),
+                options.flag("union_by_name").orElse(false),
+                options.flag("hive_partitioning").orElse(true),
+                options.flag("filename").orElse(false));
+    }
+
+    /** At least one. */
+    public List<StoredFile> list(Storage storage) throws IOException {
+        List<StoredFile> files = new ArrayList<>();
+        for (String pattern : patterns) {
+            files.addAll(storage.list(pattern));
+        }
+        if (files.isEmpty()) {
+            throw new TableException("There is no file in " + label());
+        }
+        return files;
+    }
+
+    public String label() {
+        return shown(patterns.get(0)) + (patterns.size() == 1 ? "" : " and " + (patterns.size() - 1) + " more");
+    }
+
+    /** For messages. */
+    public static String shown(StoredFile file) {
+        return shown(file.url());
+    }
+
+    /** The query of a web address may be its signature. */
+    private static String shown(String url) {
+        return url.startsWith("http") ? url.split("\\?")[0] : url;
+    }
+}

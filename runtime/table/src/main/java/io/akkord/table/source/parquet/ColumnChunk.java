@@ -1,0 +1,89 @@
+package io.akkord.table.source.parquet;
+
+import io.akkord.storage.StoredFile;
+import io.akkord.table.schema.TableException;
+import io.akkord.table.source.thrift.Struct;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+
+/**
+ * The values of one leaf column in one row group.
+ *
+ * @param bloomFilter empty if there is none
+ * @param distinct how many different values its dictionary seems to have; 0 without one
+ * @param min of whole numbers, which dates and most decimals are; the least long if it is unknown
+ */
+record ColumnChunk(Range data, Range bloomFilter, long plainBytes, long distinct, long min, long max) {
+    private static final int META_DATA = 3;
+
+    private static final int TYPE = 1;
+    private static final int CODEC = 4;
+    private static final int TOTAL_UNCOMPRESSED_SIZE = 6;
+    private static final int TOTAL_COMPRESSED_SIZE = 7;
+    private static final int DATA_PAGE_OFFSET = 9;
+    private static final int DICTIONARY_PAGE_OFFSET = 11;
+    private static final int STATISTICS = 12;
+    private static final int BLOOM_FILTER_OFFSET = 14;
+    private static final int BLOOM_FILTER_LENGTH = 15;
+
+    private static final int DISTINCT_COUNT = 4;
+    private static final int MAX_VALUE = 5;
+    private static final int MIN_VALUE = 6;
+
+    private static final int INT32 = 1;
+    private static final int INT64 = 2;
+    private static final int BROTLI = 4;
+
+    /** What a compressed entry of a dictionary takes, roughly. */
+    private static final int ENTRY_BYTES = 6;
+
+    /** The most that the format allows a filter whose length is not told, and its header. */
+    private static final long MAX_FILTER_BYTES = 129L << 20;
+
+    record Range(long from, long to) {
+        boolean isWithin(StoredFile file) {
+            return from >= 0 && from <= to && to <= file.size();
+        }
+    }
+
+    static ColumnChunk of(Struct chunk) {
+        Struct meta = chunk.struct(META_DATA);
+        if (meta.i32(CODEC) == BROTLI) {
+            throw new TableException(
+                    "has a column that is compressed with Brotli, which this version of DuckDB cannot read safely; write it with zstd or snappy");
+        }
+        long pages = meta.i64(DATA_PAGE_OFFSET);
+        long dictionary = meta.i64(DICTIONARY_PAGE_OFFSET);
+        long start = dictionary > 0 ? Math.min(dictionary, pages) : pages;
+        Optional<Struct> statistics = meta.has(STATISTICS) ? Optional.of(meta.struct(STATISTICS)) : Optional.empty();
+        Optional<Struct> bounds = meta.i32(TYPE) == INT32 || meta.i32(TYPE) == INT64 ? statistics : Optional.empty();
+        return new ColumnChunk(
+                new Range(start, start + meta.i64(TOTAL_COMPRESSED_SIZE)),
+                bloomFilter(meta),
+                meta.i64(TOTAL_UNCOMPRESSED_SIZE),
+                statistics
+                        .map(known -> known.i64(DISTINCT_COUNT))
+                        .filter(count -> count > 0)
+                        .orElse((pages - start) / ENTRY_BYTES),
+                bounds.flatMap(known -> whole(known, MIN_VALUE)).orElse(Long.MIN_VALUE),
+                bounds.flatMap(known -> whole(known, MAX_VALUE)).orElse(Long.MAX_VALUE));
+    }
+
+    private static Range bloomFilter(Struct meta) {
+        long start = meta.i64(BLOOM_FILTER_OFFSET);
+        return start <= 0
+                ? new Range(0, 0)
+                : new Range(
+                        start,
+                        start + (meta.has(BLOOM_FILTER_LENGTH) ? meta.i32(BLOOM_FILTER_LENGTH) : MAX_FILTER_BYTES));
+    }
+
+    private static Optional<Long> whole(Struct statistics, int field) {
+        ByteBuffer value = statistics.has(field) ? statistics.binary(field) : ByteBuffer.allocate(0);
+        return switch (value.remaining()) {
+            case Integer.BYTES -> Optional.of((long) value.getInt());
+            case Long.BYTES -> Optional.of(value.getLong());
+            default -> Optional.empty();
+        };
+    }
+}

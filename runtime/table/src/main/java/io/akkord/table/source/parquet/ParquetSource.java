@@ -1,0 +1,38 @@
+package io.akkord.table.source.parquet;
+
+import io.akkord.api.Task;
+import io.akkord.storage.Storage;
+import io.akkord.storage.StoredFile;
+import io.akkord.table.format.ParquetOptions;
+import io.akkord.table.source.GivenOptions;
+import io.akkord.table.source.Source;
+import io.akkord.table.source.file.FileSet;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.List;
+
+/** A table of Parquet files. Listing reads every footer. */
+public record ParquetSource(FileSet files) implements Source {
+    /** @param pattern a file, folder or pattern; a relative path becomes absolute here */
+    public ParquetSource(String pattern) {
+        this(List.of(pattern), ParquetOptions.defaults());
+    }
+
+    public ParquetSource(List<String> patterns, ParquetOptions options) {
+        this(GivenOptions.<FileSet>read(options.given(), given -> FileSet.of(patterns, given)));
+    }
+
+    @Override
+    public Task<Listing> list(long partitionBytes) {
+        return Task.call(ParquetSource::listParquet, files, partitionBytes);
+    }
+
+    public static Listing listParquet(FileSet set, long partitionBytes) throws IOException, SQLException {
+        Storage storage = Storage.guarded();
+        ParquetSurvey survey = new ParquetSurvey(set, partitionBytes);
+        for (StoredFile file : set.list(storage)) {
+            survey.add(file, Footer.read(storage, file));
+        }
+        return survey.listing();
+    }
+}
