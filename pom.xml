@@ -69,6 +69,7 @@
     <tpch.version>1.2</tpch.version>
     <guava.version>33.4.8-jre</guava.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <avro.version>1.12.1</avro.version>
     <commons-io.version>2.20.0</commons-io.version>
     <commons-lang3.version>3.18.0</commons-lang3.version>
     <aircompressor.version>2.0.3</aircompressor.version>
@@ -260,6 +261,11 @@
         <artifactId>javacpp</artifactId>
         <version>${javacpp.version}</version>
         <classifier>${native.platform}</classifier>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.avro</groupId>
+        <artifactId>avro</artifactId>
+        <version>${avro.version}</version>
       </dependency>
       <dependency>
         <groupId>io.airlift</groupId>

@@ -37,6 +37,11 @@
       <artifactId>akkord-bag</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.apache.avro</groupId>
+      <artifactId>avro</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-table</artifactId>
     </dependency>

@@ -1,0 +1,74 @@
+package io.akkord.bag;
+
+import io.akkord.api.Operation1;
+import io.akkord.api.Operation2;
+import io.akkord.api.Portable;
+import io.akkord.api.Task;
+import io.akkord.bag.flow.Direction;
+import io.akkord.bag.flow.Ending;
+import io.akkord.bag.flow.Narrow;
+import io.akkord.bag.flow.Step;
+import io.akkord.bag.flow.Top;
+import io.akkord.bag.plan.Layout;
+import io.akkord.storage.OutputFolder;
+import io.akkord.storage.StoredFile;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The {@link Actions} of a bag as tasks, on its files as they were listed. Those in one graph share all up to the last exchange.
+ * Immutable, safe to share.
+ *
+ * @param <T> type of the records
+ */
+public final class BagTasks<T> {
+    private final Layout<T> layout;
+
+    BagTasks(Layout<T> layout) {
+        this.layout = layout;
+    }
+
+    public Task<Long> count() {
+        return Task.reduce(layout.end(new Ending.Count<>()), Layout.FAN_IN, Long::sum);
+    }
+
+    public Task<List<T>> toList() {
+        return listOf(layout.coalesce(layout.size()));
+    }
+
+    public Task<List<T>> take(int count) {
+        return first(count, new Narrow.Limit<>(count));
+    }
+
+    public Task<Optional<T>> reduce(Operation2<T, T, T> reduce) {
+        return layout.summarize(new Narrow.Reduce<>(Portable.of(reduce)))
+                .end(new Ending.First<>())
+                .get(0);
+    }
+
+    public <K extends Comparable<? super K>> Task<List<T>> topK(int count, Operation1<? super T, K> key) {
+        return first(count, new Top<>(count, Portable.of(key), Direction.DESCENDING));
+    }
+
+    public <K extends Comparable<? super K>> Task<List<T>> bottomK(int count, Operation1<? super T, K> key) {
+        return first(count, new Top<>(count, Portable.of(key), Direction.ASCENDING));
+    }
+
+    public Task<List<StoredFile>> write(Output output) {
+        Task<OutputFolder> folder = output.begin();
+        return OutputFolder.commit(folder, layout.end(first -> output.writer(first, layout.size()), List.of(folder)));
+    }
+
+    List<Task<List<T>>> partitions() {
+        return layout.end(new Ending.ToList<>());
+    }
+
+    private Task<List<T>> first(int count, Step<T, T> choice) {
+        Bags.requireAtLeast(0, count, "number of records");
+        return listOf(layout.summarize(choice));
+    }
+
+    private Task<List<T>> listOf(Layout<T> single) {
+        return single.end(new Ending.ToList<>()).get(0);
+    }
+}

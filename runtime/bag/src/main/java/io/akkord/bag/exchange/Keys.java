@@ -1,0 +1,160 @@
+package io.akkord.bag.exchange;
+
+import io.akkord.bag.flow.Scope;
+import io.akkord.bag.run.Entry;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.Currency;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gives a key bytes that are equal exactly if the keys are, in every JVM. For most keys that is their encoding. Equal sets and maps may
+ * differ in their order, so a key that holds one is put into a canonical form first. Arrays go by their content. A class with an
+ * {@code equals} that cannot be known is refused.
+ */
+final class Keys {
+    private static final Set<Class<?>> SCALARS = Set.of(
+            String.class,
+            Boolean.class,
+            Character.class,
+            Byte.class,
+            Short.class,
+            Integer.class,
+            Long.class,
+            Float.class,
+            Double.class,
+            BigInteger.class,
+            BigDecimal.class,
+            UUID.class,
+            Locale.class,
+            Currency.class,
+            BitSet.class,
+            OptionalInt.class,
+            OptionalLong.class,
+            OptionalDouble.class);
+
+    private static final Function<Object, List<?>> SCALAR = key -> List.of();
+
+    /** What a key of a class consists of. */
+    private static final ClassValue<Function<Object, List<?>>> COMPONENTS = new ClassValue<>() {
+        @Override
+        protected Function<Object, List<?>> computeValue(Class<?> type) {
+            return isScalar(type) ? SCALAR : componentsOf(type);
+        }
+    };
+
+    /** Begins a canonical form, and no key of a user's. */
+    enum Form {
+        LIST,
+        SET,
+        MAP,
+        ENTRY,
+        OTHER
+    }
+
+    private Keys() {}
+
+    /** @param widens whether whole numbers are equal whatever their width, as the keys of two bags may differ in that */
+    static Entry entry(@Nullable Object key, byte[] value, boolean widens, Scope scope) {
+        byte[] given = scope.encode(key);
+        if (widens && (key instanceof Integer || key instanceof Short || key instanceof Byte)) {
+            return new Entry(scope.encode(((Number) key).longValue()), given, value);
+        }
+        return isPlain(key) ? new Entry(given, Entry.NOTHING, value) : new Entry(canonical(key, scope), given, value);
+    }
+
+    private static boolean isPlain(@Nullable Object key) {
+        if (isUnordered(key)) {
+            return false;
+        }
+        for (Object component : components(key)) {
+            if (!isPlain(component)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static byte[] canonical(@Nullable Object key, Scope scope) {
+        if (key == null || isPlain(key)) {
+            return scope.encode(key);
+        }
+        Stream<byte[]> components = components(key).stream().map(component -> canonical(component, scope));
+        Form form = formOf(key);
+        return scope.encode(List.of(
+                form,
+                form == Form.OTHER ? key.getClass().getName() : "",
+                (isUnordered(key) ? components.sorted(Arrays::compare) : components).toList()));
+    }
+
+    private static Form formOf(Object key) {
+        if (key instanceof Collection) {
+            return key instanceof List ? Form.LIST : Form.SET;
+        }
+        if (key instanceof Map) {
+            return Form.MAP;
+        }
+        return key instanceof Map.Entry ? Form.ENTRY : Form.OTHER;
+    }
+
+    private static boolean isUnordered(@Nullable Object key) {
+        return key instanceof Set || key instanceof Map;
+    }
+
+    private static List<?> components(@Nullable Object key) {
+        return key == null ? List.of() : COMPONENTS.get(key.getClass()).apply(key);
+    }
+
+    private static boolean isScalar(Class<?> type) {
+        return SCALARS.contains(type)
+                || Enum.class.isAssignableFrom(type)
+                || type.getName().startsWith("java.time.")
+                || (type.isArray() && type.getComponentType().isPrimitive());
+    }
+
+    private static Function<Object, List<?>> componentsOf(Class<?> type) {
+        if (type.isRecord()) {
+            return RecordKeys.componentsOf(type);
+        }
+        if (type.isArray()) {
+            return key -> Arrays.asList((Object[]) key);
+        }
+        if (List.class.isAssignableFrom(type)) {
+            return key -> (List<?>) key;
+        }
+        if (Set.class.isAssignableFrom(type)) {
+            return key -> new ArrayList<>((Set<?>) key);
+        }
+        if (Map.class.isAssignableFrom(type)) {
+            return key -> ((Map<?, ?>) key).entrySet().stream().map(Keys::sides).toList();
+        }
+        if (Map.Entry.class.isAssignableFrom(type)) {
+            return key -> sides((Map.Entry<?, ?>) key);
+        }
+        if (type == Optional.class) {
+            return key -> ((Optional<?>) key).stream().toList();
+        }
+        throw new IllegalArgumentException("a " + type.getName()
+                + " cannot be a key or a part of one, as workers cannot tell which ones are equal;"
+                + " use a string, number, enum or time, or a record or list of such");
+    }
+
+    private static List<?> sides(Map.Entry<?, ?> entry) {
+        return Arrays.asList(entry.getKey(), entry.getValue());
+    }
+}

@@ -1,0 +1,24 @@
+package io.akkord.bag.file;
+
+import io.akkord.bag.flow.Scope;
+import io.akkord.storage.Storage;
+import io.akkord.storage.StoredFile;
+import java.io.IOException;
+import java.util.Iterator;
+
+/** Avro's object container files. The library is loaded only where one is read. */
+public record Avro<T>(RecordType<T> type) implements Format<T> {
+    @Override
+    public boolean canCut(Storage storage, StoredFile file) {
+        return true;
+    }
+
+    @Override
+    public Iterator<T> read(Storage storage, Split split, Scope scope) throws IOException {
+        try {
+            return AvroRecords.of(storage, split, type, scope);
+        } catch (NoClassDefFoundError e) {
+            throw new IOException("for Avro files add the dependency org.apache.avro:avro", e);
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.akkord.bag.plan;
+
+import io.akkord.api.Session;
+import io.akkord.api.Task;
+import io.akkord.bag.file.Format;
+import io.akkord.bag.file.Split;
+import io.akkord.bag.flow.BagStage;
+import io.akkord.bag.flow.Narrow;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Makes the tasks of one action. */
+public final class Planner {
+    private final Map<Plan<?>, Layout<?>> known = new IdentityHashMap<>();
+    private final Session session;
+    private final long spillBytes;
+    private final boolean checkpoints;
+
+    /** @param checkpoints whether what is exchanged outlives the workers */
+    public Planner(Session session, long spillBytes, boolean checkpoints) {
+        this.session = session;
+        this.spillBytes = spillBytes;
+        this.checkpoints = checkpoints;
+    }
+
+    /** A bag that is used twice has the same files and the same tasks both times. */
+    @SuppressWarnings("unchecked") // each plan is kept with its own layout
+    public <T> Layout<T> layOut(Plan<T> plan) {
+        Layout<T> layout = (Layout<T>) known.get(plan);
+        if (layout == null) {
+            layout = plan.layOut(this);
+            known.put(plan, layout);
+        }
+        return layout;
+    }
+
+    /** Has a worker list files, and waits for that. */
+    public <T> Layout<T> files(String pattern, Format<T> format, long partitionBytes) {
+        List<List<Split>> partitions = session.compute(Task.call(Split::list, pattern, format, partitionBytes));
+        return inputs(partitions.stream()
+                        .map(splits -> splits.stream().map(Task::literal).toList())
+                        .toList())
+                .then(format);
+    }
+
+    /** Partitions whose records are the results of tasks; an empty one if there is none. */
+    public <T> Layout<T> inputs(List<List<Task<T>>> partitions) {
+        return new Layout<>(
+                this, List.of(new Layout.Branch(List.of(), partitions.isEmpty() ? List.of(List.of()) : partitions)));
+    }
+
+    /** The elements of lists, of which so many make a partition. */
+    public <T> Layout<T> lists(List<Task<List<T>>> lists, int perPartition) {
+        return inputs(chunks(lists, perPartition)).then(new Narrow.Elements<>());
+    }
+
+    public static <T> List<List<T>> chunks(List<T> all, int size) {
+        List<List<T>> chunks = new ArrayList<>();
+        for (int from = 0; from < all.size(); from += size) {
+            chunks.add(all.subList(from, from + Math.min(size, all.size() - from)));
+        }
+        return chunks;
+    }
+
+    /** The results of a stage, stored if the action is to outlive its processes. */
+    <R> List<Task<R>> kept(List<Task<R>> results) {
+        return checkpoints
+                ? results.stream()
+                        .map(result -> result.<R>map(BagStage::checkpoint).checkpointed())
+                        .toList()
+                : results;
+    }
+
+    long spillBytes() {
+        return spillBytes;
+    }
+}

@@ -1,0 +1,97 @@
+package io.akkord.bag;
+
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.time.DayOfWeek;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class JsonFilesTest extends InlineBags {
+    record Item(int id) {}
+
+    record Order(
+            String name, Instant at, BigDecimal price, double weight, Optional<LocalDate> paid, List<Item> items) {}
+
+    record Fields(
+            Optional<String> text,
+            Optional<Byte> small,
+            Optional<Double> real,
+            Optional<Boolean> flag,
+            Optional<DayOfWeek> day,
+            Optional<Instant> at,
+            Optional<LocalDate> date,
+            Optional<List<Item>> items) {}
+
+    @Test
+    void whatIsWrittenIsReadAgain() {
+        List<Order> orders = List.of(
+                new Order(
+                        "a\n\"ü\"",
+                        Instant.ofEpochSecond(5, 1),
+                        new BigDecimal("0.12345678901234567890"),
+                        Double.NaN,
+                        Optional.empty(),
+                        List.of(new Item(1))),
+                new Order(null, Instant.EPOCH, BigDecimal.TEN, 0.1, Optional.of(LocalDate.EPOCH), List.of()));
+        bags.of(orders, 1).write(Output.jsonLines(folder + "/out"));
+
+        assertThat(bags.withPartitionBytes(50)
+                        .jsonLines(folder + "/out", Order.class)
+                        .toList())
+                .isEqualTo(orders);
+        assertThat(bags.json(folder + "/out", Order.class).toList()).isEqualTo(orders);
+    }
+
+    @Test
+    void anArrayStandsForItsElements() throws IOException {
+        String file = file("a", "\uFEFF[\r\n {\"id\": 1, \"more\": [[]]},\r\n {\"id\": 2}\r\n]".getBytes(UTF_16LE));
+
+        assertThat(bags.json(file, Item.class).toList()).containsExactly(new Item(1), new Item(2));
+        assertThat(bags.json(file, Map.class).map(map -> map.size()).toList()).containsExactly(2, 1);
+        assertThat(failureOf(bags.jsonLines(file, Item.class))).hasMessageContaining("read it by json()");
+        assertThat(failureOf(bags.json(file("cut", "[{\"id\": 1}\n"), Item.class)))
+                .hasMessageContaining("cut, line 2: Unexpected end");
+        assertThat(failureOf(bags.json(file("deep", "[".repeat(10_000)), Object.class)))
+                .hasMessageContaining("nesting depth");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            {"text": 1}                      | field text
+            {"small": 200}                   | 200 does not fit a byte
+            {"small": ""}                    | field small
+            {"real": 9007199254740993}       | does not fit a double
+            {"real": 1e999}                  | does not fit a double
+            {"real": "1.5"}                  | field real
+            {"flag": 1}                      | field flag
+            {"day": 1}                       | field day
+            {"day": "1"}                     | field day
+            {"at": 1700000000000}            | is no Instant
+            {"date": "2026-01-01T10:00"}     | is no LocalDate
+            {"items": [{"id": 1.5}]}         | field items[0].id
+            {"items": [{"id": null}]}        | field items[0].id
+            {"items": [{"id": 3000000000}]}  | field items[0].id
+            {"items": [{"ID": 1}]}           | field items[0].id: it is missing
+            {"text": "a", "text": "b"}       | Duplicate field
+            {} {}                            | a second value
+            """)
+    void nothingIsMadeToFit(String line, String message) throws IOException {
+        String file = file("a", "{\"real\": 3, \"text\": \"\"}\n\n" + line);
+
+        assertThat(failureOf(bags.withPartitionBytes(20).jsonLines(file, Fields.class)))
+                .hasMessageStartingWith(file + ", line 3: ")
+                .hasMessageContaining(message);
+    }
+}
