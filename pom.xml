@@ -64,7 +64,6 @@
     <opencv.version>4.13.0-1.5.13</opencv.version>
     <openblas.version>0.3.31-1.5.13</openblas.version>
     <javacpp.version>1.5.13</javacpp.version>
-    <calcite.version>1.42.0</calcite.version>
     <duckdb.version>2.0.0.1</duckdb.version>
     <tpch.version>1.2</tpch.version>
     <guava.version>33.4.8-jre</guava.version>
@@ -271,11 +270,6 @@
         <groupId>io.airlift</groupId>
         <artifactId>aircompressor</artifactId>
         <version>${aircompressor.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.apache.calcite</groupId>
-        <artifactId>calcite-core</artifactId>
-        <version>${calcite.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.guava</groupId>

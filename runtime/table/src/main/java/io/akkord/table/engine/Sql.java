@@ -39,4 +39,23 @@ public final class Sql {
         return "SELECT " + list(columns, column -> cast("NULL", column.type()) + " AS " + name(column.name()))
                 + " WHERE false";
     }
+
+    /** An entry of a WITH clause whose query is put wherever its name stands. */
+    public static String inline(String name, String select) {
+        return name(name) + " AS NOT MATERIALIZED (" + select + "\n)";
+    }
+
+    /** A query under a WITH clause of these entries; it may have such a clause itself, or end with a comment. */
+    public static String with(List<String> entries, String select) {
+        return (entries.isEmpty() ? "" : "WITH " + String.join(",\n", entries) + "\n") + "FROM (\n" + select + "\n)";
+    }
+
+    /** The rows of one or more queries after each other; as a tree, since the engine limits how deep a query is. */
+    public static String unionAll(List<String> selects) {
+        int half = selects.size() / 2;
+        return half == 0
+                ? selects.get(0)
+                : "(" + unionAll(selects.subList(0, half)) + ")\nUNION ALL ("
+                        + unionAll(selects.subList(half, selects.size())) + ")";
+    }
 }

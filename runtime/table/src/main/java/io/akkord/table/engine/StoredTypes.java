@@ -8,15 +8,19 @@ final class StoredTypes {
     private static final String ENDS_TYPE = "(?=[,)\\[]|$)";
 
     /** Parquet would round them, or has nothing for them. Quoted names are matched to be passed over. */
-    private static final Pattern AS_TEXT = Pattern.compile(NAME
+    private static final Pattern CHANGED = Pattern.compile(NAME
             + "|\\b(ENUM\\((?:'[^']*+'|[, ])*+\\)|U?HUGEINT|BIGNUM|INTERVAL|BIT|TIME WITH TIME ZONE|TIME_NS|TIMESTAMPTZ_NS|TIMESTAMP_M?S)"
             + ENDS_TYPE);
 
     private StoredTypes() {}
 
     static String of(String type) {
-        return type.equals("HUGEINT")
-                ? "DECIMAL(38,0)"
-                : AS_TEXT.matcher(type).replaceAll(found -> found.group(1) == null ? "$0" : "VARCHAR");
+        return CHANGED.matcher(type).replaceAll(found -> {
+            String changed = found.group(1);
+            if (changed == null) {
+                return "$0";
+            }
+            return changed.equals("HUGEINT") ? "DECIMAL(38,0)" : "VARCHAR";
+        });
     }
 }

@@ -1,0 +1,136 @@
+package io.akkord.table.plan;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.akkord.table.plan.exchange.Aggregate;
+import io.akkord.table.plan.exchange.Aggregations;
+import io.akkord.table.plan.exchange.Fields;
+import io.akkord.table.plan.exchange.Fragment;
+import io.akkord.table.plan.exchange.Grouping;
+import io.akkord.table.plan.exchange.Sorts;
+import io.akkord.table.plan.syntax.Expression;
+import io.akkord.table.plan.syntax.Field;
+import io.akkord.table.plan.syntax.NotDistributable;
+import io.akkord.table.plan.syntax.Scope;
+import io.akkord.table.plan.syntax.Trees;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Goes through the clauses of one SELECT, in the order in which SQL means them. */
+final class SelectWalk {
+    private final QueryWalk query;
+    private final JsonNode select;
+    private final Scope scope;
+    private final Fields fields;
+    private final Aggregations aggregations;
+
+    /** The clauses that come after the grouping. */
+    private final List<JsonNode> upper;
+
+    SelectWalk(QueryWalk query, JsonNode select) {
+        this.query = query;
+        this.select = select;
+        this.scope = new Scope(query.dialect());
+        this.fields = query.stages().fields();
+        this.aggregations = new Aggregations(query.stages());
+        this.upper = Stream.of("having", "qualify", "select_list", "modifiers")
+                .map(select::path)
+                .toList();
+    }
+
+    Fragment walk(boolean needsOrder) {
+        Set<JsonNode> calls = Trees.find(upper, query.dialect()::isAggregate);
+        Set<JsonNode> windows = Trees.find(upper, node -> Trees.is(node, "WINDOW"));
+        Modifiers modifiers = new Modifiers(select.path("modifiers"), scope, query.stages());
+        boolean groups = !calls.isEmpty() || !select.path("group_sets").isEmpty();
+        boolean readsOrder = !windows.isEmpty()
+                || select.hasNonNull("sample")
+                || (groups
+                        ? !calls.stream().allMatch(call -> Trees.function(call).equals("count_star"))
+                        : modifiers.readOrder(needsOrder));
+        Set<JsonNode> needed = Trees.columns(upper);
+        needed.addAll(Trees.columns(List.of(select.path("where_clause"), select.path("group_expressions"))));
+
+        Fragment rows = filter(
+                sample(new FromWalk(query, scope).walk(select.path("from_table"), needed, readsOrder)), "where_clause");
+        Fragment grouped = filter(groups ? group(rows, calls) : rows, "having");
+        return modifiers.apply(
+                filter(windows(grouped, windows), "qualify"),
+                scope.expressions(select.path("select_list")),
+                needsOrder);
+    }
+
+    private Fragment filter(Fragment input, String clause) {
+        JsonNode condition = select.path(clause);
+        return condition.isObject()
+                ? input.where(scope.expression(condition), Selectivity.of(condition, scope))
+                : input;
+    }
+
+    /** With a seed, each partition would give the rows at the same places. */
+    private Fragment sample(Fragment input) {
+        JsonNode sample = select.path("sample");
+        if (!sample.isObject()) {
+            return input;
+        }
+        JsonNode size = sample.at("/sample_size/value");
+        String method = sample.path("method").asText();
+        boolean inPercent = sample.path("is_percentage").asBoolean();
+        long seed = sample.path("seed").asLong();
+        String clause = "USING SAMPLE " + method + "(" + size.asText() + (inPercent ? " PERCENT)" : " ROWS)")
+                + (seed < 0 ? "" : " REPEATABLE (" + seed + ")");
+        return inPercent && seed < 0 && !method.equals("Reservoir")
+                ? Sorts.thinOut(input, clause, size.asDouble() / 100)
+                : new Sorts(query.stages()).choose(input, List.of(), clause);
+    }
+
+    private Fragment group(Fragment input, Set<JsonNode> calls) {
+        List<Field> keys = scope.expressions(select.path("group_expressions")).stream()
+                .map(key -> key.asField().orElseThrow(() -> new NotDistributable("groups by " + key.sql())))
+                .toList();
+        List<List<Field>> sets = Trees.elements(select.path("group_sets"))
+                .map(set -> Trees.elements(set)
+                        .map(place -> keys.get(place.asInt()))
+                        .toList())
+                .toList();
+        return aggregations.aggregate(
+                input,
+                sets.isEmpty() ? Grouping.by(keys) : new Grouping(keys, sets),
+                calls.stream().map(this::aggregate).toList());
+    }
+
+    private Aggregate aggregate(JsonNode call) {
+        NotDistributable.when(call.path("export_state").asBoolean(), "the state of an aggregate");
+        String function = Trees.function(call);
+        Aggregate aggregate = new Aggregate(
+                function,
+                scope.expressions(Trees.arguments(call)),
+                call.path("distinct").asBoolean(),
+                !call.at("/order_bys/orders").isEmpty(),
+                scope.expression(call),
+                fields.fresh(function));
+        scope.define(call, aggregate.result());
+        return aggregate;
+    }
+
+    /** Those with the fewest keys first: rows that have met for them often have for the others too. */
+    private Fragment windows(Fragment input, Set<JsonNode> windows) {
+        Map<List<Expression>, Map<Field, Expression>> byKeys = new LinkedHashMap<>();
+        for (JsonNode window : windows.stream()
+                .sorted(Comparator.comparingInt(each -> each.path("partitions").size()))
+                .toList()) {
+            Field result = fields.fresh(window.path("function_name").asText());
+            byKeys.computeIfAbsent(scope.expressions(window.path("partitions")), any -> new LinkedHashMap<>())
+                    .put(result, scope.expression(window));
+            scope.define(window, result);
+        }
+        Fragment rows = input;
+        for (Map.Entry<List<Expression>, Map<Field, Expression>> same : byKeys.entrySet()) {
+            rows = aggregations.windows(rows, same.getKey(), same.getValue());
+        }
+        return rows;
+    }
+}

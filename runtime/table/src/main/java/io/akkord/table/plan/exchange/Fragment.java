@@ -1,0 +1,161 @@
+package io.akkord.table.plan.exchange;
+
+import io.akkord.table.engine.Sql;
+import io.akkord.table.plan.syntax.Expression;
+import io.akkord.table.plan.syntax.Field;
+import io.akkord.table.stage.Input;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/**
+ * A part of a query that needs no exchange: what each task of a stage does, as far as it is planned.
+ *
+ * @param from the text behind FROM
+ * @param fields those of its columns that are still needed
+ * @param rows expected, in all partitions together
+ * @param rereadBytes what one task would read to make all rows by itself; infinite if it must not
+ */
+public record Fragment(
+        String from,
+        List<Field> fields,
+        List<Input> inputs,
+        Spread spread,
+        double rows,
+        double rereadBytes,
+        Determinism determinism) {
+    static final double NOT_REREAD = Double.POSITIVE_INFINITY;
+
+    /** Rows that need no input, such as those of VALUES. */
+    public static Fragment constant(Expression table, List<Field> fields, double rows) {
+        String from = table.sql() + alias(fields);
+        return new Fragment(from, fields, List.of(), Spread.over(1), rows, rows * Long.BYTES, Determinism.SAME_ORDER)
+                .evaluating(List.of(table));
+    }
+
+    /** Gives the columns of a table the names of fields. */
+    static String alias(List<Field> fields) {
+        return fields.isEmpty() ? "" : " t" + fields.get(0).number() + "(" + Sql.list(fields, Field::sql) + ")";
+    }
+
+    public int partitions() {
+        return spread.partitions();
+    }
+
+    public double bytes() {
+        return rows * Math.max(1, fields.stream().mapToInt(Field::bytes).sum());
+    }
+
+    /** How many different values these are expected to have together. */
+    public double distinct(List<Expression> keys) {
+        return Math.max(1, Math.min(rows, Expression.around("", keys).distinct()));
+    }
+
+    /** The query that gives its fields. */
+    public String sql() {
+        return "SELECT " + Sql.list(fields, Field::sql) + "\nFROM " + from;
+    }
+
+    public Fragment keep(List<Field> needed) {
+        return new Fragment(from, needed, inputs, spread, rows, rereadBytes, determinism);
+    }
+
+    public Fragment where(Expression condition, double selectivity) {
+        return followedBy("WHERE " + condition.sql())
+                .expecting(rows * selectivity)
+                .evaluating(List.of(condition));
+    }
+
+    /** The same with a clause such as ORDER BY. */
+    Fragment followedBy(String clause) {
+        return reading("(FROM " + from + "\n" + clause + ")");
+    }
+
+    /**
+     * Other fields.
+     *
+     * @param clause such as GROUP BY, or nothing
+     */
+    Fragment select(Map<Field, Expression> values, String clause) {
+        Spread known = spread;
+        List<String> items = new ArrayList<>();
+        for (Map.Entry<Field, Expression> value : values.entrySet()) {
+            String name = value.getKey().sql();
+            String sql = value.getValue().sql();
+            items.add(sql.equals(name) ? name : sql + " AS " + name);
+            known = known.knowing(sql, name);
+        }
+        return reading("(SELECT " + String.join(", ", items) + "\nFROM " + from
+                        + (clause.isEmpty() ? "" : "\n" + clause) + ")")
+                .keep(List.copyOf(values.keySet()))
+                .spread(known)
+                .evaluating(values.values());
+    }
+
+    /** The same with further fields. */
+    Fragment extend(Map<Field, Expression> more) {
+        return select(followed(fields, more), "");
+    }
+
+    /** Fields as they are, and then others. */
+    static Map<Field, Expression> followed(List<Field> fields, Map<Field, Expression> more) {
+        Map<Field, Expression> all = new LinkedHashMap<>();
+        fields.forEach(field -> all.put(field, Expression.of(field)));
+        all.putAll(more);
+        return all;
+    }
+
+    Fragment reading(String other) {
+        return new Fragment(other, fields, inputs, spread, rows, rereadBytes, determinism);
+    }
+
+    Fragment spread(Spread other) {
+        return new Fragment(from, fields, inputs, other, rows, rereadBytes, determinism);
+    }
+
+    Fragment expecting(double count) {
+        return new Fragment(from, fields, inputs, spread, Math.max(1, count), rereadBytes, determinism);
+    }
+
+    /** After an operator that sees a whole partition, and so gives other rows on all partitions together. */
+    Fragment byPartition(Determinism atMost) {
+        return new Fragment(from, fields, inputs, spread, rows, NOT_REREAD, determinism.atMost(atMost));
+    }
+
+    /** The same for one whose rows depend on the order of those that it is given. */
+    Fragment byOrder() {
+        return byPartition(determinism.byOrder());
+    }
+
+    Fragment reordered() {
+        return new Fragment(from, fields, inputs, spread, rows, rereadBytes, determinism.atMost(Determinism.SAME_ROWS));
+    }
+
+    Fragment evaluating(Collection<Expression> expressions) {
+        return expressions.stream().anyMatch(Expression::isVolatile) ? byPartition(Determinism.NONE) : this;
+    }
+
+    /** All rows in each of so many tasks, which read the inputs whole. */
+    Fragment rereadBy(int tasks) {
+        return withInputs(input -> input.wholeFor(tasks)).spread(Spread.over(tasks));
+    }
+
+    Fragment withInputs(UnaryOperator<Input> change) {
+        return new Fragment(from, fields, inputs.stream().map(change).toList(), spread, rows, rereadBytes, determinism);
+    }
+
+    /** Several in one stage, with the fields and rows of all. */
+    static Fragment combining(List<Fragment> parts, String from, Spread spread) {
+        return new Fragment(
+                from,
+                parts.stream().flatMap(part -> part.fields.stream()).toList(),
+                parts.stream().flatMap(part -> part.inputs.stream()).toList(),
+                spread,
+                parts.stream().mapToDouble(Fragment::rows).sum(),
+                parts.stream().mapToDouble(Fragment::rereadBytes).sum(),
+                parts.stream().map(Fragment::determinism).reduce(Determinism.SAME_ORDER, Determinism::atMost));
+    }
+}

@@ -1,0 +1,74 @@
+package io.akkord.table.plan.exchange;
+
+import io.akkord.table.plan.syntax.Expression;
+import java.util.List;
+
+/**
+ * How two tables are joined.
+ *
+ * @param isAsOf whether a left row meets only the nearest right one
+ * @param keys equalities that the condition demands
+ * @param otherTerms how many further things it demands
+ */
+public record Join(Kind kind, boolean isAsOf, Expression condition, List<Key> keys, int otherTerms) {
+    /** As the engine calls them. */
+    public enum Kind {
+        INNER,
+        LEFT,
+        RIGHT,
+        FULL,
+        SEMI,
+        ANTI,
+        /** As LEFT, but a second match is an error: a subquery that stands for a value. */
+        SINGLE,
+        /** Each left row, and whether it has a match: IN or EXISTS that stands for a value. */
+        MARK
+    }
+
+    /** @param matchesNull whether null equals null */
+    public record Key(Expression left, Expression right, boolean matchesNull) {}
+
+    /** Each row with each. */
+    public static final Join CROSS = new Join(Kind.INNER, false, Expression.around("true", List.of()), List.of(), 0);
+
+    /** Whether each task may have all right rows: none of them is in the result for lack of a match. */
+    boolean mayBroadcastRight() {
+        return kind != Kind.RIGHT && kind != Kind.FULL;
+    }
+
+    boolean mayBroadcastLeft() {
+        return !isAsOf && (kind == Kind.INNER || kind == Kind.RIGHT);
+    }
+
+    boolean givesRightColumns() {
+        return kind != Kind.SEMI && kind != Kind.ANTI && kind != Kind.MARK;
+    }
+
+    /** Those by which both sides may be divided. IN is unknown if there is a null anywhere on the right, so that needs all. */
+    List<Key> dividingKeys() {
+        boolean needsAll =
+                kind == Kind.MARK && (otherTerms > 0 || !keys.stream().allMatch(Key::matchesNull));
+        return needsAll ? List.of() : keys;
+    }
+
+    String sql(String left, String right) {
+        String words = kind == Kind.SINGLE || kind == Kind.MARK ? "JOIN BY (TYPE " + kind + ")" : kind + " JOIN";
+        return "(" + left + "\n" + (isAsOf ? "ASOF " : "") + words + " " + right + " ON " + condition.sql() + ")";
+    }
+
+    /** How many rows are expected, if the fewer keys of one side are all among those of the other. */
+    double rows(Fragment left, Fragment right) {
+        double leftKeys = left.distinct(keys.stream().map(Key::left).toList());
+        double rightKeys = right.distinct(keys.stream().map(Key::right).toList());
+        double pairs =
+                isAsOf ? left.rows() : left.rows() * right.rows() / Math.max(leftKeys, rightKeys) / (1 + otherTerms);
+        return switch (kind) {
+            case INNER -> pairs;
+            case LEFT -> Math.max(pairs, left.rows());
+            case RIGHT -> Math.max(pairs, right.rows());
+            case FULL -> Math.max(pairs, left.rows() + right.rows());
+            case SEMI -> left.rows() * Math.min(1, rightKeys / leftKeys);
+            case ANTI, SINGLE, MARK -> left.rows();
+        };
+    }
+}

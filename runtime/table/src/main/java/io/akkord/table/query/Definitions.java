@@ -1,0 +1,90 @@
+package io.akkord.table.query;
+
+import io.akkord.api.Task;
+import io.akkord.table.engine.Binding;
+import io.akkord.table.plan.Definition;
+import io.akkord.table.plan.Planner;
+import io.akkord.table.source.Source;
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** A relation and all that it reads as a list, each once: what the planner is told, and what stays with the client. */
+final class Definitions {
+    private final List<Definition> all = new ArrayList<>();
+    private final Map<Relation, Integer> places = new IdentityHashMap<>();
+    private final Map<Source, Integer> sources = new LinkedHashMap<>();
+    private final Map<Integer, Relation.Computed> computed = new TreeMap<>();
+    private final Set<Binding> bindings = new LinkedHashSet<>();
+
+    Definitions(Relation result) {
+        placeOf(result);
+    }
+
+    List<Binding> bindings() {
+        return List.copyOf(bindings);
+    }
+
+    /** Lists the sources, and plans. */
+    Task<Planner.Answer> planning(long partitionBytes) {
+        List<Task<Source.Listing>> listings = sources.keySet().stream()
+                .map(source -> source.list(partitionBytes))
+                .toList();
+        return Task.combine(
+                Planner::plan,
+                Task.literal(new Planner.Request(List.copyOf(all), bindings(), partitionBytes)),
+                Task.gather(listings));
+    }
+
+    /** Where rows come from, by the places of their definitions. */
+    Map<Integer, Relation.Computed> leaves(List<Source.Listing> listings) {
+        Map<Integer, Relation.Computed> leaves = new TreeMap<>(computed);
+        Iterator<Integer> place = sources.values().iterator();
+        for (Source.Listing listing : listings) {
+            leaves.put(
+                    place.next(),
+                    new Relation.Computed(
+                            listing.facts(),
+                            listing.partitions().stream().map(Task::literal).toList()));
+        }
+        return leaves;
+    }
+
+    private int placeOf(Relation relation) {
+        if (relation instanceof Relation.Scan scan) {
+            return sources.computeIfAbsent(scan.source(), any -> add(new Definition.Listed(sources.size())));
+        }
+        Integer place = places.get(relation);
+        if (place == null) {
+            place = add(define(relation));
+            places.put(relation, place);
+        }
+        return place;
+    }
+
+    private Definition define(Relation relation) {
+        if (relation instanceof Relation.Computed rows) {
+            computed.put(all.size(), rows);
+            return new Definition.Computed(rows.facts(), rows.partitions().size());
+        }
+        if (relation instanceof Relation.EachPartition each) {
+            return new Definition.EachPartition(each.sql(), placeOf(each.input()));
+        }
+        Relation.Select select = (Relation.Select) relation;
+        bindings.addAll(select.bindings());
+        List<Definition.Alias> tables = new ArrayList<>();
+        new TreeMap<>(select.tables()).forEach((name, table) -> tables.add(new Definition.Alias(name, placeOf(table))));
+        return new Definition.Select(select.sql(), List.copyOf(tables));
+    }
+
+    private int add(Definition definition) {
+        all.add(definition);
+        return all.size() - 1;
+    }
+}

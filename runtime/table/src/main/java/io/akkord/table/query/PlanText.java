@@ -1,0 +1,66 @@
+package io.akkord.table.query;
+
+import io.akkord.table.source.TableFacts;
+import io.akkord.table.stage.Input;
+import io.akkord.table.stage.Origin;
+import io.akkord.table.stage.Plan;
+import io.akkord.table.stage.Stage;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** A plan for people. */
+record PlanText(Plan plan, Map<Integer, Relation.Computed> leaves) {
+    private static final int INDENT = 2;
+
+    String text() {
+        Stream<String> stages = IntStream.range(0, plan.stages().size()).mapToObj(this::stage);
+        return Stream.of(
+                        leaves.values().stream().map(PlanText::source),
+                        plan.remarks().stream().map(remark -> remark + "\n"),
+                        stages)
+                .flatMap(Function.identity())
+                .collect(Collectors.joining());
+    }
+
+    private static String source(Relation.Computed leaf) {
+        TableFacts facts = leaf.facts();
+        return facts.label() + ": " + count(leaf.partitions().size(), "partition") + ", about "
+                + count(facts.rows(), "row") + "\n"
+                + String.join("\n", facts.guesses()).indent(INDENT);
+    }
+
+    private String stage(int index) {
+        Stage stage = plan.stages().get(index);
+        String head = "\nstage " + (index + 1) + ": " + count(stage.tasks(), "task") + ", about "
+                + count(stage.estimate().rows(), "row")
+                + " and " + count(stage.estimate().bytes(), "byte")
+                + (stage.buckets() == 0 ? "" : ", exchanged in " + count(stage.buckets(), "bucket"))
+                + (stage.mayVary() ? ", kept durably" : "");
+        return head + "\n"
+                + (stage.inputs().stream().map(this::input).collect(Collectors.joining()) + stage.select())
+                        .indent(INDENT);
+    }
+
+    private String input(Input input) {
+        Origin origin = input.origin();
+        String share =
+                switch (input.share()) {
+                    case PARTITION -> "a partition";
+                    case BUCKET -> "a bucket";
+                    case ALL -> "all";
+                };
+        String name = origin.isStage()
+                ? "stage " + (origin.index() + 1)
+                : Objects.requireNonNull(leaves.get(origin.index())).facts().label();
+        return "-- " + input.name() + " is " + share + " of " + name + "\n";
+    }
+
+    private static String count(long number, String thing) {
+        return String.format(Locale.ROOT, "%,d %s%s", number, thing, number == 1 ? "" : "s");
+    }
+}

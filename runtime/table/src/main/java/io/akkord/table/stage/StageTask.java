@@ -1,0 +1,103 @@
+package io.akkord.table.stage;
+
+import io.akkord.api.Operation2;
+import io.akkord.table.engine.Binding;
+import io.akkord.table.engine.Partition;
+import io.akkord.table.engine.Rows;
+import io.akkord.table.engine.Sink;
+import io.akkord.table.engine.Sql;
+import io.akkord.table.engine.Workspace;
+import io.akkord.table.schema.Column;
+import io.akkord.table.schema.TableException;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The operation of all tasks of a stage. It is given the pieces of all inputs, in the order of these, and the number of the task.
+ *
+ * @param engine see {@link Plan#engine}
+ */
+public record StageTask<R>(Stage stage, List<Binding> bindings, String engine, Sink<R> sink)
+        implements Operation2<List<Partition>, Integer, R> {
+    /** An input with what this task has of it. */
+    private record Given(Input input, List<Partition> pieces) {
+        List<Column> columns() {
+            return input.origin().columns();
+        }
+
+        String open(Workspace workspace) throws SQLException, IOException {
+            if (pieces.stream().allMatch(Rows.class::isInstance)) {
+                return Rows.open(pieces.stream().map(Rows.class::cast).toList(), workspace, columns());
+            }
+            Set<Integer> needed = input.picks().stream().map(Input.Pick::column).collect(Collectors.toSet());
+            List<String> selects = new ArrayList<>();
+            for (Partition piece : pieces) {
+                selects.add(piece.open(workspace, columns(), needed));
+            }
+            return Sql.unionAll(selects);
+        }
+    }
+
+    /** As an impure task, this makes the first result of one that may vary the only one that anybody sees. */
+    public static <T> T settle(T result) {
+        return result;
+    }
+
+    @Override
+    public R apply(List<Partition> pieces, Integer task) throws SQLException, IOException {
+        List<Given> inputs = divide(pieces, task);
+        try (Workspace workspace = Workspace.open()) {
+            prepare(workspace, task);
+            try {
+                List<String> tables = new ArrayList<>();
+                for (Given given : inputs) {
+                    tables.add(given.input().define(given.open(workspace)));
+                }
+                return sink.take(workspace, Sql.with(tables, stage.select()), stage.columns(), task);
+            } catch (SQLException failure) {
+                blameAnInput(inputs, workspace, failure);
+                throw failure;
+            }
+        }
+    }
+
+    private List<Given> divide(List<Partition> pieces, int task) {
+        List<Given> inputs = new ArrayList<>();
+        int from = 0;
+        for (Input input : stage.inputs()) {
+            int to = from + input.piecesFor(task);
+            inputs.add(new Given(input, pieces.subList(from, to)));
+            from = to;
+        }
+        return inputs;
+    }
+
+    private void prepare(Workspace workspace, int task) throws SQLException {
+        String version = workspace.text("SELECT version()");
+        if (stage.buckets() > 0 && !version.equals(engine)) {
+            throw new TableException("the query was planned with DuckDB " + engine + " and this worker has " + version
+                    + ", which may divide rows differently; give all workers the same, and start the query anew");
+        }
+        workspace.execute("SET VARIABLE partition = " + task);
+        for (Binding binding : bindings) {
+            binding.bind(workspace);
+        }
+    }
+
+    private static void blameAnInput(List<Given> inputs, Workspace workspace, SQLException failure)
+            throws SQLException, IOException {
+        for (Given given : inputs) {
+            for (Partition piece : given.pieces()) {
+                Optional<TableException> fault = piece.diagnose(workspace, given.columns(), failure);
+                if (fault.isPresent()) {
+                    throw fault.get();
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,64 @@
+package io.akkord.table.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.akkord.table.query.Oracle.Layout;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+
+/** Written queries give what plain DuckDB gives, however their tables are divided. */
+class DialectTest {
+    private static Oracle oracle;
+
+    @BeforeAll
+    static void makeTables() throws Exception {
+        oracle = new Oracle();
+        oracle.addTpch(0.002);
+    }
+
+    @AfterAll
+    static void close() throws Exception {
+        oracle.close();
+    }
+
+    @TestFactory
+    Stream<DynamicTest> eachConstructGivesTheRowsOfPlainDuckDb() throws IOException {
+        return text("dialect.sql")
+                .lines()
+                .filter(line -> !line.isBlank() && !line.startsWith("--"))
+                .map(sql -> DynamicTest.dynamicTest(sql, () -> compare(sql, !sql.contains("-- any order"))));
+    }
+
+    @TestFactory
+    Stream<DynamicTest> theQueriesOfTpchGiveTheRowsOfPlainDuckDb() {
+        return IntStream.rangeClosed(1, 22)
+                .mapToObj(number -> DynamicTest.dynamicTest(
+                        "query " + number,
+                        () -> compare(
+                                text("/io/trino/tpch/queries/q" + number + ".sql")
+                                        .replaceFirst("(?s)CREATE OR REPLACE VIEW (\\w+) AS(.*?);", "WITH $1 AS ($2)")
+                                        .replace(";", ""),
+                                true)));
+    }
+
+    private static void compare(String sql, boolean inOrder) throws Exception {
+        for (Layout layout : List.of(Layout.WHOLE, Layout.BROADCASTS, Layout.EXCHANGES)) {
+            String plan = oracle.compare(sql, layout, inOrder);
+            assertThat(plan.contains("is one task")).as("%s%n%s", sql, plan).isEqualTo(sql.contains("-- one task"));
+        }
+    }
+
+    private static String text(String resource) throws IOException {
+        try (InputStream in = DialectTest.class.getResourceAsStream(resource)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+}

@@ -1,0 +1,149 @@
+package io.akkord.table.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.akkord.api.Session;
+import io.akkord.api.Task;
+import io.akkord.execution.inline.InlineSession;
+import io.akkord.table.engine.Partition;
+import io.akkord.table.engine.Rows;
+import io.akkord.table.engine.Sink;
+import io.akkord.table.engine.Sql;
+import io.akkord.table.engine.Workspace;
+import io.akkord.table.schema.Column;
+import io.akkord.table.source.TableFacts;
+import io.trino.tpch.TpchTable;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Tables in plain DuckDB, and the same in partitions: runs a query on both, and compares. */
+final class Oracle implements AutoCloseable {
+    /**
+     * How the planner sees the tables.
+     *
+     * @param rows what it is told each has; 0 for the truth
+     */
+    record Layout(int partitions, long partitionBytes, long rows, boolean isCheapToRead) {
+        static final Layout WHOLE = new Layout(1, 64 << 20, 0, true);
+        static final Layout BROADCASTS = new Layout(3, 64 << 20, 0, true);
+        static final Layout EXCHANGES = new Layout(2, 1, 0, false);
+    }
+
+    /** Each row as texts; floating-point numbers with the digits that no order of adding changes. */
+    public record Texts() implements Sink<List<String>> {
+        @Override
+        public List<String> take(Workspace workspace, String select, List<Column> columns, int partition)
+                throws SQLException {
+            String values = Sql.list(columns.size(), i -> (columns.get(i).type().equals("DOUBLE")
+                            ? "printf('%%.9g', #%d * 1.0000001234567 + 0)"
+                            : "#%d::VARCHAR")
+                    .formatted(i + 1));
+            return workspace.query("SELECT [" + values + "]::VARCHAR FROM (" + select + "\n)", row -> row.getString(1));
+        }
+    }
+
+    private final Workspace plain;
+    private final Session session = new InlineSession();
+    private final List<String> names = new ArrayList<>();
+    private final Map<List<Object>, Relation> relations = new HashMap<>();
+
+    Oracle() throws Exception {
+        plain = Workspace.open();
+    }
+
+    void add(String name, String select) throws SQLException {
+        plain.execute("CREATE TEMP TABLE " + name + " AS " + select);
+        names.add(name);
+    }
+
+    void addTpch(double scale) throws Exception {
+        for (TpchTable<?> table : TpchTable.getTables()) {
+            List<String> lines = new ArrayList<>();
+            table.createGenerator(scale, 1, 1)
+                    .forEach(row -> lines.add(row.toLine().replaceAll("\\|$", "")));
+            String columns = Sql.list(
+                    table.getColumns(),
+                    column -> column.getColumnName() + ": "
+                            + switch (column.getType().getBase()) {
+                                case IDENTIFIER -> "'BIGINT'";
+                                case DOUBLE -> "'DECIMAL(15,2)'";
+                                default -> Sql.text(column.getType().getBase());
+                            });
+            Path file = Files.write(plain.newFile(".csv"), lines);
+            add(
+                    table.getTableName(),
+                    "FROM read_csv(" + Sql.text(file) + ", delim = '|', auto_detect = false, columns = {" + columns
+                            + "})");
+        }
+    }
+
+    Relation select(String sql, Layout layout) throws Exception {
+        Map<String, Relation> tables = new HashMap<>();
+        for (String name : names) {
+            if (sql.contains(name)) {
+                tables.put(name, relation(name, layout));
+            }
+        }
+        return new Relation.Select(sql, tables, List.of());
+    }
+
+    Query plan(Relation relation, Layout layout) {
+        return Query.plan(session, relation, layout.partitionBytes(), Optional.empty());
+    }
+
+    List<String> rows(Query query) {
+        return session.compute(query.partitions(new Texts())).stream()
+                .flatMap(List::stream)
+                .toList();
+    }
+
+    /** Fails unless columns and rows are those of plain DuckDB, and gives the plan. */
+    String compare(String sql, Layout layout, boolean inOrder) throws Exception {
+        List<Column> columns = plain.describe("FROM (" + sql + "\n)");
+        List<String> expected = new Texts().take(plain, sql, columns, 0);
+        Query query = plan(select(sql, layout), layout);
+        List<String> actual = rows(query);
+        assertThat(query.columns()).isEqualTo(columns);
+        assertThat(inOrder ? actual : actual.stream().sorted().toList())
+                .as("%s%n%s%n%s", sql, layout, query.explain())
+                .isEqualTo(inOrder ? expected : expected.stream().sorted().toList());
+        return query.explain();
+    }
+
+    private Relation relation(String name, Layout layout) throws Exception {
+        List<Object> key = List.of(name, layout);
+        if (!relations.containsKey(key)) {
+            List<Column> columns = plain.describe("FROM " + name);
+            long rows = Long.parseLong(plain.text("SELECT count(*) FROM " + name));
+            List<Task<Partition>> partitions = new ArrayList<>();
+            for (int i = 0; i < layout.partitions(); i++) {
+                partitions.add(Task.literal(Rows.of(
+                        plain,
+                        "FROM %s WHERE rowid * %d // %d = %d"
+                                .formatted(name, layout.partitions(), Math.max(1, rows), i),
+                        columns)));
+            }
+            TableFacts facts = new TableFacts(
+                    name,
+                    columns,
+                    layout.rows() == 0 ? rows : layout.rows(),
+                    List.of(),
+                    layout.isCheapToRead(),
+                    List.of());
+            relations.put(key, new Relation.Computed(facts, partitions));
+        }
+        return relations.get(key);
+    }
+
+    @Override
+    public void close() throws Exception {
+        session.close();
+        plain.close();
+    }
+}
