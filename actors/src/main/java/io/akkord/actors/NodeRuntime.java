@@ -47,7 +47,7 @@ import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.Build;
 import io.akkord.execution.executing.ExecutingFiles;
 import io.akkord.execution.transfer.TransferServer;
-import io.akkord.execution.value.EncodedValue;
+import io.akkord.execution.value.encoded.EncodedValue;
 import io.akkord.persistence.checkpoint.CheckpointStore;
 import io.akkord.persistence.leveldb.LevelDbJournal;
 import io.akkord.persistence.store.JournalBackend;

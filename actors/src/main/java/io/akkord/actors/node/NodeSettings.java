@@ -99,6 +99,8 @@ public record NodeSettings(
      * @param unrecordedLimit completions that may wait for the journal before nothing new is started
      * @param unrecordedBytes as above, in bytes of inline results
      * @param memoryLimit bytes of results kept in memory before they spill to disk
+     * @param workingMemory bytes that running operations may fill before they spill
+     * @param allowedFiles absolute folders and URLs that tables and bags may reach; {@code *} for all
      * @param runTasks false for a worker that acknowledges tasks without running them, to measure everything else
      */
     public record Worker(
@@ -117,6 +119,8 @@ public record NodeSettings(
             int unrecordedLimit,
             long unrecordedBytes,
             long memoryLimit,
+            long workingMemory,
+            List<String> allowedFiles,
             boolean runTasks) {}
 
     /**

@@ -1,10 +1,11 @@
 package io.akkord.actors.worker;
 
 import io.akkord.actors.membership.AwakeClock;
+import io.akkord.actors.worker.ResultEncoder.Encoded;
 import io.akkord.api.CurrentSession;
-import io.akkord.api.GraphId;
+import io.akkord.api.TaskEnvironment;
+import io.akkord.api.scratch.Holds;
 import io.akkord.core.graph.PartColumn;
-import io.akkord.core.message.Completions;
 import io.akkord.core.worker.slots.Bundle;
 import io.akkord.core.worker.state.Outcome;
 import io.akkord.core.worker.state.TaskRow;
@@ -16,7 +17,6 @@ import io.akkord.execution.task.SlotExecutor;
 import io.akkord.execution.task.TaskBodies;
 import io.akkord.execution.task.TaskBody;
 import io.akkord.execution.task.TaskRun;
-import io.akkord.execution.value.ValueCodec;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
@@ -29,11 +29,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BodyRun extends TaskRun {
 
-    private static final byte[] NOT_INLINE = {};
-
     private final WorkerHost host;
     private final SlotCalls calls;
     private final Turn turn = new Turn();
+    private final Holds blobs = new Holds();
+    private final ResultEncoder encoder;
     private @Nullable BodyRun alsoAsks;
     private Bundle.@Nullable Share share;
     private volatile @Nullable TaskRow row;
@@ -50,12 +50,10 @@ public final class BodyRun extends TaskRun {
     private volatile boolean leaked;
     private boolean settled;
 
-    /** A result as it is kept; of an impure task it may be the one that another attempt has stored. */
-    private record Encoded(Kept value, long size, int digest, byte place, byte[] inline) {}
-
     BodyRun(WorkerHost host) {
         this.host = host;
         this.calls = new SlotCalls(host, this);
+        this.encoder = new ResultEncoder(host, this::settle);
     }
 
     /** The present task, or the last one; there has been one since a task actor carries the run. */
@@ -86,7 +84,8 @@ public final class BodyRun extends TaskRun {
 
     @Override
     protected @Nullable Object run() throws Throwable {
-        try (CurrentSession bound = CurrentSession.bind(calls::session)) {
+        try (CurrentSession bound = CurrentSession.bind(calls::session);
+                TaskEnvironment.Binding given = host.environment().bind(blobs)) {
             runTasks();
         }
         return null;
@@ -136,9 +135,14 @@ public final class BodyRun extends TaskRun {
         noted.enter(task.graphId(), task.task(), task.attempt());
         try {
             return compute(task);
+        } catch (SuspendedException waits) {
+            // A body that waits outlives this run.
+            blobs.abandon();
+            throw waits;
         } finally {
             if (executing != null) {
                 noted.leave();
+                blobs.close();
             }
         }
     }
@@ -150,10 +154,10 @@ public final class BodyRun extends TaskRun {
         TaskBody body = bodies.body(task.operation());
         Object value = calls.run(task, body);
         tidy();
-        Encoded result = encode(task, value, body);
+        Encoded result = encoder.encode(task, value, body);
         settle();
         if (share == null || result.size() >= ResultStore.SMALL_BYTES) {
-            host.results().put(graph, task.task(), result.value(), result.size());
+            host.results().put(graph, task.task(), result.value(), result.size(), result.files());
         }
         if (share != null) {
             unkept = result.value();
@@ -205,50 +209,6 @@ public final class BodyRun extends TaskRun {
             untold = outcome;
         }
         return false;
-    }
-
-    private Encoded encode(TaskRow task, @Nullable Object value, TaskBody body) throws Exception {
-        ValueCodec codec = host.codec(task.graphId());
-        boolean isShared = body.sharesResult();
-        int limit = body.grows() ? Integer.MAX_VALUE : host.settings().worker().inlineLimit();
-        byte[] small = codec.encodeUpTo(value, limit).orElse(NOT_INLINE);
-        if (small.length > 0) {
-            return new Encoded(
-                    kept(value, small, isShared),
-                    small.length,
-                    ValueCodec.digest(small).crc32c(),
-                    Completions.INLINE,
-                    small);
-        }
-        if (task.mustBeDurable()) {
-            return store(task, value, codec.encode(value), isShared);
-        }
-        Kept kept = isShared ? Kept.shared(value) : Kept.returned(value, codec);
-        ValueCodec.Digest digest = kept.digest(codec);
-        return new Encoded(kept, digest.size(), digest.crc32c(), Completions.HELD, NOT_INLINE);
-    }
-
-    private static Kept kept(@Nullable Object value, byte[] encoded, boolean isShared) {
-        return isShared ? Kept.shared(value) : Kept.returned(value, encoded);
-    }
-
-    private Encoded store(TaskRow task, @Nullable Object value, byte[] bytes, boolean isShared) throws Exception {
-        GraphId graph = new GraphId(task.graphId());
-        host.space().awaitRoom(bytes.length);
-        if (!task.options().impure()) {
-            host.checkpoints().store(graph, task.task(), bytes, this::settle);
-            return new Encoded(
-                    kept(value, bytes, isShared),
-                    bytes.length,
-                    ValueCodec.digest(bytes).crc32c(),
-                    Completions.CHECKPOINT,
-                    NOT_INLINE);
-        }
-        byte[] first = host.checkpoints().storeFirst(graph, task.task(), bytes, this::settle);
-        Kept kept = first == bytes
-                ? kept(value, bytes, isShared)
-                : Kept.shared(host.codec(task.graphId()).decode(first));
-        return new Encoded(kept, first.length, ValueCodec.digest(first).crc32c(), Completions.CHECKPOINT, NOT_INLINE);
     }
 
     /**

@@ -2,12 +2,15 @@ package io.akkord.actors.worker;
 
 import io.akkord.actors.membership.AwakeClock;
 import io.akkord.api.GraphId;
+import io.akkord.api.TaskEnvironment;
+import io.akkord.api.scratch.Holds;
 import io.akkord.core.message.WorkerAddress;
 import io.akkord.execution.allow.NotAllowedException;
 import io.akkord.execution.result.Kept;
 import io.akkord.execution.transfer.Intake;
 import io.akkord.execution.transfer.TransferClient;
 import io.akkord.execution.transfer.TransferException;
+import io.akkord.execution.value.encoded.ReceivedPart;
 import io.akkord.execution.value.type.UndecodableException;
 import java.util.HashSet;
 import java.util.List;
@@ -18,7 +21,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Brings large inputs, or parts of them, into the result store: from other workers and from the checkpoint store. */
@@ -44,16 +47,27 @@ final class InputFetches {
     }
 
     CompletionStage<WorkerMessage> fetch(WorkerAddress from, String graph, int task, int[] parts) {
-        return answer(graph, task, () -> (parts.length == 0
-                        ? fetched(from, graph, task)
-                        : fetchedParts(from, graph, task, parts))
+        return answer(graph, task, holds -> (parts.length == 0
+                        ? fetched(from, graph, task, holds)
+                        : fetchedParts(from, graph, task, parts, holds))
                 .whenComplete((fetched, error) -> note(from.workerId(), error)));
     }
 
-    private CompletionStage<WorkerMessage> fetchedParts(WorkerAddress from, String graph, int task, int[] parts) {
+    private CompletionStage<WorkerMessage> fetchedParts(
+            WorkerAddress from, String graph, int task, int[] parts, Holds holds) {
+        Intake<ReceivedPart> each = (body, length) -> ReceivedPart.read(body, length, host.codec(graph));
         return host.transferClient()
-                .fetchParts(from.transferHost(), from.transferPort(), graph, task, parts)
+                .fetchParts(from.transferHost(), from.transferPort(), graph, task, parts, into(holds, each))
                 .thenApply(values -> keepParts(graph, task, parts, values));
+    }
+
+    /** Blobs go to this worker's scratch folder. */
+    private <T> Intake<T> into(Holds holds, Intake<T> intake) {
+        return (body, length) -> {
+            try (TaskEnvironment.Binding bound = host.environment().bind(holds)) {
+                return intake.take(body, length);
+            }
+        };
     }
 
     private void note(String workerId, @Nullable Throwable error) {
@@ -66,10 +80,15 @@ final class InputFetches {
     }
 
     /** What cannot be decoded here is kept as it came: the task that needs it fails with the reason. */
-    private CompletionStage<WorkerMessage> fetched(WorkerAddress from, String graph, int task) {
+    private CompletionStage<WorkerMessage> fetched(WorkerAddress from, String graph, int task, Holds holds) {
         TransferClient client = host.transferClient();
-        return client.fetch(from.transferHost(), from.transferPort(), graph, task, Intake.value(host.codec(graph)))
-                .thenApply(fetched -> keep(graph, task, fetched))
+        return client.fetch(
+                        from.transferHost(),
+                        from.transferPort(),
+                        graph,
+                        task,
+                        into(holds, Intake.value(host.codec(graph))))
+                .thenApply(fetched -> keep(graph, task, fetched, holds))
                 .exceptionallyCompose(error -> isUndecodable(error)
                         ? client.fetch(from.transferHost(), from.transferPort(), graph, task)
                                 .thenApply(bytes -> keep(graph, task, bytes))
@@ -84,21 +103,23 @@ final class InputFetches {
         return error instanceof CompletionException ? error.getCause() : error;
     }
 
-    private WorkerMessage keep(String graph, int task, Intake.Taken fetched) {
-        host.results().put(graph, task, Kept.shared(fetched.value()), fetched.size());
+    private WorkerMessage keep(String graph, int task, Intake.Taken fetched, Holds holds) {
+        host.results().put(graph, task, Kept.shared(fetched.value()), fetched.size(), holds.files());
         return new WorkerMessage.InputArrived(graph, task, fetched.size());
     }
 
-    /** Whatever goes wrong, the dataflow gets its answer. */
+    /** Whatever goes wrong, the dataflow gets its answer, and no file stays but those that the store holds. */
     private static CompletionStage<WorkerMessage> answer(
-            String graph, int task, Supplier<CompletionStage<WorkerMessage>> getting) {
+            String graph, int task, Function<Holds, CompletionStage<WorkerMessage>> getting) {
+        Holds holds = new Holds();
         CompletionStage<WorkerMessage> arrived;
         try {
-            arrived = getting.get();
+            arrived = getting.apply(holds);
         } catch (RuntimeException e) {
             arrived = CompletableFuture.failedFuture(e);
         }
-        return arrived.exceptionally(error -> new WorkerMessage.InputUnavailable(graph, task, String.valueOf(error)));
+        return arrived.whenComplete((message, error) -> holds.close())
+                .exceptionally(error -> new WorkerMessage.InputUnavailable(graph, task, String.valueOf(error)));
     }
 
     private WorkerMessage keep(String graph, int task, byte[] bytes) {
@@ -106,7 +127,7 @@ final class InputFetches {
         return new WorkerMessage.InputArrived(graph, task, bytes.length);
     }
 
-    private WorkerMessage keepParts(String graph, int task, int[] parts, List<byte[]> values) {
+    private WorkerMessage keepParts(String graph, int task, int[] parts, List<ReceivedPart> values) {
         for (int i = 0; i < parts.length; i++) {
             host.results().parts().put(graph, task, parts[i], values.get(i));
         }
@@ -115,7 +136,16 @@ final class InputFetches {
 
     CompletionStage<WorkerMessage> readCheckpoint(String graph, int task, int[] parts) {
         return answer(
-                graph, task, () -> CompletableFuture.supplyAsync(() -> stored(graph, task, parts), host.reader()));
+                graph,
+                task,
+                holds -> CompletableFuture.supplyAsync(
+                        () -> {
+                            try (TaskEnvironment.Binding bound =
+                                    host.environment().bind(holds)) {
+                                return stored(graph, task, parts);
+                            }
+                        },
+                        host.reader()));
     }
 
     private WorkerMessage stored(String graph, int task, int[] parts) {
@@ -123,6 +153,9 @@ final class InputFetches {
         Optional<WorkerMessage> arrived = parts.length == 0
                 ? host.checkpoints().read(id, task).map(bytes -> keep(graph, task, bytes))
                 : ServedResults.storedParts(host.checkpoints(), id, task, parts)
+                        .map(found -> found.stream()
+                                .map(part -> part.receive(host.codec(graph)))
+                                .toList())
                         .map(values -> keepParts(graph, task, parts, values));
         return arrived.orElseGet(() -> new WorkerMessage.InputUnavailable(graph, task, "the checkpoint is damaged"));
     }

@@ -3,8 +3,9 @@ package io.akkord.actors.worker;
 import io.akkord.api.GraphId;
 import io.akkord.execution.result.ResultStore;
 import io.akkord.execution.transfer.ResultSource;
-import io.akkord.execution.value.EncodedParts;
-import io.akkord.execution.value.EncodedValue;
+import io.akkord.execution.value.encoded.EncodedParts;
+import io.akkord.execution.value.encoded.EncodedSource;
+import io.akkord.execution.value.encoded.EncodedValue;
 import io.akkord.persistence.checkpoint.CheckpointStore;
 import java.util.List;
 import java.util.Optional;
@@ -19,14 +20,15 @@ record ServedResults(ResultStore results, CheckpointStore checkpoints) implement
     }
 
     @Override
-    public Optional<List<byte[]>> findParts(String graph, int task, int[] parts) {
-        return results.parts()
-                .encoded(graph, task, parts)
-                .or(() -> storedParts(checkpoints, new GraphId(graph), task, parts));
+    public Optional<List<EncodedValue>> findParts(String graph, int task, int[] parts) {
+        return results.parts().encoded(graph, task, parts).or(() -> storedParts(
+                        checkpoints, new GraphId(graph), task, parts)
+                .map(found -> found.stream().map(EncodedSource::toSend).toList()));
     }
 
     /** Reads the whole file only if the parts are not intact by themselves. */
-    static Optional<List<byte[]>> storedParts(CheckpointStore checkpoints, GraphId graph, int task, int[] parts) {
+    static Optional<List<EncodedSource>> storedParts(
+            CheckpointStore checkpoints, GraphId graph, int task, int[] parts) {
         return checkpoints
                 .locate(graph, task)
                 .flatMap(file -> EncodedParts.read(file, CheckpointStore.RESULT_OFFSET, parts))

@@ -5,8 +5,11 @@ import io.akkord.actors.membership.SleeplessClock;
 import io.akkord.actors.membership.WorkerIdentity;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.SpaceGauge;
+import io.akkord.actors.node.SpillLog;
 import io.akkord.actors.node.TransferChannel;
 import io.akkord.api.GraphId;
+import io.akkord.api.TaskEnvironment;
+import io.akkord.api.scratch.Provisions;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
@@ -55,6 +58,8 @@ public final class WorkerHost implements AutoCloseable {
     private final ResultStore results;
     private final CheckpointStore checkpoints;
     private final SpaceGauge space;
+    private final Provisions provisions;
+    private final TaskEnvironment environment;
     private final List<WorkerDeath> foundDead;
     private final ExecutingFile executing;
     private final TransferServer transferServer;
@@ -88,6 +93,11 @@ public final class WorkerHost implements AutoCloseable {
         this.results = new ResultStore(
                 codec, this::codec, worker.memoryLimit(), settings.storage().spill());
         this.checkpoints = new CheckpointStore(settings.storage().checkpoints());
+        this.provisions = new Provisions(
+                settings.storage().spill(),
+                new Provisions.Limits(worker.workingMemory(), worker.slots(), worker.allowedFiles()),
+                new SpillLog(worker.workingMemory()));
+        this.environment = new TaskEnvironment(provisions);
         this.space = SpaceGauge.of(
                 List.of(settings.storage().spill(), settings.storage().checkpoints()),
                 settings.storage().limits());
@@ -140,6 +150,10 @@ public final class WorkerHost implements AutoCloseable {
 
     ResultStore results() {
         return results;
+    }
+
+    TaskEnvironment environment() {
+        return environment;
     }
 
     SpaceGauge space() {
@@ -291,6 +305,7 @@ public final class WorkerHost implements AutoCloseable {
         transferClient.close();
         reader.shutdownNow();
         results.close();
+        provisions.close();
     }
 
     /** Path-independent name for logs. */

@@ -101,6 +101,8 @@ public final class TestSettings {
                         65_536,
                         64L << 20,
                         256L << 20,
+                        256L << 20,
+                        List.of("*"),
                         true),
                 new NodeSettings.Transfer("127.0.0.1", 0, SecretHandshake.ofThisProcess()),
                 TestNode.storage(directory, limits),

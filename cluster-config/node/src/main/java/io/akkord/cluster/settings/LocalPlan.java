@@ -50,7 +50,9 @@ public final class LocalPlan {
                         SettingTable.SLOTS.path(),
                         slots == 0 ? share : slots,
                         SettingTable.ALLOW.path(),
-                        checked.texts(SettingTable.ALLOW)))
+                        checked.texts(SettingTable.ALLOW),
+                        SettingTable.FILES_ALLOW.path(),
+                        checked.texts(SettingTable.FILES_ALLOW)))
                 .withFallback(user.withOnlyPath("akkord"))
                 .withFallback(user.withOnlyPath("akka"));
     }

@@ -40,6 +40,8 @@ public final class SettingTable {
             new Texts("akkord.local.java-options", "a list of options, or one text with commas");
     static final Texts ALLOW = new Texts("akkord.allow", "a list of entries, or one text with commas");
     static final Choice ALLOW_CODE = new Choice("akkord.allow-code", List.of("auto", "on", "off"));
+    static final Texts FILES_ALLOW =
+            new Texts("akkord.files.allow", "a list of folders and URLs, or one text with commas");
 
     static final Time LEASE = time("coordinator.lease", Duration.ofSeconds(1), Duration.ofMinutes(5));
     static final Time ADOPTION_GRACE =
@@ -73,6 +75,7 @@ public final class SettingTable {
     static final Count UNRECORDED_LIMIT = count("worker.unrecorded-limit", 64, 10_000_000);
     static final Size UNRECORDED_BYTES = size("worker.unrecorded-bytes", MIB, 4 * GIB);
     static final Size MEMORY_LIMIT = new Size("akkord.worker.memory-limit", 16 * MIB, 1024 * GIB, true);
+    static final Size WORKING_MEMORY = new Size("akkord.worker.working-memory", 16 * MIB, 1024 * GIB, true);
     static final Switch RUN_TASKS = new Switch("akkord.worker.run-tasks");
 
     static final Text TRANSFER_HOST = new Text("akkord.transfer.host", ADDRESS);
@@ -129,6 +132,7 @@ public final class SettingTable {
             LOCAL_JAVA_OPTIONS,
             ALLOW,
             ALLOW_CODE,
+            FILES_ALLOW,
             LEASE,
             ADOPTION_GRACE,
             WINDOW,
@@ -156,6 +160,7 @@ public final class SettingTable {
             UNRECORDED_LIMIT,
             UNRECORDED_BYTES,
             MEMORY_LIMIT,
+            WORKING_MEMORY,
             RUN_TASKS,
             TRANSFER_HOST,
             TRANSFER_PORT,

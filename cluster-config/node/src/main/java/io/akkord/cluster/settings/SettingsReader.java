@@ -3,6 +3,7 @@ package io.akkord.cluster.settings;
 import com.typesafe.config.Config;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.api.SettingsException;
+import io.akkord.api.scratch.Provisions;
 import io.akkord.cluster.tls.SecretFile;
 import io.akkord.cluster.tls.TlsMaterial;
 import io.akkord.core.space.RetentionPolicy;
@@ -258,6 +259,7 @@ public final class SettingsReader {
     private NodeSettings.Worker worker() {
         int slots = checked.count(SettingTable.SLOTS);
         long memory = checked.size(SettingTable.MEMORY_LIMIT);
+        long working = checked.size(SettingTable.WORKING_MEMORY);
         Runtime machine = Runtime.getRuntime();
         return new NodeSettings.Worker(
                 slots == 0 ? machine.availableProcessors() : slots,
@@ -275,6 +277,8 @@ public final class SettingsReader {
                 checked.count(SettingTable.UNRECORDED_LIMIT),
                 checked.size(SettingTable.UNRECORDED_BYTES),
                 memory == 0 ? (long) (machine.maxMemory() * SHARE_OF_HEAP) : memory,
+                working == 0 ? Provisions.Limits.defaultMemory() : working,
+                AllowedFiles.read(checked),
                 checked.on(SettingTable.RUN_TASKS));
     }
 

@@ -7,7 +7,7 @@ import io.akkord.execution.handshake.Handshake;
 import io.akkord.execution.handshake.TlsHandshake;
 import io.akkord.execution.transfer.TransferClient;
 import io.akkord.execution.transfer.TransferServer;
-import io.akkord.execution.value.EncodedValue;
+import io.akkord.execution.value.encoded.EncodedValue;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -218,7 +218,7 @@ final class InlineRunner {
             });
         }
         Kept kept = body.sharesResult() ? Kept.shared(result) : Kept.returned(result, world.codec);
-        kept.digest(world.codec); // refuses what could not travel
+        kept.measure(world.codec); // refuses what could not travel
         return kept;
     }
 

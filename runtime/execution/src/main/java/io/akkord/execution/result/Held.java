@@ -1,5 +1,8 @@
 package io.akkord.execution.result;
 
+import io.akkord.api.scratch.Holds;
+import io.akkord.api.scratch.ScratchFile;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,25 +28,37 @@ final class Held {
 
     private final MemoryAccount account;
     private final long size;
+    private final long heapBytes;
+    private final @Nullable Holds files;
     private volatile View view;
     private volatile long usedNanos;
     private volatile boolean isUsed;
 
-    private Held(MemoryAccount account, long size, View view) {
+    private Held(MemoryAccount account, long size, View view, List<ScratchFile> files) {
         this.account = account;
         this.size = size;
         this.view = view;
+        if (files.isEmpty()) {
+            this.files = null;
+            this.heapBytes = size;
+        } else {
+            this.files = new Holds();
+            // Of one that is gone, the first reader finds out.
+            this.files.add(files);
+            this.heapBytes = size - files.stream().mapToLong(ScratchFile::size).sum();
+        }
+
         if (size >= Spiller.LEAST_BYTES) {
             usedNanos = System.nanoTime();
         }
     }
 
-    static Held ofValue(MemoryAccount account, Kept value, long size) {
-        return new Held(account, size, new View(value, null, null)).enter();
+    static Held ofValue(MemoryAccount account, Kept value, long size, List<ScratchFile> files) {
+        return new Held(account, size, new View(value, null, null), files).enter();
     }
 
     static Held ofBytes(MemoryAccount account, byte[] encoded) {
-        return new Held(account, encoded.length, new View(null, encoded, null)).enter();
+        return new Held(account, encoded.length, new View(null, encoded, null), List.of()).enter();
     }
 
     private Held enter() {
@@ -54,6 +69,22 @@ final class Held {
     /** Bytes of the encoded result. */
     long size() {
         return size;
+    }
+
+    /** Those of them that are not in files of blobs. */
+    long heapBytes() {
+        return heapBytes;
+    }
+
+    /** Whether it came with blobs in files. Once spilled, such a result is decoded for each reader. */
+    boolean hasBlobs() {
+        return files != null;
+    }
+
+    private void releaseFiles() {
+        if (files != null) {
+            files.close();
+        }
     }
 
     /**
@@ -73,7 +104,7 @@ final class Held {
 
     /** What is gained by spilling it: large ones first, and those unused for long. */
     double weight(long nowNanos) {
-        return (double) size * Math.max(1, nowNanos - usedNanos);
+        return (double) heapBytes * Math.max(1, nowNanos - usedNanos);
     }
 
     View view() {
@@ -103,6 +134,7 @@ final class Held {
             account.enteredDisk(written.digest().size());
         }
         view = new View(null, null, written);
+        releaseFiles();
         return true;
     }
 
@@ -110,6 +142,7 @@ final class Held {
     synchronized void release() {
         View before = view;
         view = RELEASED;
+        releaseFiles();
         if (before.isInMemory()) {
             account.leftMemory(this);
         }

@@ -3,9 +3,10 @@ package io.akkord.execution.result;
 import io.akkord.api.Parts;
 import io.akkord.core.graph.PartColumn;
 import io.akkord.execution.value.Copies;
-import io.akkord.execution.value.EncodedParts;
 import io.akkord.execution.value.Immutability;
+import io.akkord.execution.value.Measure;
 import io.akkord.execution.value.ValueCodec;
+import io.akkord.execution.value.encoded.EncodedParts;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -31,8 +32,8 @@ public sealed interface Kept {
         }
 
         @Override
-        public ValueCodec.Digest digest(ValueCodec codec) {
-            return codec.digestAndSize(value);
+        public Measure measure(ValueCodec codec) {
+            return codec.measure(value);
         }
 
         @Override
@@ -58,8 +59,10 @@ public sealed interface Kept {
         }
 
         @Override
-        public ValueCodec.Digest digest(ValueCodec codec) {
-            return ValueCodec.digest(bytes);
+        public Measure measure(ValueCodec codec) {
+            Measure measure = new Measure();
+            measure.take(bytes, 0, bytes.length);
+            return measure;
         }
 
         @Override
@@ -79,7 +82,7 @@ public sealed interface Kept {
         if (shared != null) {
             return shared;
         }
-        Optional<byte[]> encoded = codec.encodeUpTo(value, Integer.MAX_VALUE);
+        Optional<byte[]> encoded = codec.encodeWithoutBlobs(value, Integer.MAX_VALUE);
         return encoded.<Kept>map(Encoded::new).orElseGet(() -> new Shared(codec.copy(value), false));
     }
 
@@ -104,7 +107,7 @@ public sealed interface Kept {
 
     byte[] encoded(ValueCodec codec);
 
-    ValueCodec.Digest digest(ValueCodec codec);
+    Measure measure(ValueCodec codec);
 
     /** One of its parts; reading that fails if there is no such part. */
     Kept part(int index);

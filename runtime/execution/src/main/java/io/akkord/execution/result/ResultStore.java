@@ -1,11 +1,14 @@
 package io.akkord.execution.result;
 
+import io.akkord.api.scratch.ScratchFile;
+import io.akkord.core.graph.PartColumn;
 import io.akkord.execution.value.Copies;
-import io.akkord.execution.value.EncodedValue;
 import io.akkord.execution.value.ValueCodec;
+import io.akkord.execution.value.encoded.EncodedValue;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -68,13 +71,18 @@ public final class ResultStore implements AutoCloseable {
      * @param size bytes of its encoded form
      */
     public void put(String graph, int task, Kept value, long size) {
-        keep(graph, task, Held.ofValue(spiller, value, size));
+        put(graph, task, value, size, List.of());
+    }
+
+    /** As above, with the files of its blobs: they stay as long as it does, and do not count as memory. */
+    public void put(String graph, int task, Kept value, long size, List<ScratchFile> files) {
+        keep(graph, task, Held.ofValue(spiller, value, size, files));
         spiller.makeRoom();
     }
 
     /** As {@link #put} of a small result, without ever waiting for a disk; {@link #makeRoom} is to follow. */
     public void putSmall(String graph, int task, Kept value, long size) {
-        keep(graph, task, Held.ofValue(spiller, value, size));
+        keep(graph, task, Held.ofValue(spiller, value, size, List.of()));
     }
 
     /** Spills, in this thread, if there is more in memory than the limit allows. */
@@ -126,6 +134,9 @@ public final class ResultStore implements AutoCloseable {
         Held held = find(graph, task);
         if (held == null) {
             return Optional.empty();
+        }
+        if (held.hasBlobs()) {
+            return withBlobs(graph, task, held, result -> result.get(PartColumn.WHOLE, shares));
         }
         boolean isWantedAgain = held.touch();
         if (held.view().value() instanceof Kept.Shared shared) {
@@ -179,6 +190,9 @@ public final class ResultStore implements AutoCloseable {
         if (held == null) {
             return Optional.empty();
         }
+        if (held.hasBlobs()) {
+            return withBlobs(graph, task, held, result -> result.encoded(PartColumn.WHOLE));
+        }
         held.touch();
         Held.View view = held.view();
         Kept kept = view.value();
@@ -201,6 +215,14 @@ public final class ResultStore implements AutoCloseable {
             dropDamaged(graph, task, held);
             throw e;
         }
+    }
+
+    <T> Optional<T> withBlobs(String graph, int task, Held held, Function<BlobResult, Optional<T>> reading) {
+        Optional<T> read = reading.apply(new BlobResult(held, decoders.apply(graph)));
+        if (read.isEmpty()) {
+            dropDamaged(graph, task, held);
+        }
+        return read;
     }
 
     private void dropDamaged(String graph, int task, Held held) {

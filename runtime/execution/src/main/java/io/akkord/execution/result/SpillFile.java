@@ -1,8 +1,9 @@
 package io.akkord.execution.result;
 
-import io.akkord.execution.value.EncodedParts;
-import io.akkord.execution.value.EncodedValue;
 import io.akkord.execution.value.ValueCodec;
+import io.akkord.execution.value.encoded.EncodedParts;
+import io.akkord.execution.value.encoded.EncodedSource;
+import io.akkord.execution.value.encoded.EncodedValue;
 import java.io.EOFException;
 import java.io.FileInputStream;
 import java.io.FileNotFoundException;
@@ -64,8 +65,14 @@ record SpillFile(Path path, ValueCodec.Digest digest) {
         }
     }
 
+    /** As {@link #read}, without holding the bytes. */
+    Optional<EncodedSource> source() {
+        return Optional.of(EncodedSource.of(path, MAGIC.length, (int) digest.size()))
+                .filter(source -> source.hasChecksum(digest.crc32c()));
+    }
+
     /** Only some parts of it; empty as for {@link EncodedParts#read}. */
-    Optional<List<byte[]>> readParts(int[] parts) {
+    Optional<List<EncodedSource>> readParts(int[] parts) {
         return EncodedParts.read(path, MAGIC.length, parts);
     }
 

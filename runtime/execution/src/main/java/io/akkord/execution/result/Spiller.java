@@ -1,7 +1,7 @@
 package io.akkord.execution.result;
 
-import io.akkord.execution.value.EncodedValue;
 import io.akkord.execution.value.ValueCodec;
+import io.akkord.execution.value.encoded.EncodedValue;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,6 +23,9 @@ final class Spiller implements MemoryAccount {
 
     private static final Logger log = LoggerFactory.getLogger(Spiller.class);
     static final int LEAST_BYTES = 4096;
+    /** Blobs are spilled with their result, and free no heap. */
+    private static final int MOST_WRITTEN_FOR_ONE = 256;
+
     private static final double LOW_WATER = 0.9;
     private static final long PAUSE_AFTER_FAILURE_NANOS = 1_000_000_000L;
 
@@ -44,15 +47,16 @@ final class Spiller implements MemoryAccount {
 
     @Override
     public void enteredMemory(Held held) {
-        used.add(held.size());
-        if (held.size() >= LEAST_BYTES && held.size() <= SpillFile.MOST_BYTES) {
+        used.add(held.heapBytes());
+        if (held.heapBytes() >= Math.max(LEAST_BYTES, held.size() / MOST_WRITTEN_FOR_ONE)
+                && held.size() <= SpillFile.MOST_BYTES) {
             candidates.add(held);
         }
     }
 
     @Override
     public void leftMemory(Held held) {
-        used.add(-held.size());
+        used.add(-held.heapBytes());
         if (held.size() >= LEAST_BYTES) {
             candidates.remove(held);
         }

@@ -1,7 +1,12 @@
 package io.akkord.execution.result;
 
-import io.akkord.execution.value.EncodedParts;
+import io.akkord.core.graph.PartColumn;
+import io.akkord.execution.value.Measure;
 import io.akkord.execution.value.ValueCodec;
+import io.akkord.execution.value.encoded.EncodedParts;
+import io.akkord.execution.value.encoded.EncodedSource;
+import io.akkord.execution.value.encoded.EncodedValue;
+import io.akkord.execution.value.encoded.ReceivedPart;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -33,13 +38,22 @@ public final class StoredParts {
     }
 
     /** Keeps the copy of a part, unless there is one; may spill in this thread. */
-    public void put(String graph, int task, int part, byte[] encoded) {
+    public void put(String graph, int task, int part, ReceivedPart received) {
         GraphResults results = graphs.computeIfAbsent(graph, id -> new GraphResults());
-        Held copy = Held.ofBytes(spiller, encoded);
+        Held copy = hold(received, codecs.apply(graph));
         if (results.parts.putIfAbsent(key(task, part), copy) != null || graphs.get(graph) != results) {
             copy.release();
         }
         spiller.makeRoom();
+    }
+
+    private Held hold(ReceivedPart received, ValueCodec codec) {
+        if (received instanceof ReceivedPart.Decoded decoded) {
+            Measure measure = codec.measure(decoded.value());
+            return Held.ofValue(
+                    spiller, Kept.shared(decoded.value()), measure.digest().size(), measure.files());
+        }
+        return Held.ofBytes(spiller, ((ReceivedPart.Bytes) received).encoded());
     }
 
     /** Drops the copy of a part, if there is one. */
@@ -55,39 +69,66 @@ public final class StoredParts {
     public Optional<Stored> get(String graph, int task, int part, boolean shares) {
         ValueCodec codec = codecs.apply(graph);
         Held whole = store.find(graph, task);
+        if (whole != null && whole.hasBlobs()) {
+            return store.withBlobs(graph, task, whole, result -> result.get(part, shares));
+        }
         Kept value = whole == null ? null : whole.view().value();
         if (whole != null && value != null) {
             whole.touch();
             return Optional.of(new Stored(value.part(part).read(codec, shares)));
         }
-        return copy(graph, task, part)
-                .or(() -> encoded(graph, task, new int[] {part}).map(only -> only.get(0)))
+        return Optional.ofNullable(graphs.get(graph))
+                .map(results -> results.parts.get(key(task, part)))
+                .flatMap(copy -> read(copy, codec, shares))
+                .or(() -> Optional.ofNullable(whole)
+                        .flatMap(held -> cut(graph, task, held, new int[] {part}))
+                        .map(only -> new Stored(only.get(0).decode(codec))));
+    }
+
+    private static Optional<Stored> read(Held copy, ValueCodec codec, boolean shares) {
+        if (copy.hasBlobs()) {
+            return new BlobResult(copy, codec).get(PartColumn.WHOLE, shares);
+        }
+        Held.View view = copy.view();
+        return (view.file() == null
+                        ? Optional.ofNullable(view.encoded())
+                        : view.file().read())
                 .map(bytes -> new Stored(codec.decode(bytes)));
     }
 
-    private Optional<byte[]> copy(String graph, int task, int part) {
-        return Optional.ofNullable(graphs.get(graph))
-                .map(results -> results.parts.get(key(task, part)))
-                .map(Held::view)
-                .flatMap(view -> view.file() == null
-                        ? Optional.ofNullable(view.encoded())
-                        : view.file().read());
-    }
-
     /** Parts of a result that is held as a whole, to be sent elsewhere; empty if it is missing. */
-    public Optional<List<byte[]>> encoded(String graph, int task, int[] parts) {
+    public Optional<List<EncodedValue>> encoded(String graph, int task, int[] parts) {
         Held whole = store.find(graph, task);
         if (whole == null) {
             return Optional.empty();
         }
-        whole.touch();
-        Held.View view = whole.view();
-        Kept value = view.value();
+        if (whole.hasBlobs()) {
+            return store.withBlobs(graph, task, whole, result -> Optional.of(Arrays.stream(parts)
+                            .mapToObj(result::encoded)
+                            .flatMap(Optional::stream)
+                            .toList())
+                    .filter(found -> found.size() == parts.length));
+        }
+        Kept value = whole.view().value();
         if (value != null) {
+            whole.touch();
             return Optional.of(Arrays.stream(parts)
-                    .mapToObj(part -> value.part(part).encoded(codecs.apply(graph)))
+                    .mapToObj(part -> encode(value.part(part), codecs.apply(graph)))
                     .toList());
         }
+        return cut(graph, task, whole, parts)
+                .map(found -> found.stream().map(EncodedSource::toSend).toList());
+    }
+
+    static EncodedValue encode(Kept part, ValueCodec codec) {
+        return part instanceof Kept.Shared shared
+                ? EncodedParts.encode(shared.value())
+                : EncodedValue.of(part.encoded(codec));
+    }
+
+    private Optional<List<EncodedSource>> cut(String graph, int task, Held whole, int[] parts) {
+        whole.touch();
+        Held.View view = whole.view();
         return Optional.ofNullable(view.file())
                 .flatMap(file -> file.readParts(parts))
                 .or(() -> store.encodedOf(graph, task, whole, view).map(bytes -> EncodedParts.cut(bytes, parts)));

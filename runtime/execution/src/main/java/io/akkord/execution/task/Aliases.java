@@ -1,6 +1,7 @@
 package io.akkord.execution.task;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.akkord.api.Blob;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.execution.value.bean.RefusedClasses;
 import java.lang.reflect.Field;
@@ -29,7 +30,7 @@ final class Aliases {
             if (type.isArray() || Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type)) {
                 return new Shape(!type.getName().matches(".*(Immutable|Empty|Singleton|FixedList).*"), List.of());
             }
-            if (RefusedClasses.isJdk(type) || Enum.class.isAssignableFrom(type)) {
+            if (RefusedClasses.isJdk(type) || type == Blob.class || Enum.class.isAssignableFrom(type)) {
                 return new Shape(type.getSimpleName().matches("Atomic.*|StringBuilder|BitSet"), List.of());
             }
             List<Field> fields = Stream.<Class<?>>iterate(

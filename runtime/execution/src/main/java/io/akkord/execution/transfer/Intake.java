@@ -28,8 +28,7 @@ public interface Intake<T> {
 
     /** The value, its arrays filled as the bytes come; unchecked exceptions are those of {@link ValueCodec#decode}. */
     static Intake<Taken> value(ValueCodec codec) {
-        return (body, length) ->
-                new Taken(length <= BELIEVED ? codec.decode(body, length) : codec.decode(bytes(body, length)), length);
+        return (body, length) -> new Taken(codec.decode(body, length), length);
     }
 
     /** The bytes as they are. */

@@ -1,8 +1,8 @@
 package io.akkord.execution.transfer;
 
 import io.akkord.core.worker.state.LocalParts;
-import io.akkord.execution.value.EncodedValue;
 import io.akkord.execution.value.ValueCodec;
+import io.akkord.execution.value.encoded.EncodedValue;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -40,33 +40,32 @@ final class PartsWire {
         return parts;
     }
 
-    static EncodedValue body(List<byte[]> parts) {
-        long size = parts.stream()
-                .mapToLong(part -> (long) Integer.BYTES + part.length)
-                .sum();
+    static EncodedValue body(List<EncodedValue> parts) {
+        long size =
+                parts.stream().mapToLong(part -> Integer.BYTES + part.size()).sum();
         return new EncodedValue(size, stream -> {
             CRC32C crc = new CRC32C();
             DataOutputStream out = new DataOutputStream(new CheckedOutputStream(stream, crc));
-            for (byte[] part : parts) {
-                out.writeInt(part.length);
-                out.write(part);
+            for (EncodedValue part : parts) {
+                out.writeInt((int) part.size());
+                part.content().writeTo(out);
             }
             return new ValueCodec.Digest((int) crc.getValue(), size);
         });
     }
 
-    static Intake<List<byte[]>> intake(int count) {
+    static <T> Intake<List<T>> intake(int count, Intake<T> each) {
         return (body, length) -> {
             DataInputStream in = new DataInputStream(body);
-            List<byte[]> parts = new ArrayList<>();
+            List<T> parts = new ArrayList<>();
             int left = length - count * Integer.BYTES;
             while (parts.size() < count) {
                 int size = in.readInt();
-                if (size < 0 || size > left) {
+                if (size < 1 || size > left) {
                     throw new ProtocolException("a part of " + size + " bytes where " + left + " are left");
                 }
                 left -= size;
-                parts.add(Intake.bytes(in, size));
+                parts.add(each.take(in, size));
             }
             return parts;
         };

@@ -1,6 +1,6 @@
 package io.akkord.execution.transfer;
 
-import io.akkord.execution.value.EncodedValue;
+import io.akkord.execution.value.encoded.EncodedValue;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,7 +12,7 @@ public interface ResultSource {
     Optional<EncodedValue> find(String graph, int task);
 
     /** These parts of the result, each encoded; empty if it is not held here. */
-    default Optional<List<byte[]>> findParts(String graph, int task, int[] parts) {
+    default Optional<List<EncodedValue>> findParts(String graph, int task, int[] parts) {
         return Optional.empty();
     }
 }

@@ -4,7 +4,7 @@ import io.akkord.execution.handshake.Connection;
 import io.akkord.execution.handshake.Handshake;
 import io.akkord.execution.handshake.NotAdmittedException;
 import io.akkord.execution.handshake.RefusalLog;
-import io.akkord.execution.value.EncodedValue;
+import io.akkord.execution.value.encoded.EncodedValue;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;

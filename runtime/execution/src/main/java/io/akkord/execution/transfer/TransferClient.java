@@ -94,9 +94,10 @@ public final class TransferClient implements AutoCloseable {
         return enqueue(host, port, new Wire.Request(graph, task), intake);
     }
 
-    /** As {@link #fetch(String, int, String, int)}: the bytes of each of some parts, which ascend. */
-    public CompletableFuture<List<byte[]>> fetchParts(String host, int port, String graph, int task, int[] parts) {
-        return enqueue(host, port, new Wire.Request(graph, task, parts), PartsWire.intake(parts.length));
+    /** As {@link #fetch(String, int, String, int, Intake)}, for each of some parts, which ascend. */
+    public <T> CompletableFuture<List<T>> fetchParts(
+            String host, int port, String graph, int task, int[] parts, Intake<T> each) {
+        return enqueue(host, port, new Wire.Request(graph, task, parts), PartsWire.intake(parts.length, each));
     }
 
     private <T> CompletableFuture<T> enqueue(String host, int port, Wire.Request request, Intake<T> intake) {

@@ -1,7 +1,7 @@
 package io.akkord.execution.transfer;
 
-import io.akkord.execution.value.EncodedValue;
 import io.akkord.execution.value.ValueCodec;
+import io.akkord.execution.value.encoded.EncodedValue;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

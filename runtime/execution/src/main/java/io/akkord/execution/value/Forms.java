@@ -1,5 +1,6 @@
 package io.akkord.execution.value;
 
+import io.akkord.api.Blob;
 import io.akkord.api.Portable;
 import io.akkord.execution.value.bean.RefusedClasses;
 import io.akkord.execution.value.type.Unencodable;
@@ -76,6 +77,7 @@ final class Forms {
         TextForms.addTo(TABLE);
         HolderForms.addTo(TABLE);
         PartsForm.addTo(TABLE);
+        TABLE.add(Tags.BLOB, Blob.class, ValueWriter::blob, ValueReader::blob);
         TABLE.add(Tags.OBJECTS, ObjectArrayForm::read);
         TABLE.add(Tags.ENUM, EnumForm::read);
         TABLE.add(Tags.RECORD, RecordForm::read);

@@ -1,5 +1,6 @@
 package io.akkord.execution.value;
 
+import io.akkord.api.Blob;
 import io.akkord.execution.value.shared.FixedList;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
@@ -45,6 +46,7 @@ public final class Immutability {
             String.class,
             BigInteger.class,
             BigDecimal.class,
+            Blob.class,
             URI.class,
             UUID.class,
             Locale.class,

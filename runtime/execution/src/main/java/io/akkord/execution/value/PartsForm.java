@@ -11,42 +11,58 @@ import org.jspecify.annotations.Nullable;
  * Results in parts: the tag, their count, an index, and each part as a value by itself. An entry of the index is the part's offset
  * from the tag, its length and its CRC32C. All these numbers have four bytes, little-endian, so a part is found without a search.
  */
-final class PartsForm {
+public final class PartsForm {
+    public static final int TAG = Tags.PARTS;
+    public static final int WITH_BLOBS = Tags.WITH_BLOBS;
 
-    static final int HEAD_BYTES = 1 + Integer.BYTES;
-    static final int ENTRY_BYTES = 3 * Integer.BYTES;
+    public static final int HEAD_BYTES = 1 + Integer.BYTES;
+    public static final int ENTRY_BYTES = 3 * Integer.BYTES;
 
     private PartsForm() {}
 
     static void addTo(Forms.Table table) {
         table.add(Tags.PARTS, Parts.class, PartsForm::write, PartsForm::read);
+        table.add(Tags.WITH_BLOBS, ValueReader::value);
         table.add(Tags.NO_PART, in -> {
             throw new UndecodableException(in.text());
         });
     }
 
-    private static void write(ValueWriter out, Parts<?> value) {
-        List<byte[]> parts = encodeEach(out, value.toList());
-        out.fixedInt(parts.size());
-        int offset = HEAD_BYTES + ENTRY_BYTES * parts.size();
-        for (byte[] part : parts) {
-            out.fixedInt(offset);
-            out.fixedInt(part.length);
-            out.fixedInt(ValueCodec.digest(part).crc32c());
-            offset += part.length;
-        }
-        out.expectValues(parts.stream().mapToInt(part -> part.length).sum());
-        parts.forEach(out::raw);
+    /** One part, as it stands among the others. */
+    public static Outline alone(@Nullable Object part) {
+        return ValueWriter.keeping(Integer.MAX_VALUE).apart(part, 0);
     }
 
-    private static List<byte[]> encodeEach(ValueWriter out, List<?> values) {
-        List<byte[]> parts = new ArrayList<>();
+    /** What stands for a part, and fails whoever decodes it. */
+    public static byte[] undecodable(String why) {
+        ValueWriter out = ValueWriter.keeping(Integer.MAX_VALUE);
+        out.oneByte(Tags.NO_PART);
+        out.text(why);
+        return out.toBytes();
+    }
+
+    private static void write(ValueWriter out, Parts<?> value) {
+        List<Outline> parts = encodeEach(out, value.toList());
+        out.fixedInt(parts.size());
+        int offset = HEAD_BYTES + ENTRY_BYTES * parts.size();
+        for (Outline part : parts) {
+            out.fixedInt(offset);
+            out.fixedInt(part.size());
+            out.fixedInt(part.drainTo(new Measure()).digest().crc32c());
+            offset += part.size();
+        }
+        out.expectValues(parts.stream().mapToInt(part -> part.bytes().length).sum());
+        parts.forEach(part -> part.drainTo(out));
+    }
+
+    private static List<Outline> encodeEach(ValueWriter out, List<?> values) {
+        List<Outline> parts = new ArrayList<>();
         long pending = (long) ENTRY_BYTES * values.size();
         out.enter();
         for (Object value : values) {
             try {
-                byte[] part = out.apart(value, pending);
-                pending += part.length;
+                Outline part = out.apart(value, pending);
+                pending += part.size();
                 parts.add(part);
             } catch (Unencodable e) {
                 throw e.below("[" + parts.size() + "]");

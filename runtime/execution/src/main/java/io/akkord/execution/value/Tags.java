@@ -59,6 +59,10 @@ final class Tags {
     /** Travels instead of a part that a result does not have; never stored for good. */
     static final int NO_PART = 53;
 
+    static final int BLOB = 54;
+    /** Stands before a part with a large blob in it, which is best decoded as it arrives. */
+    static final int WITH_BLOBS = 55;
+
     static final int INSTANT = 64;
     static final int DURATION = 65;
     static final int LOCAL_DATE = 66;

@@ -108,13 +108,26 @@ public final class ValueCodec {
      * @throws OperationRefusedException as {@link #encode(Object)}, unless the limit is passed before it is found
      */
     public Optional<byte[]> encodeUpTo(@Nullable Object value, int limit) {
+        ValueWriter out = writeUpTo(value, limit);
+        return out == null ? Optional.empty() : Optional.of(out.toBytes());
+    }
+
+    /** As {@link #encodeUpTo}; empty also if the value has a large blob, whose bytes would come onto the heap. */
+    public Optional<byte[]> encodeWithoutBlobs(@Nullable Object value, int limit) {
+        return Optional.ofNullable(writeUpTo(value, limit))
+                .map(ValueWriter::toOutline)
+                .filter(outline -> outline.gaps().isEmpty())
+                .map(Outline::bytes);
+    }
+
+    private static @Nullable ValueWriter writeUpTo(@Nullable Object value, int limit) {
         ValueWriter out = ValueWriter.keeping(limit);
         try {
             write(out, value, () -> rootOf(value));
         } catch (ValueWriter.TooLarge e) {
-            return Optional.empty();
+            return null;
         }
-        return out.overLimit() ? Optional.empty() : Optional.of(out.toBytes());
+        return out.overLimit() ? null : out;
     }
 
     /**
@@ -123,13 +136,14 @@ public final class ValueCodec {
      * @throws OperationRefusedException as {@link #encode(Object)}
      */
     public Digest digestAndSize(@Nullable Object value) {
-        CRC32C crc = new CRC32C();
-        long[] size = new long[1];
-        drain(value, (bytes, from, length) -> {
-            crc.update(bytes, from, length);
-            size[0] += length;
-        });
-        return new Digest((int) crc.getValue(), size[0]);
+        return measure(value).digest();
+    }
+
+    /** As {@link #digestAndSize}, with the files of its blobs. */
+    public Measure measure(@Nullable Object value) {
+        Measure measure = new Measure();
+        drain(value, measure);
+        return measure;
     }
 
     /**
@@ -139,25 +153,10 @@ public final class ValueCodec {
      * @throws IOException from the stream
      */
     public Digest encodeTo(@Nullable Object value, OutputStream stream) throws IOException {
-        CRC32C crc = new CRC32C();
-        long[] size = new long[1];
-        try {
-            drain(value, (bytes, from, length) -> {
-                crc.update(bytes, from, length);
-                size[0] += length;
-                try {
-                    stream.write(bytes, from, length);
-                } catch (IOException e) {
-                    throw new UncheckedIOException(e);
-                }
-            });
-        } catch (UncheckedIOException e) {
-            throw e.getCause();
-        }
-        return new Digest((int) crc.getValue(), size[0]);
+        return Drain.into(stream, drain -> drain(value, drain));
     }
 
-    private static void drain(@Nullable Object value, ValueWriter.Drain drain) {
+    private static void drain(@Nullable Object value, Drain drain) {
         ValueWriter out = ValueWriter.draining(drain);
         write(out, value, () -> rootOf(value));
         out.finish();
@@ -195,13 +194,18 @@ public final class ValueCodec {
 
     /**
      * As {@link #decode(byte[])}, of the next {@code length} bytes of a stream, without holding them together: arrays are
-     * filled from it. If it throws, some may be left. The stream is believed to have as many.
+     * filled from it, and large blobs go to files. All are taken, also if they cannot be decoded.
+     * The stream is believed to have as many.
      *
      * @throws IOException from the stream
      */
     public @Nullable Object decode(InputStream stream, long length) throws IOException {
+        ValueReader in = new ValueReader(stream, length, classes);
         try {
-            return decode(new ValueReader(stream, length, classes));
+            return decode(in);
+        } catch (UndecodableException | NotAllowedException e) {
+            stream.skipNBytes(in.unread());
+            throw e;
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -225,14 +229,14 @@ public final class ValueCodec {
         if (copy != null) {
             return copy;
         }
-        Optional<byte[]> small = encodeUpTo(value, SMALL_COPY);
+        Optional<byte[]> small = encodeWithoutBlobs(value, SMALL_COPY);
         return small.isPresent() ? decodeOwn(small.get()) : copyInPieces(value);
     }
 
     private @Nullable Object copyInPieces(@Nullable Object value) {
-        Pieces pieces = new Pieces();
-        drain(value, pieces::add);
-        return decode(new ValueReader(pieces.stream(), pieces.size(), present));
+        Drain.Pieces pieces = new Drain.Pieces();
+        drain(value, pieces);
+        return decode(pieces.reader(present));
     }
 
     private static @Nullable Object decode(ValueReader in) {

@@ -1,15 +1,19 @@
 package io.akkord.execution.value;
 
+import io.akkord.api.Blob;
 import io.akkord.execution.value.type.ClassFinder;
 import io.akkord.execution.value.type.UndecodableException;
+import java.io.ByteArrayInputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +46,7 @@ final class ValueReader {
     private long elementsLeft;
     private @Nullable Class<?>[] types = new Class<?>[4];
     private int typeCount;
+    private Map<Long, Blob> leftOut = Map.of();
 
     ValueReader(byte[] bytes, int from, int end, ClassFinder classes) {
         this.bytes = bytes;
@@ -59,6 +64,12 @@ final class ValueReader {
         this.rest = length;
         this.classes = classes;
         this.elementsLeft = length;
+    }
+
+    /** The bytes of these blobs are left out, at these positions. */
+    ValueReader with(Map<Long, Blob> blobs) {
+        leftOut = blobs;
+        return this;
     }
 
     /** The next value with its tag. */
@@ -88,6 +99,11 @@ final class ValueReader {
         types = outer;
         typeCount = outerCount;
         return value;
+    }
+
+    /** Bytes that it has not taken from its stream. */
+    long unread() {
+        return rest;
     }
 
     boolean atEnd() {
@@ -205,7 +221,10 @@ final class ValueReader {
 
     /** The number of elements that follow, of {@code width} bytes each. */
     int length(int width) {
-        long length = unsigned();
+        return checked(unsigned(), width);
+    }
+
+    private int checked(long length, int width) {
         if (length < 0 || length > left() / width) {
             throw damaged("a length of " + length + " is more than the bytes that are left");
         }
@@ -237,6 +256,29 @@ final class ValueReader {
 
     byte[] bytes() {
         return take(length(1));
+    }
+
+    /** Of an array it stays in memory: literals and what lambdas have captured outlive the task that decodes them. */
+    Blob blob() {
+        long size = unsigned();
+        Blob known = leftOut.get(before + at);
+        if (known != null) {
+            return known;
+        }
+        int length = checked(size, 1);
+        if (stream == null) {
+            return Blob.of(take(length));
+        }
+        int inWindow = Math.min(length, end - at);
+        InputStream all = new SequenceInputStream(new ByteArrayInputStream(bytes, at, inWindow), stream);
+        at += inWindow;
+        before += length - inWindow;
+        rest -= length - inWindow;
+        try {
+            return Blob.read(all, length);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     String text() {

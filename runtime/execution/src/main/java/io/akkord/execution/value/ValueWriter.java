@@ -1,5 +1,6 @@
 package io.akkord.execution.value;
 
+import io.akkord.api.Blob;
 import io.akkord.api.Operation;
 import io.akkord.api.Portable;
 import io.akkord.execution.value.type.Unencodable;
@@ -15,13 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Appends primitive pieces of an encoded value. Either the bytes are kept, up to a limit above which {@link TooLarge}
  * ends the encoding, or they are drained in pieces and never held together. Used by one thread.
  */
-final class ValueWriter {
-
-    /** Takes the next bytes of a value that is not kept; they may lie in the value itself. */
-    interface Drain {
-        void take(byte[] bytes, int from, int length);
-    }
-
+final class ValueWriter implements Drain {
     /** Copies {@code count} elements from {@code from} into the buffer. */
     interface Piece {
         void copy(ByteBuffer to, int from, int count);
@@ -45,12 +40,13 @@ final class ValueWriter {
     /** Few enough to be still in the processor's cache when the drain comes to them a second time. */
     private static final int PIECE_IN_PLACE = 128 * 1024;
 
-    private final int limit;
+    private int limit;
     private final @Nullable Drain drain;
     private byte[] bytes;
     private int size;
     private int depth;
     private @Nullable List<Class<?>> types;
+    private @Nullable List<Outline.Gap> gaps;
     private @Nullable Function<Operation, byte[]> naming;
 
     private ValueWriter(int capacity, int limit, @Nullable Drain drain) {
@@ -70,6 +66,14 @@ final class ValueWriter {
     }
 
     byte[] toBytes() {
+        return gaps == null ? kept() : toOutline().toBytes();
+    }
+
+    Outline toOutline() {
+        return new Outline(kept(), gaps == null ? List.of() : gaps);
+    }
+
+    private byte[] kept() {
         return size == bytes.length ? bytes : Arrays.copyOf(bytes, size);
     }
 
@@ -121,7 +125,7 @@ final class ValueWriter {
      *
      * @param pending bytes that will be written before these
      */
-    byte[] apart(@Nullable Object value, long pending) {
+    Outline apart(@Nullable Object value, long pending) {
         ValueWriter own = keeping((int) Math.max(0, (drain == null ? limit - size : MAX_ARRAY - 2 * SLACK) - pending));
         own.depth = depth;
         try {
@@ -132,7 +136,7 @@ final class ValueWriter {
         } catch (TooLarge e) {
             throw drain == null ? e : new Unencodable("the parts have more than 2 GiB; let several tasks make them");
         }
-        return own.toBytes();
+        return own.toOutline().asPart();
     }
 
     void enter() {
@@ -192,13 +196,41 @@ final class ValueWriter {
 
     /** Bytes without their length. */
     void raw(byte[] values) {
-        if (drain == null || values.length < DRAINED_PIECE) {
-            elements(values.length, 1, (to, from, count) -> to.put(values, from, count));
+        take(values, 0, values.length);
+    }
+
+    @Override
+    public void take(byte[] values, int start, int length) {
+        if (drain == null || length < DRAINED_PIECE) {
+            elements(length, 1, (to, from, count) -> to.put(values, start + from, count));
             return;
         }
         flush();
-        for (int from = 0; from < values.length; from += PIECE_IN_PLACE) {
-            drain.take(values, from, Math.min(PIECE_IN_PLACE, values.length - from));
+        for (long from = 0; from < length; from += PIECE_IN_PLACE) {
+            drain.take(values, start + (int) from, (int) Math.min(PIECE_IN_PLACE, length - from));
+        }
+    }
+
+    /** Length and bytes. */
+    void blob(Blob blob) {
+        unsigned(blob.size());
+        take(blob);
+    }
+
+    /** A large one is not read here; it counts against the limit all the same. */
+    @Override
+    public void take(Blob blob) {
+        if (blob.size() <= Blob.SMALL_BYTES) {
+            Drain.super.take(blob);
+        } else if (drain != null) {
+            flush();
+            drain.take(blob);
+        } else if (blob.size() > limit - size) {
+            throw new TooLarge();
+        } else {
+            limit -= (int) blob.size();
+            gaps = gaps == null ? new ArrayList<>() : gaps;
+            gaps.add(new Outline.Gap(size, blob));
         }
     }
 

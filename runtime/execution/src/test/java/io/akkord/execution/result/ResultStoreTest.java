@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.SettingsException;
 import io.akkord.execution.allow.AllowList;
-import io.akkord.execution.value.EncodedValue;
 import io.akkord.execution.value.ValueCodec;
+import io.akkord.execution.value.encoded.EncodedValue;
 import io.akkord.execution.value.type.UndecodableException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.Parts;
 import io.akkord.execution.allow.AllowList;
-import io.akkord.execution.value.EncodedParts;
 import io.akkord.execution.value.ValueCodec;
+import io.akkord.execution.value.encoded.EncodedParts;
+import io.akkord.execution.value.encoded.EncodedSource;
+import io.akkord.execution.value.encoded.ReceivedPart;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,9 +46,9 @@ class StoredPartsTest {
         for (int at = 0; at < whole.length; at++) {
             byte[] damaged = whole.clone();
             damaged[at] ^= 2;
-            Optional<List<byte[]>> read =
+            Optional<List<EncodedSource>> read =
                     EncodedParts.read(Files.write(directory.resolve("file"), damaged), 0, new int[] {1});
-            read.ifPresent(parts -> assertThat(CODEC.decode(parts.get(0))).isEqualTo("second"));
+            read.ifPresent(parts -> assertThat(parts.get(0).decode(CODEC)).isEqualTo("second"));
             missing += read.isEmpty() ? 1 : 0;
         }
         assertThat(missing).isBetween(1, whole.length / 2);
@@ -68,8 +70,8 @@ class StoredPartsTest {
     @Test
     void copiesOfPartsAreSpilledGivenToNobodyAndGoWithTheirGraph() {
         try (ResultStore store = new ResultStore(CODEC, 1, directory)) {
-            store.parts().put("g", 0, 1, CODEC.encode(LARGE));
-            store.parts().put("g", 0, 2, CODEC.encode(LARGE));
+            store.parts().put("g", 0, 1, new ReceivedPart.Bytes(CODEC.encode(LARGE)));
+            store.parts().put("g", 0, 2, new ReceivedPart.Bytes(CODEC.encode(LARGE)));
             store.parts().release("g", 0, 2);
             assertThat(store.spilledBytes()).isEqualTo(CODEC.encode(LARGE).length);
             assertThat(store.parts().get("g", 0, 1, false)).contains(new Stored(LARGE));

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.akkord.execution.handshake.Handshake;
 import io.akkord.execution.handshake.SecretHandshake;
 import io.akkord.execution.handshake.TlsHandshake;
-import io.akkord.execution.value.EncodedValue;
+import io.akkord.execution.value.encoded.EncodedValue;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetAddress;

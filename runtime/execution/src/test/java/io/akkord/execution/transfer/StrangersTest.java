@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.akkord.execution.handshake.ClusterSecret;
 import io.akkord.execution.handshake.Handshake;
 import io.akkord.execution.handshake.SecretHandshake;
-import io.akkord.execution.value.EncodedValue;
+import io.akkord.execution.value.encoded.EncodedValue;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

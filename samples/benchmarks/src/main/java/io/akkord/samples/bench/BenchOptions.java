@@ -62,6 +62,7 @@ public final class BenchOptions {
         Plan plan = Plan.of(directory, workers)
                 .withSlots(slots)
                 .withFlags(JvmFlags.FULL)
+                .withSetting(Place.ALL_FILES)
                 .withAllow(Place.ALLOWED, "io.akkord.simulation.workload.*");
         for (String setting : settings) {
             plan = plan.withSetting(setting);

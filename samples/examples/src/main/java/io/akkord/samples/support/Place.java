@@ -22,6 +22,9 @@ public record Place(Session session, Runnable end) implements AutoCloseable {
     /** What they run of arrays. */
     public static final String ALLOWED_ARRAYS = "io.akkord.array.**";
 
+    /** They are their user's own, and reach all files as a local session does. */
+    public static final String ALL_FILES = "akkord.files.allow=\"*\"";
+
     /** This JVM. */
     public static Place here(Path directory) {
         return new Place(Akkord.local(directory), () -> {});
@@ -29,8 +32,10 @@ public record Place(Session session, Runnable end) implements AutoCloseable {
 
     /** A coordinator and workers of one slot each, in processes that compile fully. */
     public static Place onProcesses(Path directory, int workers) {
-        ProcessCluster cluster = ProcessCluster.start(
-                Plan.of(directory, workers).withFlags(JvmFlags.FULL).withAllow(ALLOWED, ALLOWED_ARRAYS));
+        ProcessCluster cluster = ProcessCluster.start(Plan.of(directory, workers)
+                .withFlags(JvmFlags.FULL)
+                .withAllow(ALLOWED, ALLOWED_ARRAYS)
+                .withSetting(ALL_FILES));
         return new Place(cluster.connect(), cluster::close);
     }
 

@@ -73,6 +73,13 @@ public final class NodeCommand implements Callable<Integer> {
     private List<String> allow = new ArrayList<>();
 
     @Option(
+            names = "--allow-files",
+            split = ",",
+            paramLabel = "FOLDER|URL",
+            description = "Where tables and bags may read and write; * for everywhere. Default: nowhere.")
+    private List<String> allowFiles = new ArrayList<>();
+
+    @Option(
             names = "--profile",
             split = ",",
             description = "Profiles beside those in --conf, such as secure, or files that end in .conf.")
@@ -128,6 +135,7 @@ public final class NodeCommand implements Callable<Integer> {
         given(options, "--role", "akkord.roles", words);
         given(options, "--join", "akkord.join", join);
         given(options, "--allow", "akkord.allow", allow.isEmpty() ? UserClasses.allowAll(classpath) : allow);
+        given(options, "--allow-files", "akkord.files.allow", allowFiles);
         given(options, "--host", "akkord.host", host);
         given(options, "--port", "akkord.port", port);
         given(options, "--slots", "akkord.worker.slots", slots);

@@ -1,5 +1,6 @@
 package io.akkord.execution.value.bean;
 
+import io.akkord.api.Blob;
 import io.akkord.execution.kotlin.KotlinClasses;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
@@ -22,6 +23,7 @@ public final class RefusedClasses {
             new Advice(
                     AutoCloseable.class,
                     "pass what is needed to open it (a host name, a path) and open it inside the operation"),
+            new Advice(Blob.class, "it travels by its bytes, not by its fields"),
             new Advice(Thread.class, "start it inside the operation"),
             new Advice(Executor.class, "make it inside the operation"),
             new Advice(Future.class, "pass the task, not its future"),

@@ -1,5 +1,6 @@
-package io.akkord.execution.value;
+package io.akkord.execution.value.encoded;
 
+import io.akkord.execution.value.ValueCodec;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.zip.CRC32C;

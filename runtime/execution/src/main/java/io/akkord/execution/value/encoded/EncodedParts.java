@@ -1,8 +1,12 @@
-package io.akkord.execution.value;
+package io.akkord.execution.value.encoded;
 
 import io.akkord.core.graph.PartColumn;
+import io.akkord.execution.value.Outline;
+import io.akkord.execution.value.PartsForm;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
@@ -35,6 +39,12 @@ public final class EncodedParts {
 
     private EncodedParts() {}
 
+    /** A part of a result that has been encoded as a whole before, and so can be. Its blobs are read when it is written. */
+    public static EncodedValue encode(@Nullable Object part) {
+        Outline outline = PartsForm.alone(part);
+        return new EncodedValue(outline.size(), outline::writeTo);
+    }
+
     /** One part of bytes that were checked as a whole. */
     public static byte[] cut(byte[] whole, int part) {
         int count = count(whole);
@@ -46,12 +56,14 @@ public final class EncodedParts {
                 : Entry.read(numbers(whole).position((int) Entry.placeOf(part)));
         return entry != null && entry.isWithin(whole.length)
                 ? Arrays.copyOfRange(whole, entry.offset(), entry.offset() + entry.length())
-                : undecodable("damaged value: part " + PartColumn.index(part) + " is not within its " + whole.length
-                        + " bytes");
+                : PartsForm.undecodable("damaged value: part " + PartColumn.index(part) + " is not within its "
+                        + whole.length + " bytes");
     }
 
-    public static List<byte[]> cut(byte[] whole, int[] parts) {
-        return Arrays.stream(parts).mapToObj(part -> cut(whole, part)).toList();
+    public static List<EncodedSource> cut(byte[] whole, int[] parts) {
+        return Arrays.stream(parts)
+                .mapToObj(part -> EncodedSource.of(cut(whole, part)))
+                .toList();
     }
 
     /**
@@ -60,12 +72,12 @@ public final class EncodedParts {
      * @param start where the result begins in the file
      * @return empty if anything is not as expected; only the checksum of the whole tells damage from a part that never was there
      */
-    public static Optional<List<byte[]>> read(Path path, long start, int[] parts) {
+    public static Optional<List<EncodedSource>> read(Path path, long start, int[] parts) {
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
             int count = count(range(file, start, PartsForm.HEAD_BYTES));
-            List<byte[]> found = new ArrayList<>();
+            List<EncodedSource> found = new ArrayList<>();
             for (int part : parts) {
-                byte[] bytes = PartColumn.fits(part, count) ? intact(file, start, part) : null;
+                EncodedSource bytes = PartColumn.fits(part, count) ? intact(path, file, start, part) : null;
                 if (bytes == null) {
                     return Optional.empty();
                 }
@@ -77,13 +89,17 @@ public final class EncodedParts {
         }
     }
 
-    private static byte @Nullable [] intact(RandomAccessFile file, long start, int part) throws IOException {
+    private static @Nullable EncodedSource intact(Path path, RandomAccessFile file, long start, int part)
+            throws IOException {
         Entry entry = Entry.read(numbers(range(file, start + Entry.placeOf(part), PartsForm.ENTRY_BYTES)));
         if (!entry.isWithin(file.length() - start)) {
             return null;
         }
-        byte[] bytes = range(file, start + entry.offset(), entry.length());
-        return ValueCodec.digest(bytes).crc32c() == entry.crc() ? bytes : null;
+        long from = start + entry.offset();
+        EncodedSource bytes = range(file, from, 1)[0] == PartsForm.WITH_BLOBS
+                ? EncodedSource.of(path, from, entry.length())
+                : EncodedSource.of(range(file, from, entry.length()));
+        return bytes.hasChecksum(entry.crc()) ? bytes : null;
     }
 
     private static byte[] range(RandomAccessFile file, long from, int length) throws IOException {
@@ -93,26 +109,28 @@ public final class EncodedParts {
         return bytes;
     }
 
+    /** What stands for a part that does not fit this result. */
+    public static EncodedSource absent(int part, EncodedSource whole) {
+        try (InputStream in = whole.opener().open()) {
+            return EncodedSource.of(absent(part, count(in.readNBytes(PartsForm.HEAD_BYTES))));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** What stands for a part that does not fit a result of so many. */
     public static byte[] absent(int part, int count) {
         if (part != PartColumn.index(part)) {
-            return undecodable("an exchange of " + (PartColumn.index(part) + 1) + " parts reads a result of " + count
-                    + "; give it the number that its producers make");
+            return PartsForm.undecodable("an exchange of " + (PartColumn.index(part) + 1) + " parts reads a result of "
+                    + count + "; give it the number that its producers make");
         }
-        return undecodable(
+        return PartsForm.undecodable(
                 "there is no part " + part + " in a result of " + count
                         + " parts; parts are numbered from 0, and the task that makes them must return Parts.of(…) with all that are read");
     }
 
-    private static byte[] undecodable(String why) {
-        ValueWriter out = ValueWriter.keeping(Integer.MAX_VALUE);
-        out.oneByte(Tags.NO_PART);
-        out.text(why);
-        return out.toBytes();
-    }
-
     private static int count(byte[] head) {
-        return head.length >= PartsForm.HEAD_BYTES && head[0] == Tags.PARTS
+        return head.length >= PartsForm.HEAD_BYTES && head[0] == PartsForm.TAG
                 ? numbers(head).getInt(1)
                 : 0;
     }

@@ -1,0 +1,75 @@
+package io.akkord.actors.worker;
+
+import io.akkord.api.GraphId;
+import io.akkord.api.OperationRefusedException;
+import io.akkord.api.scratch.ScratchFile;
+import io.akkord.core.message.Completions;
+import io.akkord.core.worker.state.TaskRow;
+import io.akkord.execution.result.Kept;
+import io.akkord.execution.task.TaskBody;
+import io.akkord.execution.value.Measure;
+import io.akkord.execution.value.ValueCodec;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Encodes what a body has returned as far as it must travel, and stores it durably if it must be; in the slot's thread.
+ *
+ * @param beforeVisible runs before anybody can see a stored result; if it throws, nobody does
+ */
+record ResultEncoder(WorkerHost host, Runnable beforeVisible) {
+    private static final byte[] NOT_INLINE = {};
+
+    /** What can be fetched, spilled and stored. */
+    private static final long MOST_BYTES = Integer.MAX_VALUE - 64L;
+
+    /** A result as it is kept; of an impure task it may be the one that another attempt has stored. */
+    record Encoded(Kept value, long size, int digest, byte place, byte[] inline, List<ScratchFile> files) {
+        static Encoded of(Kept value, byte[] bytes, byte place) {
+            return new Encoded(
+                    value,
+                    bytes.length,
+                    ValueCodec.digest(bytes).crc32c(),
+                    place,
+                    place == Completions.INLINE ? bytes : NOT_INLINE,
+                    List.of());
+        }
+
+        static Encoded of(Kept value, ValueCodec codec, byte place) {
+            Measure measure = value.measure(codec);
+            ValueCodec.Digest digest = measure.digest();
+            if (digest.size() > MOST_BYTES
+                    && (place != Completions.HELD || !measure.files().isEmpty())) {
+                throw new OperationRefusedException("the result has " + digest.size()
+                        + " bytes, which is more than 2 GiB; let several tasks make it, as by smaller partitions");
+            }
+            return new Encoded(value, digest.size(), digest.crc32c(), place, NOT_INLINE, measure.files());
+        }
+    }
+
+    Encoded encode(TaskRow task, @Nullable Object value, TaskBody body) throws InterruptedException {
+        ValueCodec codec = host.codec(task.graphId());
+        boolean isShared = body.sharesResult();
+        int limit = body.grows() ? Integer.MAX_VALUE : host.settings().worker().inlineLimit();
+        byte[] small = codec.encodeUpTo(value, limit).orElse(NOT_INLINE);
+        if (small.length > 0) {
+            return Encoded.of(isShared ? Kept.shared(value) : Kept.returned(value, small), small, Completions.INLINE);
+        }
+        Kept kept = isShared ? Kept.shared(value) : Kept.returned(value, codec);
+        return task.mustBeDurable()
+                ? store(task, Encoded.of(kept, codec, Completions.CHECKPOINT), codec)
+                : Encoded.of(kept, codec, Completions.HELD);
+    }
+
+    private Encoded store(TaskRow task, Encoded result, ValueCodec codec) throws InterruptedException {
+        GraphId graph = new GraphId(task.graphId());
+        host.space().awaitRoom(result.size());
+        byte[] bytes = result.value().encoded(codec);
+        if (!task.options().impure()) {
+            host.checkpoints().store(graph, task.task(), bytes, beforeVisible);
+            return result;
+        }
+        byte[] first = host.checkpoints().storeFirst(graph, task.task(), bytes, beforeVisible);
+        return first == bytes ? result : Encoded.of(Kept.shared(codec.decode(first)), first, Completions.CHECKPOINT);
+    }
+}

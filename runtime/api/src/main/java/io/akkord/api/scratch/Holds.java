@@ -1,0 +1,48 @@
+package io.akkord.api.scratch;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** The files that a task, a fetch or a result keeps from being deleted. Those that are never released are left to the garbage collector. */
+public final class Holds implements AutoCloseable {
+    /** Null while there are none, so that a task without blobs takes no lock. */
+    private volatile @Nullable List<ScratchFile> files;
+
+    /** Holds these too; false if one of them is gone or damaged. */
+    public boolean add(List<ScratchFile> more) {
+        for (ScratchFile file : more) {
+            if (!file.isIntact() || !file.retain()) {
+                return false;
+            }
+            adopt(file);
+        }
+        return true;
+    }
+
+    synchronized void adopt(ScratchFile file) {
+        List<ScratchFile> all = Objects.requireNonNullElseGet(files, ArrayList::new);
+        all.add(file);
+        files = all;
+    }
+
+    public synchronized List<ScratchFile> files() {
+        return files == null ? List.of() : List.copyOf(files);
+    }
+
+    /** Leaves all to the garbage collector, and says which these are. */
+    public synchronized List<ScratchFile> abandon() {
+        List<ScratchFile> all = files();
+        files = null;
+        return all;
+    }
+
+    /** Releases all; others may be added afterwards. */
+    @Override
+    public void close() {
+        if (files != null) {
+            abandon().forEach(ScratchFile::release);
+        }
+    }
+}

@@ -1,0 +1,111 @@
+package io.akkord.api.scratch;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A folder for temporary files that only its owner can enter. It is made when it is first asked for. */
+public final class ScratchFolder implements AutoCloseable {
+    private static final String PREFIX = "akkord-scratch-";
+    private static final String LOCK = "lock";
+
+    private final Path parent;
+    private @Nullable Path path;
+    private @Nullable FileChannel lock;
+    private boolean closed;
+
+    /** @param parent may be shared; the folders that dead processes have left in it are deleted when this one is made */
+    public ScratchFolder(Path parent) {
+        this.parent = parent;
+    }
+
+    /** Absolute, and without symbolic links. */
+    public synchronized Path path() {
+        if (closed) {
+            throw new IllegalStateException("the worker has ended, and its scratch folder is deleted");
+        }
+        try {
+            if (path == null) {
+                path = make();
+            }
+            return path;
+        } catch (IOException e) {
+            throw new UncheckedIOException(
+                    "no scratch folder can be made in " + parent
+                            + "; set akkord.storage.spill, or java.io.tmpdir outside of workers, to a folder that can be written",
+                    e);
+        }
+    }
+
+    private Path make() throws IOException {
+        Path made = Files.createTempDirectory(
+                parent.toRealPath(), PREFIX + ProcessHandle.current().pid() + "-");
+        // Locked before it has its name, so that nobody finds it free.
+        Path unnamed = made.resolve(LOCK + ".new");
+        try {
+            lock = FileChannel.open(unnamed, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
+            lock.tryLock();
+            Files.move(unnamed, made.resolve(LOCK));
+            sweepBeside(made);
+        } catch (IOException noLocksOrNoListing) {
+            // The folder can be used all the same.
+        }
+        return made;
+    }
+
+    private void sweepBeside(Path own) throws IOException {
+        // Closing any channel of a file ends all locks that this process has on it.
+        String ofThisProcess = PREFIX + ProcessHandle.current().pid() + "-";
+        try (DirectoryStream<Path> folders = Files.newDirectoryStream(parent, PREFIX + "*")) {
+            for (Path folder : folders) {
+                if (!folder.getFileName().toString().startsWith(ofThisProcess) && isAbandoned(folder, own)) {
+                    delete(folder);
+                }
+            }
+        }
+    }
+
+    private static boolean isAbandoned(Path folder, Path own) {
+        try {
+            if (!Files.getOwner(folder, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(own))) {
+                return false;
+            }
+            try (FileChannel other = FileChannel.open(folder.resolve(LOCK), StandardOpenOption.WRITE)) {
+                return other.tryLock() != null;
+            }
+        } catch (IOException unknown) {
+            return false;
+        }
+    }
+
+    /** Deletes a file or a folder as far as that is possible. Links are not followed. */
+    public static void delete(Path tree) {
+        File file = tree.toFile();
+        if (!file.delete() && Files.isDirectory(tree, LinkOption.NOFOLLOW_LINKS)) {
+            Stream.ofNullable(file.list())
+                    .flatMap(Stream::of)
+                    .map(tree::resolve)
+                    .forEach(ScratchFolder::delete);
+            file.delete();
+        }
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        closed = true;
+        if (lock != null) {
+            lock.close();
+        }
+        if (path != null) {
+            delete(path);
+        }
+    }
+}

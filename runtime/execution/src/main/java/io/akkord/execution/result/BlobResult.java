@@ -1,0 +1,67 @@
+package io.akkord.execution.result;
+
+import io.akkord.api.TaskEnvironment;
+import io.akkord.api.scratch.Holds;
+import io.akkord.api.scratch.ScratchFile;
+import io.akkord.core.graph.PartColumn;
+import io.akkord.execution.value.ValueCodec;
+import io.akkord.execution.value.encoded.EncodedParts;
+import io.akkord.execution.value.encoded.EncodedSource;
+import io.akkord.execution.value.encoded.EncodedValue;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Reads a result with blobs in files, or a part of it, and never takes their bytes onto the heap. The reader gets holds of its own, so
+ * the result may be spilled or released meanwhile. Empty means that it is gone or damaged.
+ */
+record BlobResult(Held held, ValueCodec codec) {
+    /** For the task that this thread runs. */
+    Optional<Stored> get(int part, boolean shares) {
+        return inMemory(part)
+                .filter(value ->
+                        TaskEnvironment.holds().add(value.measure(codec).files()))
+                .map(value -> new Stored(value.read(codec, shares)))
+                .or(() -> spilled(part).map(source -> new Stored(source.decode(codec))));
+    }
+
+    Optional<EncodedValue> encoded(int part) {
+        return inMemory(part).flatMap(value -> encode(value, part)).or(() -> spilled(part)
+                .map(EncodedSource::toSend));
+    }
+
+    private Optional<EncodedValue> encode(Kept value, int part) {
+        List<ScratchFile> files = value.measure(codec).files();
+        if (!files.stream().allMatch(ScratchFile::isIntact)) {
+            return Optional.empty();
+        }
+        EncodedValue encoded = part == PartColumn.WHOLE
+                ? new EncodedValue(held.size(), Spiller.content(value, codec))
+                : StoredParts.encode(value, codec);
+        return Optional.of(new EncodedValue(encoded.size(), stream -> {
+            try (Holds sending = new Holds()) {
+                EncodedValue present = sending.add(files)
+                        ? encoded
+                        : spilled(part)
+                                .orElseThrow(() -> new IOException("the result has gone just now"))
+                                .toSend();
+                return present.content().writeTo(stream);
+            }
+        }));
+    }
+
+    private Optional<Kept> inMemory(int part) {
+        held.touch();
+        return Optional.ofNullable(held.view().value()).map(value -> value.select(part));
+    }
+
+    private Optional<EncodedSource> spilled(int part) {
+        return Optional.ofNullable(held.view().file())
+                .flatMap(file -> part == PartColumn.WHOLE
+                        ? file.source()
+                        : file.readParts(new int[] {part})
+                                .map(only -> only.get(0))
+                                .or(() -> file.source().map(whole -> EncodedParts.absent(part, whole))));
+    }
+}

@@ -1,0 +1,203 @@
+package io.akkord.execution.result;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.akkord.api.Blob;
+import io.akkord.api.Parts;
+import io.akkord.api.TaskEnvironment;
+import io.akkord.api.scratch.Holds;
+import io.akkord.api.scratch.Provisions;
+import io.akkord.execution.allow.AllowList;
+import io.akkord.execution.value.Measure;
+import io.akkord.execution.value.ValueCodec;
+import io.akkord.execution.value.encoded.EncodedSource;
+import io.akkord.execution.value.encoded.ReceivedPart;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class BlobResultTest {
+    private static final ValueCodec CODEC =
+            new ValueCodec(AllowList.everything(), BlobResultTest.class.getClassLoader());
+    private static final int LARGE = 200_000;
+
+    record Named(String name, Blob blob) {}
+
+    static final class Bean {
+        Blob blob;
+    }
+
+    @TempDir
+    Path directory;
+
+    private final Holds task = new Holds();
+    private Provisions provisions;
+    private TaskEnvironment.Binding bound;
+
+    @BeforeEach
+    void beginTask() {
+        provisions = new Provisions(directory, new Provisions.Limits(1, 1, List.of()), bytes -> {});
+        bound = new TaskEnvironment(provisions).bind(task);
+    }
+
+    @AfterEach
+    void endWorker() {
+        bound.close();
+        provisions.close();
+    }
+
+    @Test
+    void blobsOfAnySizeComeBackFromBytesStreamsAndCopiesWithTheDigestOfTheirBytes() throws IOException {
+        for (int size : new int[] {0, 1, Blob.SMALL_BYTES, Blob.SMALL_BYTES + 1, 65_536, LARGE}) {
+            Object value = List.of(
+                    new Named("a", blob(size)),
+                    new ArrayList<>(List.of("x".repeat(size), blob(7))),
+                    Parts.of(List.of(new Named("b", blob(size + 1)), List.of(blob(size), blob(size + 2)))),
+                    Map.of("k", blob(size)));
+            byte[] bytes = CODEC.encode(value);
+            ByteArrayOutputStream sent = new ByteArrayOutputStream();
+
+            assertThat(CODEC.digestAndSize(value))
+                    .isEqualTo(ValueCodec.digest(bytes))
+                    .isEqualTo(CODEC.encodeTo(value, sent));
+            assertThat(CODEC.decode(bytes)).isEqualTo(value);
+            assertThat(CODEC.encode(CODEC.decode(bytes))).isEqualTo(sent.toByteArray());
+            assertThat(EncodedSource.of(bytes).decode(CODEC)).isEqualTo(value);
+            assertThat(CODEC.copy(value)).isEqualTo(value);
+        }
+    }
+
+    @Test
+    void copiesOfAnOrdinaryObjectShareTheFileOfItsBlob() throws IOException {
+        Bean bean = new Bean();
+        bean.blob = blob(LARGE);
+        Bean read = (Bean) Kept.returned(bean, CODEC).read(CODEC, false);
+        read.blob.copyTo(directory.resolve("link"));
+
+        assertThat(read).isNotSameAs(bean);
+        assertThat(files()).hasSize(1);
+        assertThat(Files.isSameFile(directory.resolve("link"), files().get(0))).isTrue();
+    }
+
+    @Test
+    void aFileGoesWithTheLastTaskOrResultThatHasIt() throws IOException {
+        try (ResultStore store = new ResultStore(CODEC, 1, directory)) {
+            blob(LARGE + 2);
+            endTaskWith(store, Parts.of(List.of(blob(LARGE), blob(LARGE + 1))));
+            assertThat(files()).hasSize(2);
+            assertThat(store.memoryUsed() + store.spilledBytes()).isLessThan(100);
+
+            Blob read = (Blob) store.parts().get("g", 0, 0, false).orElseThrow().value();
+            store.release("g", 0);
+            assertThat(files()).hasSize(1);
+            assertThat(read).isEqualTo(Blob.of(bytes(LARGE)));
+
+            task.close();
+            assertThat(files()).isEmpty();
+            assertThatThrownBy(read::open).hasMessageContaining("pass it on as a result");
+        }
+    }
+
+    @Test
+    void aResultWithMuchBesideItsBlobsIsSpilledAndComesBackInFiles() throws IOException {
+        String text = "x".repeat(10_000);
+        try (ResultStore store = new ResultStore(CODEC, 1, directory)) {
+            endTaskWith(store, Parts.of(List.of(text, new Named(text, blob(LARGE)))));
+            assertThat(files()).isEmpty();
+            store.parts().put("g", 1, 1, sent(store, 1).receive(CODEC));
+
+            Named expected = new Named(text, Blob.of(bytes(LARGE)));
+            assertThat(store.get("g", 0, true)).contains(new Stored(Parts.of(List.of(text, expected))));
+            assertThat(store.parts().get("g", 0, 1, true)).contains(new Stored(expected));
+            assertThat(store.parts().get("g", 1, 1, true)).contains(new Stored(expected));
+            assertThatThrownBy(() -> store.parts().get("g", 0, 2, true)).hasMessageContaining("no part 2");
+            assertThat(files()).hasSize(4);
+            assertThat(store.memoryUsed()).isZero();
+        }
+    }
+
+    @Test
+    void aPartOfAClassThatIsNotAllowedFailsItsReaderAndLeavesTheStreamAtTheNext() throws IOException {
+        ValueCodec strict = new ValueCodec(AllowList.of(List.of()), getClass().getClassLoader());
+        try (ResultStore store = new ResultStore(CODEC, 1, directory)) {
+            endTaskWith(store, Parts.of(List.of(new Named("a", blob(LARGE)))));
+            InputStream in = sent(store, 0).opener().open();
+            store.parts().put("g", 1, 0, ReceivedPart.read(in, in.available(), strict));
+
+            assertThat(in).isEmpty();
+            assertThatThrownBy(() -> store.parts().get("g", 1, 0, true)).hasMessageContaining("akkord.allow");
+        }
+    }
+
+    @Test
+    void aDamagedBlobIsNotSentAndItsResultIsMissing() throws IOException {
+        try (ResultStore store = new ResultStore(CODEC, 1, directory)) {
+            endTaskWith(store, Parts.of(List.of(blob(LARGE))));
+            Path file = files().get(0);
+            FileTime written = Files.getLastModifiedTime(file);
+            Files.setLastModifiedTime(Files.write(file, new byte[LARGE]), written);
+
+            assertThatThrownBy(() -> sent(store, 0)).hasMessageContaining("damaged");
+            assertThat(store.get("g", 0, true)).isEmpty();
+            assertThat(store.contains("g", 0)).isFalse();
+        }
+    }
+
+    @Test
+    void theScratchFolderOfADeadProcessIsDeletedByTheNextAndItsOwnAtItsEnd() throws IOException {
+        Path dead = Files.createDirectory(directory.resolve("akkord-scratch-0-1"));
+        Files.createFile(dead.resolve("lock"));
+        Path own = provisions.scratch();
+        assertThat(dead).doesNotExist();
+
+        provisions.close();
+        assertThat(own).doesNotExist();
+    }
+
+    private void endTaskWith(ResultStore store, Object result) {
+        Kept kept = Kept.returned(result, CODEC);
+        Measure measure = kept.measure(CODEC);
+        store.put("g", 0, kept, measure.digest().size(), measure.files());
+        task.close();
+    }
+
+    private static EncodedSource sent(ResultStore store, int part) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        store.parts()
+                .encoded("g", 0, new int[] {part})
+                .orElseThrow()
+                .get(0)
+                .content()
+                .writeTo(out);
+        return EncodedSource.of(out.toByteArray());
+    }
+
+    private List<Path> files() throws IOException {
+        try (Stream<Path> all = Files.list(provisions.scratch())) {
+            return all.filter(file -> file.toString().endsWith(".blob")).toList();
+        }
+    }
+
+    private Blob blob(int size) throws IOException {
+        return Blob.take(Files.write(directory.resolve("new"), bytes(size)));
+    }
+
+    private static byte[] bytes(int size) {
+        byte[] bytes = new byte[size];
+        new Random(size).nextBytes(bytes);
+        return bytes;
+    }
+}
