@@ -1,35 +1,110 @@
 package io.akkord.table.engine;
 
-import java.net.URL;
-import java.sql.DriverManager;
+import io.akkord.api.TaskEnvironment;
+import java.io.File;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Properties;
+import java.util.UUID;
+import java.util.stream.Stream;
 import org.duckdb.DuckDBConnection;
+import org.duckdb.DuckDBDriver;
 
-/** An instance of DuckDB. It has no threads of its own: each caller computes in its own, and so always in the same order. */
-final class Engine {
-    private static final String URL =
-            "jdbc:duckdb:;threads=1;async_threads=1;autoinstall_known_extensions=false;autoload_known_extensions=false";
-    private static final Map<List<String>, DuckDBConnection> OPEN = new HashMap<>();
+/**
+ * An instance of DuckDB whose settings are locked. It has no threads of its own: each caller computes in its own, and so always in
+ * the same order.
+ */
+final class Engine implements AutoCloseable {
+    private static final String URL = "jdbc:duckdb:;threads=1;async_threads=1"
+            + ";autoinstall_known_extensions=false;autoload_known_extensions=false;allow_community_extensions=false";
 
-    private Engine() {}
+    private final DuckDBConnection first;
+    private final Path temporary;
+    private long onDisk;
 
-    /** A new connection to the instance that was set up by these statements. */
-    static synchronized DuckDBConnection connect(List<String> setup) throws SQLException {
-        DuckDBConnection first = OPEN.get(setup);
-        if (first == null) {
-            first = DriverManager.getConnection(URL).unwrap(DuckDBConnection.class);
-            try (Statement statement = first.createStatement()) {
-                statement.execute("SET GLOBAL TimeZone = 'UTC'");
-                for (String sql : setup) {
-                    statement.execute(sql);
-                }
-            }
-            OPEN.put(setup, first);
+    private Engine(DuckDBConnection first, Path temporary) {
+        this.first = first;
+        this.temporary = temporary;
+    }
+
+    /** @param setup statements that run before it is locked; it reaches no file but where they allow it */
+    static Engine start(TaskEnvironment environment, String setup) throws SQLException {
+        Path temporary = environment.scratch().resolve("engine-" + UUID.randomUUID());
+        NativeLibrary.load();
+        // Not by the driver manager, which would load every other driver too.
+        Engine engine =
+                new Engine(new DuckDBDriver().connect(URL, new Properties()).unwrap(DuckDBConnection.class), temporary);
+        try {
+            engine.execute(
+                    "SET home_directory = " + Sql.text(temporary),
+                    "SET secret_directory = " + Sql.text(temporary),
+                    "SET allow_persistent_secrets = false",
+                    "SET temp_directory = " + Sql.text(temporary),
+                    "SET memory_limit = '" + environment.workingMemory() + "B'",
+                    "SET enable_external_file_cache = false",
+                    "SET GLOBAL TimeZone = 'UTC'",
+                    "SET GLOBAL Calendar = 'gregorian'",
+                    setup,
+                    "SET enable_external_access = false",
+                    "SET lock_configuration = true");
+            return engine;
+        } catch (SQLException e) {
+            engine.close();
+            throw e;
         }
+    }
+
+    /** The setup that allows the scratch folder, and the local ones of {@code akkord.files.allow}. */
+    static String allowingFiles(TaskEnvironment environment) {
+        List<String> folders = new ArrayList<>(List.of(environment.scratch().toString()));
+        for (String allowed : environment.allowedFiles()) {
+            if (allowed.equals("*")) {
+                Stream.of(File.listRoots()).map(File::getPath).forEach(folders::add);
+            } else if (new File(allowed).isAbsolute()) {
+                folders.add(allowed);
+            }
+        }
+        return "SET allowed_directories = [" + Sql.list(folders, Sql::text) + "]";
+    }
+
+    private void execute(String... statements) throws SQLException {
+        try (Statement statement = first.createStatement()) {
+            for (String sql : statements) {
+                statement.execute(sql);
+            }
+        }
+    }
+
+    /** After a fatal error DuckDB refuses every statement. For one thread at a time. */
+    boolean isUsable() {
+        try {
+            execute("SELECT 1");
+            return true;
+        } catch (SQLException e) {
+            return EngineErrors.isOutOfMemory(e);
+        }
+    }
+
+    DuckDBConnection connect() throws SQLException {
         return first.duplicate();
+    }
+
+    /** Looks at its temporary files, and says by how many bytes they have grown since the last look. */
+    synchronized long newlySpilled() {
+        long before = onDisk;
+        onDisk = Stream.ofNullable(temporary.toFile().listFiles())
+                .flatMap(Stream::of)
+                .mapToLong(File::length)
+                .sum();
+        return Math.max(0, onDisk - before);
+    }
+
+    /** It ends with the last of its connections. */
+    @Override
+    public void close() throws SQLException {
+        first.close();
     }
 }

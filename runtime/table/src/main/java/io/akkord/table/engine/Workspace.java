@@ -1,10 +1,10 @@
 package io.akkord.table.engine;
 
 import io.akkord.api.TaskEnvironment;
+import io.akkord.api.scratch.ScratchFolder;
 import io.akkord.table.schema.Column;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -22,22 +22,29 @@ public final class Workspace implements AutoCloseable {
         T read(ResultSet row) throws SQLException;
     }
 
+    private final TaskEnvironment environment = TaskEnvironment.current();
+    private final boolean hasFiles;
+    private final Watch watch;
     private final DuckDBConnection connection;
     private final List<Path> files = new ArrayList<>();
     private final List<Closeable> checks = new ArrayList<>();
 
-    private Workspace(List<String> setup) throws SQLException {
-        this.connection = Engine.connect(setup);
+    private Workspace(String setup, boolean hasFiles) throws SQLException {
+        Engines engines = Engines.of(environment);
+        Engine engine = engines.get(setup);
+        this.hasFiles = hasFiles;
+        this.connection = engine.connect();
+        this.watch = new Watch(engine, engines.watcher());
     }
 
     /** In the worker's instance. */
     public static Workspace open() throws SQLException {
-        return new Workspace(List.of());
+        return new Workspace(Engine.allowingFiles(TaskEnvironment.current()), true);
     }
 
     /** In an instance that reaches no file, and was set up by a statement. */
     public static Workspace withoutFiles(String setup) throws SQLException {
-        return new Workspace(List.of(setup, "SET enable_external_access = false", "SET lock_configuration = true"));
+        return new Workspace(setup, false);
     }
 
     /** For appenders and functions; statements go through {@link #execute} and {@link #query}. */
@@ -47,7 +54,7 @@ public final class Workspace implements AutoCloseable {
 
     /** A name that no file has; the engine may use it, and what has it goes with this workspace. */
     public Path newFile(String ending) throws IOException {
-        Path file = TaskEnvironment.current().scratch().resolve(UUID.randomUUID() + ending);
+        Path file = environment.scratch().resolve(UUID.randomUUID() + ending);
         files.add(file);
         return file;
     }
@@ -57,11 +64,13 @@ public final class Workspace implements AutoCloseable {
         checks.add(check);
     }
 
-    /** Runs one statement, and says how many rows it wrote. */
+    /** Runs one statement, and says how many rows it wrote. An interrupt stops it, and stays set. */
     public long execute(String sql, @Nullable Object... parameters) throws SQLException {
         try (PreparedStatement statement = prepare(sql, parameters)) {
             statement.execute();
             return statement.getLargeUpdateCount();
+        } catch (SQLException e) {
+            throw EngineErrors.readable(e, environment, hasFiles);
         }
     }
 
@@ -73,6 +82,8 @@ public final class Workspace implements AutoCloseable {
                 all.add(reader.read(rows));
             }
             return all;
+        } catch (SQLException e) {
+            throw EngineErrors.readable(e, environment, hasFiles);
         }
     }
 
@@ -86,19 +97,28 @@ public final class Workspace implements AutoCloseable {
         return List.copyOf(query("DESCRIBE " + select, row -> new Column(row.getString(1), row.getString(2))));
     }
 
+    /** About how many bytes the engine has moved to disk meanwhile. Of tasks that run side by side, any one counts each byte. */
+    public long spilledBytes() {
+        return watch.spilledBytes();
+    }
+
     private PreparedStatement prepare(String sql, @Nullable Object[] parameters) throws SQLException {
         PreparedStatement statement = connection.prepareStatement(sql);
         for (int i = 0; i < parameters.length; i++) {
             statement.setObject(i + 1, parameters[i]);
         }
+        watch.begin(statement);
         return statement;
     }
 
     @Override
     public void close() throws SQLException, IOException {
-        connection.close();
-        for (Path file : files) {
-            Files.deleteIfExists(file);
+        watch.close();
+        environment.spilled(spilledBytes());
+        try {
+            connection.close();
+        } finally {
+            files.forEach(ScratchFolder::delete);
         }
         for (Closeable check : checks) {
             check.close();

@@ -1,0 +1,48 @@
+package io.akkord.table.engine;
+
+import io.akkord.api.TaskEnvironment;
+import java.sql.SQLException;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** Where DuckDB's messages speak of its own settings, these speak of the worker's. All others stay as they are. */
+final class EngineErrors {
+    static final String INTERRUPTED = "the statement was interrupted";
+
+    private static final Pattern DRIVER =
+            Pattern.compile("^Invalid Input Error: Attempting to execute an unsuccessful.*\\nError: ");
+    private static final Pattern FORBIDDEN = Pattern.compile("^Permission Error: Cannot access \\w+ (\".*\")");
+
+    private EngineErrors() {}
+
+    static boolean isOutOfMemory(SQLException error) {
+        return text(error).startsWith("Out of Memory Error");
+    }
+
+    static SQLException readable(SQLException error, TaskEnvironment environment, boolean hasFiles) {
+        String text = text(error);
+        String line = text.lines().findFirst().orElse("");
+        Matcher forbidden = FORBIDDEN.matcher(line);
+        if (isOutOfMemory(error) && text.contains("max_temp_directory_size")) {
+            text = "the disk of " + environment.scratch() + " is too full for what the query spills; make room, or set"
+                    + " akkord.storage.spill to a larger one (" + line + ")";
+        } else if (isOutOfMemory(error)) {
+            text = "the query needs more than the " + (environment.workingMemory() >> 20)
+                    + " MiB that the tasks of this"
+                    + " worker share, and cannot spill that; raise akkord.worker.working-memory, or lower akkord.worker.slots ("
+                    + line + ")";
+        } else if (hasFiles && forbidden.find()) {
+            text = "SQL may not reach " + forbidden.group(1) + " on this worker; add its folder to akkord.files.allow,"
+                    + " as by akkord node --allow-files";
+        } else if (line.startsWith("INTERRUPT Error")) {
+            text = INTERRUPTED;
+        }
+        return text.equals(error.getMessage())
+                ? error
+                : new SQLException(text, error.getSQLState(), error.getErrorCode());
+    }
+
+    private static String text(SQLException error) {
+        return DRIVER.matcher(String.valueOf(error.getMessage())).replaceFirst("");
+    }
+}

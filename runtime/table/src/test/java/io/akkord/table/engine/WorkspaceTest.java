@@ -1,0 +1,133 @@
+package io.akkord.table.engine;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.akkord.api.TaskEnvironment;
+import io.akkord.api.scratch.Provisions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardWatchEventKinds;
+import java.nio.file.WatchService;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class WorkspaceTest {
+    private static final String ENDLESS =
+            "COPY (FROM range(1000000000000000) WHERE range < 100000 OR hash(range) = 1) TO ";
+
+    @TempDir
+    Path directory;
+
+    private Path allowed;
+    private Provisions worker;
+    private TaskEnvironment environment;
+    private TaskEnvironment.Binding bound;
+
+    @BeforeEach
+    void startWorker() throws IOException {
+        allowed = Files.createDirectory(directory.resolve("it's"));
+        worker = new Provisions(
+                directory, new Provisions.Limits(32 << 20, 1, List.of(allowed.toString(), "s3://bucket")), bytes -> {});
+        environment = new TaskEnvironment(worker);
+        bound = environment.bind();
+    }
+
+    @AfterEach
+    void endWorker() {
+        bound.close();
+        worker.close();
+    }
+
+    @Test
+    void sqlReachesOnlyWhatIsAllowedAndCannotChangeThat() throws Exception {
+        Path other = Files.writeString(directory.resolve("it's not.csv"), "a\n1\n");
+        try (Workspace workspace = Workspace.open()) {
+            assertThat(workspace.text("FROM " + Sql.text(Files.copy(other, allowed.resolve("a.csv")))))
+                    .isEqualTo("1");
+            for (Path path : List.of(
+                    other,
+                    allowed.resolve("../it's not.csv"),
+                    Files.createSymbolicLink(allowed.resolve("link.csv"), other))) {
+                assertThatThrownBy(() -> workspace.text("FROM " + Sql.text(path)))
+                        .hasMessageContaining("akkord.files.allow");
+            }
+            assertThatThrownBy(() -> workspace.execute("SET memory_limit = '1GB'"))
+                    .hasMessageContaining("locked");
+            assertThatThrownBy(() -> workspace.execute("LOAD " + Sql.text(allowed.resolve("a.csv"))))
+                    .hasMessageContaining("disabled");
+        }
+        try (Workspace workspace = Workspace.withoutFiles("SELECT 1")) {
+            assertThatThrownBy(() -> workspace.text("FROM " + Sql.text(allowed.resolve("a.csv"))))
+                    .hasMessageContaining("disabled");
+        }
+    }
+
+    @Test
+    void whatDoesNotFitIsSpilledAndToldOrFailsAndNamesTheSetting() throws Exception {
+        try (Workspace workspace = Workspace.open()) {
+            assertThatThrownBy(() -> workspace.text("SELECT string_agg(range::VARCHAR) FROM range(20000000)"))
+                    .hasMessageContainingAll("32 MiB", "akkord.worker.working-memory");
+            workspace.execute("CREATE TEMP TABLE large AS SELECT hash(range) FROM range(6000000)");
+        }
+        assertThat(environment.spilledBytes()).isPositive();
+    }
+
+    @Test
+    void anInterruptStopsAStatementThatRuns() throws Exception {
+        assertStoppedBy(Thread::interrupt);
+    }
+
+    @Test
+    void theEndOfTheWorkerStopsAStatementThatRuns() throws Exception {
+        assertStoppedBy(thread -> worker.close());
+        assertThatThrownBy(Workspace::open).hasMessageContaining("has ended");
+    }
+
+    private void assertStoppedBy(Consumer<Thread> stop) throws Exception {
+        FutureTask<Long> task = new FutureTask<>(() -> {
+            try (TaskEnvironment.Binding here = environment.bind();
+                    Workspace workspace = Workspace.open()) {
+                return workspace.execute(ENDLESS + Sql.text(allowed.resolve("begun.csv")));
+            }
+        });
+        Thread slot = new Thread(task);
+        try (WatchService files = allowed.getFileSystem().newWatchService()) {
+            allowed.register(files, StandardWatchEventKinds.ENTRY_CREATE);
+            slot.start();
+            assertThat(files.poll(1, TimeUnit.MINUTES)).isNotNull();
+        }
+        stop.accept(slot);
+        assertThatThrownBy(() -> task.get(1, TimeUnit.MINUTES)).hasRootCauseMessage(EngineErrors.INTERRUPTED);
+    }
+
+    @Test
+    void anEngineIsKeptUntilItRefusesEveryStatement() throws Exception {
+        Engines engines = Engines.of(environment);
+        Engine first = engines.get("SELECT 1");
+        assertThat(engines.get("SELECT 1")).isSameAs(first);
+
+        first.close();
+        try (Workspace workspace = Workspace.withoutFiles("SELECT 1")) {
+            assertThat(workspace.text("SELECT 2")).isEqualTo("2");
+        }
+    }
+
+    @Test
+    void filesAndFoldersGoWithTheirWorkspace() throws Exception {
+        Path folder;
+        try (Workspace workspace = Workspace.open()) {
+            folder = workspace.newFile("");
+            workspace.execute("COPY (SELECT 1 AS a, 2 AS b) TO " + Sql.text(folder) + " (PARTITION_BY a)");
+            assertThat(folder).isNotEmptyDirectory();
+        }
+        assertThat(folder).doesNotExist();
+    }
+}
