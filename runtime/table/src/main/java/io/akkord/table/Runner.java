@@ -8,9 +8,12 @@ import io.akkord.api.TaskFailedException;
 import io.akkord.table.query.Query;
 import io.akkord.table.query.Relation;
 import io.akkord.table.schema.TableException;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileSystemException;
 import java.sql.SQLException;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -19,14 +22,15 @@ import java.util.regex.Pattern;
  *
  * @param name of the action's graph; its other graphs get names that begin with it
  */
-record Runner(Session session, long partitionBytes, long resultBytes, Optional<String> name) {
-    /** What the driver puts before a message, and the excerpt of a generated statement behind it. */
-    private static final Pattern NOISE = Pattern.compile(
-            "^(java\\.sql\\.SQLException: )+|Invalid Input Error: Attempting to execute an unsuccessful[^\\n]*\\nError: |\\s*\\nLINE \\d+:.*",
-            Pattern.DOTALL);
+record Runner(Session session, long partitionBytes, long resultBytes, Consumer<String> guesses, Optional<String> name) {
+    /** Leaves room for the steps. */
+    static final int LONGEST_NAME = 80;
+
+    /** Of a statement that the user has not written so. */
+    private static final Pattern EXCERPT = Pattern.compile("\\s*\\nLINE \\d+:.*", Pattern.DOTALL);
 
     Runner named(Optional<String> other) {
-        return new Runner(session, partitionBytes, resultBytes, other);
+        return new Runner(session, partitionBytes, resultBytes, guesses, other);
     }
 
     /** For a further graph of the same action. */
@@ -40,8 +44,10 @@ record Runner(Session session, long partitionBytes, long resultBytes, Optional<S
     }
 
     Query plan(Relation relation) {
-        return reported(
+        Query query = reported(
                 () -> Query.plan(session, relation, partitionBytes, step("plan").name()));
+        query.facts().guesses().forEach(guesses);
+        return query;
     }
 
     <T> T compute(Task<T> task) {
@@ -65,8 +71,11 @@ record Runner(Session session, long partitionBytes, long resultBytes, Optional<S
     private static String messageOf(Throwable cause) {
         String message = String.valueOf(cause.getMessage());
         if (cause instanceof SQLException) {
-            return NOISE.matcher(message).replaceAll("");
+            return EXCERPT.matcher(message).replaceAll("");
         }
-        return cause instanceof AkkordException || cause instanceof RemoteException ? message : cause.toString();
+        boolean isOnlyAName = cause instanceof FileSystemException file && file.getReason() == null;
+        boolean isForUsers =
+                cause instanceof AkkordException || cause instanceof IOException || cause instanceof RemoteException;
+        return isForUsers && !isOnlyAName ? message : cause.toString();
     }
 }

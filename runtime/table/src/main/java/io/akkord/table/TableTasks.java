@@ -2,11 +2,10 @@ package io.akkord.table;
 
 import io.akkord.api.Task;
 import io.akkord.table.query.Query;
-import io.akkord.table.query.Relation;
 import io.akkord.table.value.Batch;
 import io.akkord.table.value.Names;
+import io.akkord.table.value.RecordSink;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -14,33 +13,37 @@ import java.util.Objects;
  * waits for that. The tasks of a {@linkplain Table#named named} table are the same in each run of a program.
  */
 public final class TableTasks {
-    private final Runner runner;
-    private final Relation relation;
+    private final Table table;
 
-    TableTasks(Runner runner, Relation relation) {
-        this.runner = runner;
-        this.relation = relation;
+    TableTasks(Table table) {
+        this.table = table;
     }
 
     public Task<List<Row>> rows() {
-        Query query = runner.plan(relation);
+        Query query = table.plan();
         return Task.combine(TableTasks::rowsOf, Names.of(query.columns()), fetch(query));
     }
 
     public Task<Long> count() {
-        return fetch(runner.plan(
-                        new Relation.Select("SELECT count(*) FROM input", Map.of("input", relation), List.of())))
-                .map(TableTasks::countOf);
+        return fetch(table.select(Expressions.count()).plan()).map(TableTasks::countOf);
+    }
+
+    /** The records of each partition, as in {@link Table#toList}, in their order. */
+    public <T> List<Task<List<T>>> partitions(Class<T> type) {
+        Query query = table.plan();
+        return query.partitions(RecordSink.of(type, query.columns()));
     }
 
     Task<Batch> fetch(Query query) {
-        return Batch.joined(query.partitions(new Batch.Fetch(Long.MAX_VALUE, runner.resultBytes())));
+        return Batch.joined(query.partitions(new Batch.Fetch(Long.MAX_VALUE, table.runner.resultBytes())));
     }
 
+    /** For workers. */
     public static List<Row> rowsOf(List<String> names, Batch batch) {
         return batch.rows().stream().map(values -> new Row(names, values)).toList();
     }
 
+    /** For workers. */
     public static long countOf(Batch batch) {
         return (Long) Objects.requireNonNull(batch.rows().get(0).get(0));
     }

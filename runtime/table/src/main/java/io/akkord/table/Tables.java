@@ -1,29 +1,37 @@
 package io.akkord.table;
 
+import io.akkord.api.Operation1;
+import io.akkord.api.Operation2;
+import io.akkord.api.Operation3;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
-import io.akkord.table.engine.Binding;
+import io.akkord.bag.Bag;
 import io.akkord.table.engine.Partition;
 import io.akkord.table.engine.Sql;
+import io.akkord.table.format.ParquetOptions;
 import io.akkord.table.query.Relation;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.source.Source;
 import io.akkord.table.source.TableFacts;
+import io.akkord.table.source.parquet.ParquetSource;
 import io.akkord.table.value.GivenRows;
-import io.akkord.table.value.Parameter;
 import io.akkord.table.value.TypeInference;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Makes tables in a session. Immutable; nothing is read until an action or a question about columns needs it. */
 public final class Tables {
     private static final long PARTITION_BYTES = 64L << 20;
     private static final long RESULT_BYTES = 256L << 20;
+
+    /** Nothing is known of a bag before it runs; one that is taken for small would be sent to every task of a join. */
+    private static final long ROWS_OF_A_BAG_PARTITION = 1_000_000;
 
     private final Runner runner;
 
@@ -32,17 +40,34 @@ public final class Tables {
     }
 
     public static Tables in(Session session) {
-        return new Tables(new Runner(session, PARTITION_BYTES, RESULT_BYTES, Optional.empty()));
+        return new Tables(new Runner(session, PARTITION_BYTES, RESULT_BYTES, guess -> {}, Optional.empty()));
     }
 
     /** About so many bytes of uncompressed files are read by one task. Default: 64 MiB. */
     public Tables withPartitionBytes(long bytes) {
-        return new Tables(new Runner(runner.session(), positive(bytes), runner.resultBytes(), runner.name()));
+        return new Tables(
+                new Runner(runner.session(), positive(bytes), runner.resultBytes(), runner.guesses(), runner.name()));
     }
 
     /** Rows that would take more of this program's heap at once are refused. Default: 256 MiB. */
     public Tables withResultBytes(long bytes) {
-        return new Tables(new Runner(runner.session(), runner.partitionBytes(), positive(bytes), runner.name()));
+        return new Tables(new Runner(
+                runner.session(), runner.partitionBytes(), positive(bytes), runner.guesses(), runner.name()));
+    }
+
+    /** Tells a listener the {@linkplain Table#guesses guesses} of each plan, in the thread that has asked for it. */
+    public Tables onGuess(Consumer<String> listener) {
+        return new Tables(
+                new Runner(runner.session(), runner.partitionBytes(), runner.resultBytes(), listener, runner.name()));
+    }
+
+    /** @param url of a file or a folder, or a pattern such as {@code s3://bucket/sales/2026-*.parquet} */
+    public Table parquet(String url) {
+        return parquet(url, ParquetOptions.defaults());
+    }
+
+    public Table parquet(String url, ParquetOptions options) {
+        return from(new ParquetSource(List.of(url), options));
     }
 
     /** The rows of any source. */
@@ -62,6 +87,17 @@ public final class Tables {
     /** As {@link #of(List)}, for a list that may be empty. */
     public <R extends Record> Table of(List<R> records, Class<R> type) {
         return given(records, type);
+    }
+
+    /** The records of a bag, which is computed with each query. Decimals get nine places and times microseconds; finer ones are refused. */
+    public <R extends Record> Table of(Bag<R> bag, Class<R> type) {
+        List<Column> columns = TypeInference.columns(type, List.of());
+        List<Task<Partition>> partitions = bag.partitions().stream()
+                .map(records -> Task.combine(GivenRows::stored, Task.literal(columns), records))
+                .toList();
+        return partitions.isEmpty()
+                ? given(List.of(), type)
+                : computed(type, columns, partitions.size() * ROWS_OF_A_BAG_PARTITION, partitions);
     }
 
     private Table given(List<?> records, Class<?> type) {
@@ -97,23 +133,41 @@ public final class Tables {
     }
 
     private Table sql(String text, Map<String, Table> tables, @Nullable Object[] arguments) {
-        Map<String, Relation> inputs = new TreeMap<>();
+        Map<String, Relation> inputs = new HashMap<>();
         tables.forEach((name, table) -> inputs.put(name, table.relation));
-        List<String> filled = new ArrayList<>();
-        List<Binding> bindings = new ArrayList<>();
+        List<Fragment> filled = new ArrayList<>();
         for (Object argument : arguments) {
             if (argument instanceof Table table) {
-                inputs.put("{" + filled.size() + "}", table.relation);
-                filled.add(Sql.name("{" + filled.size() + "}"));
-            } else if (argument == null) {
-                filled.add("NULL");
+                String name = "{" + filled.size() + "}";
+                inputs.put(name, table.relation);
+                filled.add(Fragment.of(Sql.name(name)));
             } else {
-                bindings.add(Parameter.of(argument));
-                filled.add(Parameter.of(argument).sql());
+                filled.add(Fragment.argument(argument));
             }
         }
-        return new Table(
-                runner, new Relation.Select(SqlText.fill(SqlText.single(text), filled), inputs, List.copyOf(bindings)));
+        return new Table(runner, Fragment.filled(text, filled).over(inputs));
+    }
+
+    /**
+     * A function for queries, which travels as any {@link io.akkord.api.Operation} does. Waits until a worker has looked at it.
+     *
+     * @param parameter Boolean, Integer, Long, Double, String, an enum, BigInteger, BigDecimal, LocalDate, LocalDateTime or Instant
+     * @param result what a record's component may be; a record is a struct, an array a list, and null NULL
+     */
+    public <A, R> JavaFunction function(Class<A> parameter, Class<R> result, Operation1<A, R> function) {
+        return JavaFunction.of(runner, function, result, parameter);
+    }
+
+    /** As {@link #function(Class, Class, Operation1)}, of two arguments. */
+    public <A, B, R> JavaFunction function(
+            Class<A> first, Class<B> second, Class<R> result, Operation2<A, B, R> function) {
+        return JavaFunction.of(runner, function, result, first, second);
+    }
+
+    /** As {@link #function(Class, Class, Operation1)}, of three arguments. */
+    public <A, B, C, R> JavaFunction function(
+            Class<A> first, Class<B> second, Class<C> third, Class<R> result, Operation3<A, B, C, R> function) {
+        return JavaFunction.of(runner, function, result, first, second, third);
     }
 
     private static long positive(long bytes) {

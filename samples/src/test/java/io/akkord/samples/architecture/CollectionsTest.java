@@ -63,7 +63,12 @@ class CollectionsTest {
                 .dependOnClassesThat()
                 .resideInAnyPackage("akka..", "scala..")
                 .check(COLLECTIONS);
-        noClasses().should(ACCESS_STANDARD_STREAMS).check(COLLECTIONS);
+        // To print is what show() is called for.
+        noClasses()
+                .that()
+                .doNotHaveSimpleName("TableActions")
+                .should(ACCESS_STANDARD_STREAMS)
+                .check(COLLECTIONS);
     }
 
     @Test

@@ -6,8 +6,10 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Properties;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.duckdb.DuckDBConnection;
@@ -23,6 +25,7 @@ final class Engine implements AutoCloseable {
 
     private final DuckDBConnection first;
     private final Path temporary;
+    private final Set<String> registered = new HashSet<>();
     private long onDisk;
 
     private Engine(DuckDBConnection first, Path temporary) {
@@ -85,6 +88,13 @@ final class Engine implements AutoCloseable {
             return true;
         } catch (SQLException e) {
             return EngineErrors.isOutOfMemory(e);
+        }
+    }
+
+    synchronized void once(String name, Workspace.Registration registration) throws SQLException {
+        if (!registered.contains(name)) {
+            registration.run();
+            registered.add(name);
         }
     }
 

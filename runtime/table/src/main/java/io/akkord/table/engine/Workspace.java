@@ -3,6 +3,7 @@ package io.akkord.table.engine;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.scratch.ScratchFolder;
 import io.akkord.table.schema.Column;
+import io.akkord.table.schema.TableException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,16 +23,26 @@ public final class Workspace implements AutoCloseable {
         T read(ResultSet row) throws SQLException;
     }
 
+    /** Changes the instance for all its workspaces. */
+    public interface Registration {
+        void run() throws SQLException;
+    }
+
+    private static final String THROWN_INSIDE = "Java code has failed inside the statement";
+
     private final TaskEnvironment environment = TaskEnvironment.current();
     private final boolean hasFiles;
+    private final Engine engine;
     private final Watch watch;
     private final DuckDBConnection connection;
     private final List<Path> files = new ArrayList<>();
     private final List<Closeable> checks = new ArrayList<>();
 
+    private @Nullable TableException thrownInside;
+
     private Workspace(String setup, boolean hasFiles) throws SQLException {
         Engines engines = Engines.of(environment);
-        Engine engine = engines.get(setup);
+        this.engine = engines.get(setup);
         this.hasFiles = hasFiles;
         this.connection = engine.connect();
         this.watch = new Watch(engine, engines.watcher());
@@ -64,13 +75,24 @@ public final class Workspace implements AutoCloseable {
         checks.add(check);
     }
 
+    /** Runs it unless this instance has had a registration of that name. */
+    public void onceInEngine(String name, Registration registration) throws SQLException {
+        engine.once(name, registration);
+    }
+
+    /** For code that the engine calls, of whose exceptions it keeps only the text: a statement that fails by this one throws it as it is. */
+    public TableException causeOfFailure(TableException thrown) {
+        thrownInside = thrown;
+        return new TableException(THROWN_INSIDE);
+    }
+
     /** Runs one statement, and says how many rows it wrote. An interrupt stops it, and stays set. */
     public long execute(String sql, @Nullable Object... parameters) throws SQLException {
         try (PreparedStatement statement = prepare(sql, parameters)) {
             statement.execute();
             return statement.getLargeUpdateCount();
         } catch (SQLException e) {
-            throw EngineErrors.readable(e, environment, hasFiles);
+            throw failure(e);
         }
     }
 
@@ -83,7 +105,7 @@ public final class Workspace implements AutoCloseable {
             }
             return all;
         } catch (SQLException e) {
-            throw EngineErrors.readable(e, environment, hasFiles);
+            throw failure(e);
         }
     }
 
@@ -100,6 +122,13 @@ public final class Workspace implements AutoCloseable {
     /** About how many bytes the engine has moved to disk meanwhile. Of tasks that run side by side, any one counts each byte. */
     public long spilledBytes() {
         return watch.spilledBytes();
+    }
+
+    private SQLException failure(SQLException error) {
+        if (thrownInside != null && String.valueOf(error.getMessage()).contains(THROWN_INSIDE)) {
+            throw thrownInside;
+        }
+        return EngineErrors.readable(error, environment, hasFiles);
     }
 
     private PreparedStatement prepare(String sql, @Nullable Object[] parameters) throws SQLException {

@@ -1,10 +1,13 @@
 package io.akkord.table.value;
 
 import io.akkord.api.Task;
+import io.akkord.table.engine.Partition;
+import io.akkord.table.engine.Rows;
 import io.akkord.table.engine.Sink;
 import io.akkord.table.engine.Workspace;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
+import java.io.IOException;
 import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
@@ -61,6 +64,16 @@ public record Batch(List<List<@Nullable Object>> rows, Size size) {
         List<Task<Size>> sizes =
                 batches.stream().map(batch -> batch.map(Batch::size)).toList();
         return Task.combine(Batch::join, Task.reduce(sizes, 4, Size::plus), Task.gather(batches));
+    }
+
+    /** Some of the rows that were stored, whatever their size. */
+    public static Batch slice(Partition stored, List<Column> columns, long first, long rows)
+            throws SQLException, IOException {
+        try (Workspace workspace = Workspace.open()) {
+            String select = "FROM (" + Rows.open(List.of((Rows) stored), workspace, columns) + ") LIMIT " + rows
+                    + " OFFSET " + first;
+            return new Fetch(rows, Long.MAX_VALUE).take(workspace, select, columns, 0);
+        }
     }
 
     public static Batch join(Size size, List<Batch> batches) {

@@ -8,7 +8,10 @@ import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Looks into declared types and records. */
@@ -22,6 +25,18 @@ public final class JavaTypes {
         }
     };
 
+    private static final Map<Class<?>, Class<?>> BOXES = Stream.<Class<?>>of(
+                    boolean.class,
+                    char.class,
+                    byte.class,
+                    short.class,
+                    int.class,
+                    long.class,
+                    float.class,
+                    double.class)
+            .collect(Collectors.toMap(
+                    type -> type, type -> MethodType.methodType(type).wrap().returnType()));
+
     private JavaTypes() {}
 
     /** Object for variables and wildcards. */
@@ -33,7 +48,7 @@ public final class JavaTypes {
     }
 
     public static Class<?> boxed(Class<?> type) {
-        return type.isPrimitive() ? MethodType.methodType(type).wrap().returnType() : type;
+        return BOXES.getOrDefault(type, type);
     }
 
     /** A type argument, or the elements of an array. */

@@ -1,7 +1,6 @@
 package io.akkord.table.value;
 
 import io.akkord.table.engine.Binding;
-import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -17,12 +16,7 @@ public record Parameter(String type, String text) implements Binding {
             return new Parameter("\"NULL\"[]", new ArrayList<>(elements).toString());
         }
         SqlType type = TypeInference.of(Object.class, List.of(value));
-        if (type.kind() == SqlType.Kind.SCALAR) {
-            return new Parameter(type.toString(), ToEngine.text(value, type));
-        }
-        StringBuilder json = new StringBuilder();
-        ToEngine.json(value, type, json);
-        return new Parameter(type.toString(), json.toString());
+        return new Parameter(type.toString(), ToEngine.text(value, type));
     }
 
     /** What stands for the value in a query. */
@@ -36,9 +30,6 @@ public record Parameter(String type, String text) implements Binding {
 
     @Override
     public void bind(Workspace workspace) throws SQLException {
-        SqlType parsed = SqlType.parse(type);
-        String given =
-                parsed.kind() == SqlType.Kind.SCALAR ? "?" : Sql.cast("CAST(? AS JSON)", ToEngine.readAs(parsed));
-        workspace.execute("SET VARIABLE " + name() + " = " + Sql.cast(given, type), text);
+        workspace.execute("SET VARIABLE " + name() + " = " + ToEngine.parsed("?", SqlType.parse(type)), text);
     }
 }

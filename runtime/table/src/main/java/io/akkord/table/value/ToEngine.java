@@ -1,6 +1,7 @@
 package io.akkord.table.value;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.akkord.table.engine.Sql;
 import io.akkord.table.schema.Interval;
 import io.akkord.table.schema.TableException;
 import java.math.BigDecimal;
@@ -42,7 +43,7 @@ public final class ToEngine {
             json(optional.orElse(null), type, out);
         } else {
             switch (type.kind()) {
-                case SCALAR -> quote(text(value, type), out);
+                case SCALAR -> quote(scalar(value, type), out);
                 case LIST, TUPLE -> enclose(
                         "[]",
                         ordered(value, JavaTypes.elements(value)),
@@ -103,8 +104,23 @@ public final class ToEngine {
         out.append('"');
     }
 
-    /** Of a value of a scalar type. */
+    /** The value of an expression that gives a {@link #text}. */
+    public static String parsed(String text, SqlType type) {
+        return Sql.cast(
+                type.kind() == SqlType.Kind.SCALAR ? text : Sql.cast(Sql.cast(text, "JSON"), readAs(type)),
+                type.toString());
+    }
+
     public static String text(Object value, SqlType type) {
+        if (type.kind() == SqlType.Kind.SCALAR) {
+            return scalar(value, type);
+        }
+        StringBuilder json = new StringBuilder();
+        json(value, type, json);
+        return json.toString();
+    }
+
+    private static String scalar(Object value, SqlType type) {
         if (value instanceof String || value instanceof Character) {
             return wellFormed(value.toString());
         } else if (value instanceof BigDecimal decimal) {

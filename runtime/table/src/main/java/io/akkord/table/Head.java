@@ -1,0 +1,61 @@
+package io.akkord.table;
+
+import io.akkord.api.Task;
+import io.akkord.table.query.Query;
+import io.akkord.table.schema.Column;
+import io.akkord.table.value.Batch;
+import io.akkord.table.value.Names;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** The first rows of a table, for which as little is read as can be. */
+record Head(List<Column> columns, List<Row> rows) {
+    private static final int GROWTH = 4;
+
+    static Head of(Table table, long rows) {
+        Query query = table.plan();
+        Batch.Fetch first = new Batch.Fetch(rows, table.runner.resultBytes());
+        List<Task<Batch>> partitions = query.partitions(first);
+        if (partitions.size() > 1 && sources(partitions.subList(0, 1)) == sources(partitions)) {
+            // All is read anyway. With the limit in the plan it is read once, and a sort keeps only its best rows.
+            query = table.runner.step("limit").plan(table.limit(rows).relation);
+            partitions = List.of(Batch.joined(query.partitions(first)));
+        }
+        List<Row> found = new ArrayList<>();
+        Batch.Size size = new Batch.Size(0, first.bytes());
+        int read = 0;
+        while (read < partitions.size() && found.size() < rows) {
+            int end = Math.min(partitions.size(), read * GROWTH + 1);
+            Runner runner = read == 0 ? table.runner : table.runner.step("from-" + read);
+            Batch batch = runner.compute(Batch.joined(partitions.subList(read, end)));
+            size = size.plus(batch.size());
+            found.addAll(TableTasks.rowsOf(Names.of(query.columns()), batch));
+            read = end;
+        }
+        return new Head(query.columns(), found.stream().limit(rows).toList());
+    }
+
+    /** How many of the tasks that these need read nothing but literals. */
+    private static int sources(List<Task<Batch>> outputs) {
+        Set<Task<?>> seen = new HashSet<>(outputs);
+        Deque<Task<?>> open = new ArrayDeque<>(outputs);
+        int sources = 0;
+        while (!open.isEmpty()) {
+            List<Task<?>> computed = open.pop().inputs().stream()
+                    .filter(input -> !isGiven(input))
+                    .toList();
+            sources += computed.isEmpty() ? 1 : 0;
+            computed.stream().filter(seen::add).forEach(open::push);
+        }
+        return sources;
+    }
+
+    private static boolean isGiven(Task<?> task) {
+        return task.kind() == Task.Kind.LITERAL
+                || (task.kind() == Task.Kind.GATHER && task.inputs().stream().allMatch(Head::isGiven));
+    }
+}

@@ -1,0 +1,96 @@
+package io.akkord.table;
+
+import io.akkord.table.engine.Sql;
+import io.akkord.table.schema.Column;
+import io.akkord.table.schema.TableException;
+import io.akkord.table.value.Names;
+import io.akkord.table.value.SqlType;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Joins and set operations of two tables, whose columns are checked first: the engine would cast texts to numbers without a word. */
+record Pair(Table left, Table right) {
+    private static final String LEFT_NAME = "left table";
+    private static final String RIGHT_NAME = "right table";
+    static final String LEFT = Sql.name(LEFT_NAME);
+    static final String RIGHT = Sql.name(RIGHT_NAME);
+
+    Table join(JoinOn on, JoinKind kind) {
+        on.keys().forEach(key -> requireComparable(key.left(), key.right()));
+        List<String> shared = on.keys().stream()
+                .filter(key -> Names.indexOf(key.left(), List.of(key.right())) == 0)
+                .map(JoinOn.Key::left)
+                .toList();
+        List<Expr> columns = new ArrayList<>();
+        for (String name : left.columns()) {
+            columns.add(Names.indexOf(name, shared) < 0 ? Expressions.left(name) : sharedKey(name, kind));
+        }
+        for (String name : kind == JoinKind.SEMI || kind == JoinKind.ANTI ? List.<String>of() : right.columns()) {
+            if (Names.indexOf(name, shared) < 0) {
+                columns.add(
+                        Expressions.right(name).as(Names.indexOf(name, left.columns()) < 0 ? name : name + "_right"));
+            }
+        }
+        String tables = LEFT + " " + kind.name().replace('_', ' ') + " JOIN " + RIGHT;
+        return table(
+                Fragment.of("SELECT ", Fragment.list(columns, Expr::selected), " FROM ", tables, " ON ", on.sql()),
+                Names.requireDistinct(columns.stream().map(Expr::toString).toList()));
+    }
+
+    private static Expr sharedKey(String name, JoinKind kind) {
+        return switch (kind) {
+            case RIGHT -> Expressions.right(name);
+            case FULL -> Expressions.left(name).orElse(Expressions.right(name));
+            default -> Expressions.left(name);
+        };
+    }
+
+    Table combine(String operator) {
+        Stream.concat(left.columns().stream(), right.columns().stream())
+                .distinct()
+                .forEach(name -> requireComparable(name, name));
+        String select = "SELECT " + Sql.list(left.columns(), Sql::name) + " FROM ";
+        return table(Fragment.of(select, LEFT, " ", operator, " ", select, RIGHT), left.columns());
+    }
+
+    private Table table(Fragment query, List<String> names) {
+        return new Table(
+                left.runner,
+                query.over(Map.of(LEFT_NAME, left.relation, RIGHT_NAME, right.relation)),
+                Heading.ofNames(names));
+    }
+
+    private void requireComparable(String inLeft, String inRight) {
+        String one = typeOf(inLeft, left, LEFT_NAME);
+        String other = typeOf(inRight, right, RIGHT_NAME);
+        boolean isUntyped = one.contains("\"NULL\"") || other.contains("\"NULL\"");
+        if (!isUntyped && !family(one).equalsIgnoreCase(family(other))) {
+            throw new TableException(String.format(
+                    "%1$s is %2$s in the left table, but %3$s is %4$s in the right one; cast one of them,"
+                            + " as by with(%3$s, col(%3$s).cast(\"%2$s\"))",
+                    Sql.name(inLeft), one, Sql.name(inRight), other));
+        }
+    }
+
+    private static String typeOf(String column, Table table, String side) {
+        List<Column> schema = table.schema();
+        return schema.get(Names.require(column, Names.of(schema), "the " + side))
+                .type();
+    }
+
+    private static String family(String type) {
+        return SqlType.parse(type)
+                .withScalars(scalar -> SqlType.scalar(
+                        switch (scalar.text()) {
+                            case "DATE", "TIMESTAMP_S", "TIMESTAMP_MS", "TIMESTAMP_NS" -> "TIMESTAMP";
+                            case "TIMESTAMPTZ_NS" -> "TIMESTAMP WITH TIME ZONE";
+                            case "TIME_NS" -> "TIME";
+                            default -> scalar.isNumber()
+                                    ? "NUMBER"
+                                    : scalar.text().startsWith("ENUM") ? "VARCHAR" : scalar.text();
+                        }))
+                .toString();
+    }
+}

@@ -1,0 +1,112 @@
+package io.akkord.table;
+
+import io.akkord.api.AkkordException;
+import io.akkord.api.Awaited;
+import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphId;
+import io.akkord.api.Operation1;
+import io.akkord.api.Task;
+import io.akkord.table.engine.Partition;
+import io.akkord.table.engine.Rows;
+import io.akkord.table.query.Query;
+import io.akkord.table.value.Batch;
+import io.akkord.table.value.Extent;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Results that a graph has made durable, for later graphs to read. */
+record Stored<R>(Runner runner, GraphId graph, List<Extent> extents) {
+    /** About so many values, or stored bytes, are fetched at once. */
+    private static final long SLICE_VALUES = 500_000;
+
+    private static final long SLICE_BYTES = 8 << 20;
+
+    /** Kept until it is deleted. */
+    static <R> Stored<R> published(Runner runner, List<Task<R>> results, Operation1<R, Extent> measure) {
+        Task<List<Extent>> all = runner.session().publish(nameOf(runner), checkpointed(results, measure));
+        return awaited(runner, ((Awaited.Result) all.awaited().orElseThrow()).graph(), () -> runner.session()
+                .compute(all));
+    }
+
+    /** Kept as long as any graph that has ended, so nothing stays for good of a program that dies. */
+    static <R> Stored<R> temporary(Runner runner, List<Task<R>> results, Operation1<R, Extent> measure) {
+        GraphHandle<List<Extent>> graph = runner.session().submit(nameOf(runner), checkpointed(results, measure));
+        return awaited(runner, graph.id(), graph::await);
+    }
+
+    private static String nameOf(Runner runner) {
+        return runner.name().orElseGet(() -> "table-" + UUID.randomUUID());
+    }
+
+    private static <R> Task<List<Extent>> checkpointed(List<Task<R>> results, Operation1<R, Extent> measure) {
+        return Task.gather(IntStream.range(0, results.size())
+                .mapToObj(i -> results.get(i).withKey(key(i)).checkpointed().map(measure))
+                .toList());
+    }
+
+    private static <R> Stored<R> awaited(Runner runner, GraphId graph, Supplier<List<Extent>> end) {
+        try {
+            return new Stored<>(runner, graph, Runner.reported(end));
+        } catch (AkkordException failed) {
+            try {
+                new Stored<>(runner, graph, List.of()).release();
+            } catch (AkkordException also) {
+                failed.addSuppressed(also);
+            }
+            throw failed;
+        }
+    }
+
+    private static String key(int partition) {
+        return "partition-" + partition;
+    }
+
+    List<Task<R>> results() {
+        return IntStream.range(0, extents.size())
+                .mapToObj(i -> Task.<R>of(graph, key(i)))
+                .toList();
+    }
+
+    /** Deletes it unless a user has named it, also in a thread that was interrupted. */
+    void release() {
+        boolean wasInterrupted = Thread.interrupted();
+        try {
+            if (runner.name().isEmpty()) {
+                runner.session().delete(graph);
+            }
+        } finally {
+            if (wasInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** The values of all rows of a query, of which one slice is in memory at a time. */
+    static Stream<List<@Nullable Object>> rows(Runner runner, Query query) {
+        Stored<Partition> stored = temporary(runner, query.partitions(new Rows.Keep()), Extent::ofRows);
+        List<Task<Partition>> partitions = stored.results();
+        List<Task<Batch>> slices = new ArrayList<>();
+        for (int i = 0; i < partitions.size(); i++) {
+            Extent extent = stored.extents.get(i);
+            long rows = 1
+                    + Math.min(
+                            SLICE_VALUES / query.columns().size(), extent.rows() / (1 + extent.bytes() / SLICE_BYTES));
+            for (long first = 0; first < extent.rows(); first += rows) {
+                slices.add(Task.combine(
+                        Batch::slice,
+                        partitions.get(i),
+                        Task.literal(query.columns()),
+                        Task.literal(first),
+                        Task.literal(rows)));
+            }
+        }
+        return slices.stream()
+                .flatMap(slice -> runner.unnamed().compute(slice).rows().stream())
+                .onClose(stored::release);
+    }
+}

@@ -1,0 +1,17 @@
+package io.akkord.table.function;
+
+import io.akkord.table.engine.Binding;
+import io.akkord.table.engine.Workspace;
+import java.sql.SQLException;
+
+/**
+ * A user's function in a query.
+ *
+ * @param takesNulls whether it is called where an argument is NULL
+ */
+public record FunctionBinding(String name, Signature signature, boolean takesNulls) implements Binding {
+    @Override
+    public void bind(Workspace workspace) throws SQLException {
+        BoundFunction.bind(this, workspace);
+    }
+}

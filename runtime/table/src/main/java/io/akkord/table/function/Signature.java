@@ -1,0 +1,33 @@
+package io.akkord.table.function;
+
+import io.akkord.api.Operation;
+import io.akkord.api.Portable;
+import io.akkord.api.TaskCodec;
+import io.akkord.table.value.ClassToken;
+import io.akkord.table.value.Names;
+import io.akkord.table.value.SqlType;
+import io.akkord.table.value.TypeInference;
+import java.util.HexFormat;
+import java.util.List;
+
+/** A user's function with its types. */
+public record Signature(Portable<Operation> function, List<ClassToken> parameters, ClassToken result) {
+
+    /** For a worker: refuses types that the engine cannot pass, and gives a name that follows from code, captured values and types. */
+    public String name() {
+        return Names.ofContent(
+                "java",
+                vectors() + " " + resultType()
+                        + HexFormat.of().formatHex(TaskCodec.current().encode(this)));
+    }
+
+    SqlType resultType() {
+        return TypeInference.of(result.type(), List.of());
+    }
+
+    List<VectorType> vectors() {
+        return parameters.stream()
+                .map(parameter -> VectorType.ofParameter(parameter.type()))
+                .toList();
+    }
+}

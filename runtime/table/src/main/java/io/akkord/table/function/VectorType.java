@@ -1,0 +1,90 @@
+package io.akkord.table.function;
+
+import io.akkord.table.engine.Sql;
+import io.akkord.table.schema.TableException;
+import io.akkord.table.value.SqlType;
+import io.akkord.table.value.ToEngine;
+import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.util.List;
+import java.util.stream.Stream;
+import org.duckdb.DuckDBColumnType;
+import org.duckdb.DuckDBReadableVector;
+import org.duckdb.DuckDBWritableVector;
+
+/** How arguments and results of a Java type stand in the engine's vectors. Results that are no plain numbers pass as text. */
+enum VectorType {
+    BOOLEAN(Boolean.class, DuckDBColumnType.BOOLEAN),
+    INTEGER(Integer.class, DuckDBColumnType.INTEGER),
+    LONG(Long.class, DuckDBColumnType.BIGINT),
+    DOUBLE(Double.class, DuckDBColumnType.DOUBLE),
+    STRING(String.class, DuckDBColumnType.VARCHAR),
+    ENUM(Enum.class, DuckDBColumnType.VARCHAR),
+    BIG_INTEGER(BigInteger.class, DuckDBColumnType.HUGEINT),
+    /** As text, since any one scale would round some arguments. */
+    DECIMAL(BigDecimal.class, DuckDBColumnType.VARCHAR),
+    DATE(LocalDate.class, DuckDBColumnType.DATE),
+    DATE_TIME(LocalDateTime.class, DuckDBColumnType.TIMESTAMP),
+    INSTANT(Instant.class, DuckDBColumnType.TIMESTAMP_WITH_TIME_ZONE);
+
+    private final Class<?> java;
+    private final DuckDBColumnType engine;
+
+    VectorType(Class<?> java, DuckDBColumnType engine) {
+        this.java = java;
+        this.engine = engine;
+    }
+
+    static VectorType ofParameter(Class<?> type) {
+        return Stream.of(values())
+                .filter(each -> each.java.isAssignableFrom(type))
+                .findFirst()
+                .orElseThrow(() -> new TableException("a function cannot take a " + type.getSimpleName()
+                        + "; take one of " + Sql.list(List.of(values()), each -> each.java.getSimpleName())
+                        + ", or work on records with toBag"));
+    }
+
+    static VectorType ofResult(Class<?> type) {
+        return Stream.of(BOOLEAN, INTEGER, LONG, DOUBLE)
+                .filter(each -> each.java == type)
+                .findFirst()
+                .orElse(STRING);
+    }
+
+    DuckDBColumnType engine() {
+        return engine;
+    }
+
+    /** All other arguments are left to the engine, which widens and refuses to narrow. */
+    String argument(String expression) {
+        return this == DECIMAL ? Sql.cast(expression, "VARCHAR") : expression;
+    }
+
+    Object read(DuckDBReadableVector vector, long row) {
+        return switch (this) {
+            case BOOLEAN -> vector.getBoolean(row);
+            case INTEGER -> vector.getInt(row);
+            case LONG -> vector.getLong(row);
+            case DOUBLE -> vector.getDouble(row);
+            case STRING, ENUM -> vector.getString(row);
+            case BIG_INTEGER -> vector.getHugeInt(row);
+            case DECIMAL -> new BigDecimal(vector.getString(row));
+            case DATE -> vector.getLocalDate(row);
+            case DATE_TIME -> vector.getLocalDateTime(row);
+            case INSTANT -> vector.getOffsetDateTime(row).toInstant();
+        };
+    }
+
+    void write(DuckDBWritableVector vector, long row, Object value, SqlType type) {
+        switch (this) {
+            case BOOLEAN -> vector.setBoolean(row, (Boolean) value);
+            case INTEGER -> vector.setInt(row, (Integer) value);
+            case LONG -> vector.setLong(row, (Long) value);
+            case DOUBLE -> vector.setDouble(row, (Double) value);
+            default -> vector.setString(row, ToEngine.text(value, type));
+        }
+    }
+}

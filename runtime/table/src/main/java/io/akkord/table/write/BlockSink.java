@@ -1,0 +1,63 @@
+package io.akkord.table.write;
+
+import io.akkord.array.Block;
+import io.akkord.array.DType;
+import io.akkord.table.engine.Sink;
+import io.akkord.table.engine.Workspace;
+import io.akkord.table.schema.Column;
+import io.akkord.table.schema.TableException;
+import io.akkord.table.value.ToJava;
+import java.lang.reflect.Array;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/**
+ * Makes a chunk of a matrix of each partition.
+ *
+ * @param rows of each partition, as {@link Count} gave them
+ */
+public record BlockSink(DType type, List<Integer> rows) implements Sink<Block> {
+    private static final int MOST_ELEMENTS = 1 << 27;
+
+    /** Gives the number of rows. */
+    public record Count() implements Sink<Integer> {
+        @Override
+        public Integer take(Workspace workspace, String select, List<Column> columns, int partition)
+                throws SQLException {
+            long rows = Long.parseLong(workspace.text("SELECT count(*) FROM (" + select + ")"));
+            if (rows * columns.size() > MOST_ELEMENTS) {
+                throw new TableException("a partition has " + rows
+                        + " rows, too many for a chunk; give less to Tables.withPartitionBytes");
+            }
+            return (int) rows;
+        }
+    }
+
+    @Override
+    public Block take(Workspace workspace, String select, List<Column> columns, int partition) throws SQLException {
+        int expected = rows.get(partition);
+        int width = columns.size();
+        Object elements = type.allocate(expected * width);
+        ToJava values = new ToJava();
+        AtomicInteger next = new AtomicInteger();
+        workspace.query(select, row -> {
+            int index = next.getAndIncrement();
+            for (int i = 0; i < width && index < expected; i++) {
+                Array.set(
+                        elements,
+                        index * width + i,
+                        values.convert(
+                                row.getObject(i + 1),
+                                elements.getClass().getComponentType(),
+                                columns.get(i).name()));
+            }
+            return true;
+        });
+        if (next.get() != expected) {
+            throw new TableException("a partition had " + expected + " rows, and now has " + next
+                    + "; cache() the table before making an array of it");
+        }
+        return Block.of(elements, expected, width);
+    }
+}

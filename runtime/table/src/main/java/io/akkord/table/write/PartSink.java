@@ -1,0 +1,66 @@
+package io.akkord.table.write;
+
+import io.akkord.storage.OutputFolder;
+import io.akkord.storage.OutputFolder.Part;
+import io.akkord.storage.Storage;
+import io.akkord.table.engine.Sink;
+import io.akkord.table.engine.Sql;
+import io.akkord.table.engine.Workspace;
+import io.akkord.table.schema.Column;
+import io.akkord.table.schema.OutputFormat;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** Writes each partition that has rows as a part of a folder, or as one below {@code key=value} for each value that it has. */
+public record PartSink(OutputFolder folder, OutputFormat format, List<String> keys) implements Sink<List<Part>> {
+
+    @Override
+    public List<Part> take(Workspace workspace, String select, List<Column> columns, int partition)
+            throws SQLException, IOException {
+        Path written = workspace.newFile("");
+        if (new Copy(format, true, keys).run(workspace, select, columns, written) == 0) {
+            return List.of();
+        }
+        if (keys.isEmpty()) {
+            return List.of(part(nameOf(partition), written));
+        }
+        List<Part> parts = new ArrayList<>();
+        try (Stream<Path> tree = Files.walk(written)) {
+            for (Path file : tree.filter(Files::isRegularFile).sorted().toList()) {
+                String values = written.relativize(file.getParent()).toString().replace(File.separatorChar, '/');
+                // Readers take the word NULL for no value, unless it is escaped.
+                parts.add(part(
+                        (values + "/").replace("=NULL/", "=%4EULL/") + nameOf(partition) + "-" + parts.size(), file));
+            }
+        }
+        return List.copyOf(parts);
+    }
+
+    /** All parts; if there is none, one without rows, which tells readers the columns. */
+    public List<Part> atLeastOne(List<Column> columns, List<List<Part>> written) throws SQLException, IOException {
+        List<Part> parts = written.stream().flatMap(List::stream).toList();
+        if (!parts.isEmpty()) {
+            return parts;
+        }
+        try (Workspace workspace = Workspace.open()) {
+            Path file = workspace.newFile("");
+            new Copy(format, true, List.of()).run(workspace, Sql.empty(columns), columns, file);
+            return List.of(part(nameOf(0), file));
+        }
+    }
+
+    private static String nameOf(int partition) {
+        return String.format(Locale.ROOT, "part-%06d", partition);
+    }
+
+    private Part part(String name, Path file) throws IOException {
+        return folder.write(name + format.ending(), Storage.Content.of(file));
+    }
+}

@@ -1,0 +1,83 @@
+package io.akkord.table;
+
+import static io.akkord.table.Expressions.expr;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TableWriterTest extends WithTables {
+    @TempDir
+    Path directory;
+
+    private String at(String name) {
+        return directory.resolve(name).toString();
+    }
+
+    @Test
+    void aFolderIsReplacedWhollyOrNotAtAll() {
+        orders.write().parquet(at("out"));
+        Table written = tables.parquet(at("out"));
+
+        assertRefused(() -> people.write().parquet(at("out")), "out: exists");
+        assertRefused(
+                () -> orders.select(expr("if(customer = 3, error('too late'), 1)"))
+                        .write()
+                        .overwrite()
+                        .parquet(at("out")),
+                "too late");
+        assertThat(written.rows()).isEqualTo(orders.rows());
+        written.where("customer = 3").write().overwrite().parquet(at("out"));
+        assertThat(written.count()).isEqualTo(1);
+    }
+
+    @Test
+    void largeSumsStayExact() {
+        tables.sql("select sum(9007199254740993) s, [{'n': s}] nested").write().parquet(at("out"));
+
+        assertThat(lines(tables.parquet(at("out")))).containsExactly("9007199254740993 [{n=9007199254740993}]");
+    }
+
+    @Test
+    void anEmptyTableKeepsItsColumns() {
+        orders.where("price < 0").write().partitionBy("day").parquet(at("out"));
+
+        assertThat(tables.parquet(at("out")).schema()).isEqualTo(orders.schema());
+        assertThat(Path.of(people.limit(0).write().csv(at("csv")).get(0).url())).hasContent("id,name");
+    }
+
+    @Test
+    void anyValueCanNameAFolder() {
+        List<Person> odd = Stream.of("a/b", "..", "", null, "NULL", "50% = \u00e4+*", "A", "a")
+                .map(name -> new Person(1, name))
+                .toList();
+        tables.of(odd).write().partitionBy("name").parquet(at("out"));
+
+        assertThat(tables.parquet(at("out")).toList(Person.class)).containsExactlyInAnyOrderElementsOf(odd);
+        assertThat(Path.of(
+                        people.write().partitionBy("ID").json(at("json")).get(0).url()))
+                .hasParent(directory.resolve("json/id=1"))
+                .hasContent("{\"name\":\"Ada\"}");
+    }
+
+    @Test
+    void oneFileHasAllPartitionsUnderOneHeader() throws IOException {
+        Table late = orders.where("customer > 1").select("day", "discount");
+
+        assertThat(late.write().file(at("a.tsv.gz"))).isEqualTo(3);
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(directory.resolve("a.tsv.gz")))) {
+            assertThat(in).hasContent("day\tdiscount\nmon\t0.25\ntue\t\ntue\t0.0\n");
+        }
+        late.write().file(at("a.parquet"));
+        assertThat(tables.parquet(at("a.parquet")).rows()).isEqualTo(late.rows());
+        assertRefused(() -> late.write().file(at("a.parquet")), "overwrite()");
+        assertRefused(() -> late.write().file(at("a.xlsx")), "tells no format");
+    }
+}
