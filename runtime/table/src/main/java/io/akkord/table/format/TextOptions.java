@@ -20,6 +20,11 @@ public sealed interface TextOptions<O extends TextOptions<O>> extends FileOption
                         .toList()));
     }
 
+    /** Whether {@code 01/02/2024} is {@code dmy} or {@code mdy}. */
+    default O dateOrder(String order) {
+        return with("date_order", order);
+    }
+
     /** As for {@code strptime}, such as {@code %d/%m/%Y}. */
     default O dateFormat(String format) {
         return with("date_format", format);
@@ -35,7 +40,7 @@ public sealed interface TextOptions<O extends TextOptions<O>> extends FileOption
         return with("sample_size", rows);
     }
 
-    /** Rows of more bytes are refused. Default: 2 MiB. */
+    /** Rows of more bytes are refused. Default: 2 MiB for CSV, 16 MiB for JSON. */
     default O maxLineSize(int bytes) {
         return with("max_line_size", bytes);
     }

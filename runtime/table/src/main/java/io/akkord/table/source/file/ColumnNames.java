@@ -16,6 +16,10 @@ public final class ColumnNames {
     /** How many a table may have. */
     public static final int LIMIT = 10_000;
 
+    /** For messages. */
+    public static final String TOO_MANY =
+            "more than " + LIMIT + " columns, which is the limit; write it long instead of wide";
+
     /** How deep lists and structs may lie in each other. */
     public static final int MAX_DEPTH = 64;
 

@@ -103,7 +103,7 @@ record Footer(ByteBuffer tail, ByteBuffer schema, List<Integer> columnOfLeaf, Li
                     "has a column that is nested more than " + ColumnNames.MAX_DEPTH + " deep, which is the limit");
         }
         if (leaves.size() == ColumnNames.LIMIT) {
-            throw new TableException("has more than " + ColumnNames.LIMIT + " columns, which is the limit");
+            throw new TableException("has " + ColumnNames.TOO_MANY);
         }
         int children = elements.next().i32(NUM_CHILDREN);
         if (children <= 0) {

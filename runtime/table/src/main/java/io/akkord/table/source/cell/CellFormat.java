@@ -1,0 +1,66 @@
+package io.akkord.table.source.cell;
+
+import io.akkord.table.source.file.ColumnNames;
+import io.akkord.table.source.staging.ColumnBuffer;
+import java.util.Locale;
+
+/**
+ * How the values of a column are written.
+ *
+ * @param pattern of dates, as for {@code strptime}; empty for the usual forms
+ * @param isGiven whether the user named the type; then {@code 007} is a number, and {@code 1} a boolean
+ */
+public record CellFormat(CellType type, Convention convention, String pattern, boolean isGiven) {
+    public static final CellFormat TEXT = new CellFormat(CellType.VARCHAR, Convention.NEUTRAL, "", false);
+
+    public CellReader reader() {
+        return switch (type.kind()) {
+            case TEXT -> Cells::readText;
+            case BOOLEAN -> this::readBoolean;
+            case INTEGER, DECIMAL, FLOATING -> new NumberReader(this);
+            case DATE, TIME, TIMESTAMP, INSTANT -> pattern.isEmpty()
+                    ? new DateTimeReader(this)
+                    : new PatternReader(type, pattern);
+        };
+    }
+
+    /** Why its reader has refused a value, and what to do. */
+    public String refusal(String column, String value) {
+        if (type.kind() == CellType.Kind.TEXT) {
+            return ColumnNames.quoted(value) + " is not UTF-8; say what it is, such as encoding = 'windows-1252'";
+        }
+        String form = convention == Convention.NEUTRAL ? "" : " with " + convention.meaning;
+        return "%s is no %s%s; give %s type, as in types = {%s: 'VARCHAR'}%s"
+                .formatted(
+                        ColumnNames.quoted(value),
+                        type.name(),
+                        pattern.isEmpty() ? form : " of the form " + pattern,
+                        isGiven ? "another" : "its",
+                        ColumnNames.quoted(column),
+                        isGiven ? optionForForm() : ", or have it guessed from all rows by sample_size = -1");
+    }
+
+    private String optionForForm() {
+        return switch (type.kind()) {
+            case DECIMAL, FLOATING -> ", or the decimal_separator";
+            case DATE -> ", or the date_format";
+            case TIMESTAMP, INSTANT -> ", or the timestamp_format";
+            default -> "";
+        };
+    }
+
+    private boolean readBoolean(byte[] text, int from, int to, ColumnBuffer out) {
+        int value =
+                switch (Cells.text(text, from, to).toLowerCase(Locale.ROOT)) {
+                    case "true" -> 1;
+                    case "false" -> 0;
+                    case "1", "t", "y", "yes" -> isGiven ? 1 : -1;
+                    case "0", "f", "n", "no" -> isGiven ? 0 : -1;
+                    default -> -1;
+                };
+        if (value >= 0) {
+            out.addLong(value);
+        }
+        return value >= 0;
+    }
+}

@@ -1,0 +1,103 @@
+package io.akkord.table.source.cell;
+
+import io.akkord.table.source.TableFacts;
+import io.akkord.table.source.file.ColumnNames;
+import io.akkord.table.source.staging.ColumnBuffer;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/** Finds the formats that fit a column, by striking out each one that cannot read one of its values. */
+public final class ColumnGuess {
+    private static final int LOOKED_AT = 32;
+
+    /** A value, and its file and row. */
+    record Witness(String place, String value) {
+        @Override
+        public String toString() {
+            return ColumnNames.quoted(value) + " (" + place + ")";
+        }
+    }
+
+    private record Candidate(CellFormat format, CellReader reader) {}
+
+    private final List<Candidate> left = new ArrayList<>();
+    private final Set<Long> numberShapes = new HashSet<>();
+    private final ColumnBuffer scratch = new ColumnBuffer();
+    private final ValueCounter counter = new ValueCounter();
+    private final boolean isGiven;
+    private CellFormat lastLeft;
+    private boolean isNumeric;
+    private long values;
+    private int startingWithDigit;
+    private Witness lastDecisive = new Witness("", "");
+    private Witness notNeutral = lastDecisive;
+
+    ColumnGuess(List<CellFormat> formats) {
+        formats.forEach(format -> left.add(new Candidate(format, format.reader())));
+        lastLeft = formats.isEmpty() ? CellFormat.TEXT : formats.get(0);
+        isGiven = formats.isEmpty() || lastLeft.isGiven();
+    }
+
+    /** @param place names the file and the row */
+    public void add(byte[] text, int from, int to, Supplier<String> place) {
+        counter.add(text, from, to);
+        if (values++ < LOOKED_AT
+                && from < to
+                && (Cells.isDigit(text[from]) || Cells.looksLikeValue(Cells.text(text, from, to)))) {
+            startingWithDigit++;
+        }
+        if (left.isEmpty() || (isNumeric && hasKnownShape(text, from, to))) {
+            return;
+        }
+        lastLeft = left.get(0).format;
+        boolean wasNeutral = lastLeft.convention() == Convention.NEUTRAL;
+        scratch.clear();
+        if (left.removeIf(candidate -> !candidate.reader.read(text, from, to, scratch))) {
+            lastDecisive = new Witness(place.get(), Cells.text(text, from, to));
+            notNeutral = wasNeutral ? lastDecisive : notNeutral;
+            isNumeric =
+                    left.stream().allMatch(candidate -> candidate.format.type().isNumber());
+        }
+    }
+
+    public TableFacts.Statistics statistics(long rows) {
+        return counter.statistics(formats().get(0).type(), rows);
+    }
+
+    /** Those that fit, the preferred one first. A given type stays even if it does not fit: reading says where. */
+    List<CellFormat> formats() {
+        if (left.isEmpty() || (values == 0 && !isGiven)) {
+            return List.of(isGiven ? lastLeft : CellFormat.TEXT);
+        }
+        return left.stream().map(Candidate::format).toList();
+    }
+
+    /** The first value that needs a convention. */
+    Witness notNeutral() {
+        return notNeutral;
+    }
+
+    /** What made text of a column that looks like numbers or dates. */
+    Optional<Witness> spoiler() {
+        return left.isEmpty() && !isGiven && 2L * startingWithDigit >= Math.min(values, LOOKED_AT)
+                ? Optional.of(lastDecisive)
+                : Optional.empty();
+    }
+
+    /** Short numbers that differ only in their digits, leading zeros aside, fit the same formats. */
+    private boolean hasKnownShape(byte[] text, int from, int to) {
+        long shape = 0;
+        for (int i = from; i < to; i++) {
+            if (i - from == 15 || text[i] < '+' || text[i] > '9') {
+                return false;
+            }
+            boolean isAnyDigit = text[i] > '0' || (text[i] == '0' && i - from > 1);
+            shape = 8 * shape + (isAnyDigit ? 7 : text[i] - '*');
+        }
+        return !isGiven && !numberShapes.add(shape);
+    }
+}

@@ -1,0 +1,241 @@
+package io.akkord.table.source.csv;
+
+import io.akkord.table.source.cell.Cells;
+import io.akkord.table.source.file.ColumnNames;
+import io.akkord.table.source.text.BadRow;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import java.util.Arrays;
+
+/**
+ * Splits UTF-8 into rows and cells, without copying them. A row ends with LF, CR or both. A quote counts only at the start of
+ * a cell. A row lies in the buffer as a whole: one that runs into its end is scanned again when more has been read. After the
+ * last byte stands a line feed, so the search for the end of a cell needs no other bound, and looks at eight bytes at a time.
+ */
+final class CsvScanner implements Closeable {
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final long ONES = 0x0101010101010101L;
+    private static final int FIRST_BYTES = 4 << 10;
+    private static final int USUAL_BYTES = 128 << 10;
+
+    private final InputStream in;
+    private final Dialect dialect;
+    private final int padding;
+    private final long separators;
+
+    private byte[] buffer = new byte[FIRST_BYTES + Long.BYTES];
+    private long dropped;
+    private int position;
+    private int limit;
+    private boolean isAllRead;
+
+    private long row;
+    private int cells;
+    private int[] bounds = new int[32];
+    private boolean hasEscapes;
+    private boolean hasTrimmed;
+
+    CsvScanner(InputStream in, Dialect dialect) {
+        this.in = in;
+        this.dialect = dialect;
+        this.padding = dialect.padding();
+        this.separators = ONES * dialect.separator();
+    }
+
+    /** Goes to the next row; a comment is one without cells. */
+    boolean next() throws IOException {
+        while (position < limit || !isAllRead) {
+            int end = position < limit ? scanRow() : limit;
+            if (end - position > dialect.maxRowBytes()) {
+                throw BadRow.tooLong(row + 1, dialect.maxRowBytes());
+            }
+            if (end + 1 < limit || isAllRead) {
+                position = Math.min(limit, buffer[end] == '\r' && buffer[end + 1] == '\n' ? end + 2 : end + 1);
+                row++;
+                if (hasEscapes) {
+                    unescape();
+                }
+                return true;
+            }
+            fill();
+        }
+        return false;
+    }
+
+    /** From 1. */
+    long row() {
+        return row;
+    }
+
+    /** How many bytes the rows so far have. */
+    long offset() {
+        return dropped + position;
+    }
+
+    int cells() {
+        return cells;
+    }
+
+    byte[] bytes() {
+        return buffer;
+    }
+
+    int start(int cell) {
+        return bounds[2 * cell];
+    }
+
+    int end(int cell) {
+        return bounds[2 * cell + 1];
+    }
+
+    String text(int cell) {
+        return Cells.text(buffer, start(cell), end(cell));
+    }
+
+    boolean isQuoted(int cell) {
+        return start(cell) > 0 && buffer[start(cell) - 1] == dialect.quote();
+    }
+
+    /** Whether any cell so far had spaces around it. */
+    boolean hasTrimmed() {
+        return hasTrimmed;
+    }
+
+    /** Gives the position of the line end. */
+    private int scanRow() {
+        cells = 0;
+        hasEscapes = false;
+        int at = position;
+        if (buffer[at] == dialect.comment()) {
+            while (buffer[at] != '\n' && buffer[at] != '\r') {
+                at++;
+            }
+            return at;
+        }
+        while (true) {
+            at = afterPadding(at);
+            at = buffer[at] == dialect.quote() ? scanQuoted(at + 1) : scanPlain(at);
+            if (buffer[at] != dialect.separator()) {
+                return at;
+            }
+            at++;
+        }
+    }
+
+    private int scanPlain(int start) {
+        int at = nextSpecial(start);
+        while (!dialect.endsCell(buffer[at])) {
+            at = nextSpecial(at + 1);
+        }
+        int end = at;
+        for (; end > start && buffer[end - 1] == padding; end--) {
+            hasTrimmed = true;
+        }
+        add(start, end);
+        return at;
+    }
+
+    /** The next separator or byte up to CR: subtracting from all bytes at once sets the top bit of the first that is smaller. */
+    private int nextSpecial(int from) {
+        for (int at = from; ; at += Long.BYTES) {
+            long word = (long) LONGS.get(buffer, at);
+            long found = (((word ^ separators) - ONES) | (word - ONES * ('\r' + 1))) & ~word & (ONES << 7);
+            if (found != 0) {
+                return at + (Long.numberOfTrailingZeros(found) >>> 3);
+            }
+        }
+    }
+
+    private int scanQuoted(int start) {
+        for (int at = start; at < limit; at++) {
+            if (isEscape(at)) {
+                hasEscapes = true;
+                at++;
+            } else if (buffer[at] == dialect.quote()) {
+                int after = afterPadding(at + 1);
+                if (!dialect.endsCell(buffer[after])) {
+                    throw badQuote(
+                            start,
+                            after + 1,
+                            "goes on after its closing quote; set escape = '\\' if that stands before quotes, or");
+                }
+                add(start, at);
+                return after;
+            }
+        }
+        if (isAllRead) {
+            throw badQuote(start, limit, "has no closing quote; if the file is not cut off, set");
+        }
+        return limit;
+    }
+
+    private boolean isEscape(int at) {
+        return (buffer[at] == dialect.quote() || buffer[at] == dialect.escape())
+                && (buffer[at + 1] == dialect.quote() || buffer[at + 1] == buffer[at]);
+    }
+
+    private int afterPadding(int from) {
+        int at = from;
+        for (; buffer[at] == padding; at++) {
+            hasTrimmed = true;
+        }
+        return at;
+    }
+
+    private void add(int start, int end) {
+        if (2 * cells == bounds.length) {
+            if (cells == ColumnNames.LIMIT) {
+                throw new BadRow(row + 1, "it has " + ColumnNames.TOO_MANY);
+            }
+            bounds = Arrays.copyOf(bounds, 2 * Math.min(2 * cells, ColumnNames.LIMIT));
+        }
+        bounds[2 * cells] = start;
+        bounds[2 * cells + 1] = end;
+        cells++;
+    }
+
+    private void unescape() {
+        for (int cell = 0; cell < cells; cell++) {
+            if (isQuoted(cell)) {
+                int to = start(cell);
+                for (int from = to; from < end(cell); from++) {
+                    from += isEscape(from) ? 1 : 0;
+                    buffer[to++] = buffer[from];
+                }
+                bounds[2 * cell + 1] = to;
+            }
+        }
+    }
+
+    private void fill() throws IOException {
+        int kept = limit - position;
+        int capacity = buffer.length - Long.BYTES;
+        byte[] next = limit > 0 && (capacity < USUAL_BYTES || kept == capacity)
+                ? new byte[2 * capacity + Long.BYTES]
+                : buffer;
+        System.arraycopy(buffer, position, next, 0, kept);
+        buffer = next;
+        dropped += position;
+        position = 0;
+        limit = kept + in.readNBytes(buffer, kept, buffer.length - Long.BYTES - kept);
+        isAllRead = limit < buffer.length - Long.BYTES;
+        buffer[limit] = '\n';
+    }
+
+    private BadRow badQuote(int start, int end, String problem) {
+        return new BadRow(
+                row + 1,
+                String.valueOf(cells + 1),
+                ColumnNames.quoted(Cells.text(buffer, start - 1, end)) + " " + problem
+                        + " quote = '' if quotes are just text");
+    }
+
+    @Override
+    public void close() throws IOException {
+        in.close();
+    }
+}

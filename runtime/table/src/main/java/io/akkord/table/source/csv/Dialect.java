@@ -1,0 +1,54 @@
+package io.akkord.table.source.csv;
+
+import io.akkord.table.source.GivenOptions;
+
+/**
+ * The characters that make cells and rows of bytes; each is ASCII or {@link #NONE}.
+ *
+ * @param escape none if a quote is escaped by another one
+ * @param trims whether spaces around a cell are no part of it
+ */
+public record Dialect(int separator, int quote, int escape, int comment, boolean trims, int maxRowBytes) {
+    /** Equal to no byte. */
+    static final int NONE = 256;
+
+    static Dialect of(GivenOptions options, int maxRowBytes) {
+        int separator = character(options, "delim", NONE);
+        int quote = character(options, "quote", '"');
+        int escape = character(options, "escape", NONE);
+        if (separator != NONE && separator == quote) {
+            throw GivenOptions.wrong("delim", shown(separator), "another character than the quote");
+        }
+        return new Dialect(
+                separator,
+                quote,
+                escape == quote ? NONE : escape,
+                character(options, "comment", NONE),
+                options.flag("trim").orElse(true),
+                maxRowBytes);
+    }
+
+    Dialect withSeparator(int other) {
+        return new Dialect(other, quote, escape, comment, trims, maxRowBytes);
+    }
+
+    /** The byte that is trimmed. */
+    int padding() {
+        return trims && separator != ' ' ? ' ' : NONE;
+    }
+
+    boolean endsCell(int next) {
+        return next == separator || next == '\n' || next == '\r';
+    }
+
+    static String shown(int character) {
+        return character == '\t' ? "\\t" : Character.toString(character);
+    }
+
+    private static int character(GivenOptions options, String name, int otherwise) {
+        return options.text(name, "\\\\t|[\\p{ASCII}&&[^\r\n]]?", "one character of ASCII")
+                .map(given ->
+                        given.isEmpty() ? NONE : given.replace("\\t", "\t").codePointAt(0))
+                .orElse(otherwise);
+    }
+}

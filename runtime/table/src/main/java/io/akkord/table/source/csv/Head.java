@@ -1,0 +1,126 @@
+package io.akkord.table.source.csv;
+
+import io.akkord.storage.Compression;
+import io.akkord.table.source.file.ColumnNames;
+import io.akkord.table.source.text.BadRow;
+import io.akkord.table.source.text.TextFile;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/**
+ * The first rows of a file that are not empty, as one dialect splits them.
+ *
+ * @param failure what ended them early
+ */
+record Head(Dialect dialect, int skipped, List<Row> rows, Optional<BadRow> failure, boolean isTooWide) {
+    private static final int ROWS = 64;
+    private static final int BYTES = 1 << 20;
+
+    /** Of two that fit equally well, the first is less likely to be part of a value. */
+    private static final String SEPARATORS = "\t;|,";
+
+    private static final Pattern ANNOUNCED = Pattern.compile("\"?sep=([\\p{Punct}\t ])\"?\\1*[\r\n]");
+
+    /** @param end offset after it */
+    record Row(long number, long end, List<String> cells, boolean isAllQuoted) {
+        int width() {
+            return cells.size();
+        }
+
+        String cell(int column) {
+            return column < width() ? cells.get(column) : "";
+        }
+
+        long filled() {
+            return cells.stream().filter(cell -> !cell.isEmpty()).count();
+        }
+    }
+
+    /** With the separator that is given, or announced as Excel does it, or that gives most rows the same number of cells. */
+    static Head of(TextFile file, CsvSettings settings) throws IOException {
+        String text = file.head();
+        Matcher announced = ANNOUNCED.matcher(text);
+        int skip = Math.max(settings.skip().orElse(0), announced.lookingAt() ? 1 : 0);
+        Dialect given = settings.dialect();
+        if (given.separator() != Dialect.NONE) {
+            return read(file, given, skip);
+        }
+        if (announced.lookingAt()) {
+            return read(file, given.withSeparator(announced.group(1).charAt(0)), skip);
+        }
+        char usual = Compression.withoutEnding(file.stored().name()).matches("(?i).*\\.(tsv|tab)") ? '\t' : ',';
+        List<Head> heads = new ArrayList<>();
+        for (char separator : SEPARATORS.toCharArray()) {
+            if (separator == usual || text.indexOf(separator) >= 0) {
+                heads.add(read(file, given.withSeparator(separator), skip));
+            }
+        }
+        return Collections.max(
+                heads,
+                Comparator.comparingLong(Head::score)
+                        .thenComparing(Head::isTooWide)
+                        .thenComparing(head -> head.score() == 0 && head.dialect.separator() == usual));
+    }
+
+    /** The most frequent number of cells among the rows that have several. */
+    int usualWidth() {
+        return rows.stream()
+                .filter(row -> row.width() > 1)
+                .collect(Collectors.groupingBy(Row::width, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .max(Map.Entry.<Integer, Long>comparingByValue().thenComparing(Map.Entry.comparingByKey()))
+                .map(Map.Entry::getKey)
+                .orElse(1);
+    }
+
+    /** A separator that only a few rows have is part of their text. */
+    private long score() {
+        int width = usualWidth();
+        long alike = rows.stream().filter(row -> row.width() == width).count();
+        if (width == 1) {
+            return 0;
+        }
+        if (rows.get(0).width() > 1) {
+            return alike + rows.stream().filter(row -> row.width() > 1).count();
+        }
+        return alike >= 2
+                        && 2 * alike
+                                > rows.stream()
+                                        .dropWhile(row -> row.width() == 1)
+                                        .count()
+                ? 2 * alike
+                : 0;
+    }
+
+    private static Head read(TextFile file, Dialect dialect, int skip) throws IOException {
+        List<Row> rows = new ArrayList<>();
+        CsvScanner scanner = new CsvScanner(file.open(), dialect);
+        try (scanner) {
+            while (rows.size() < ROWS && (rows.size() < 2 || scanner.offset() < BYTES) && scanner.next()) {
+                Row row = new Row(
+                        scanner.row(),
+                        scanner.offset(),
+                        IntStream.range(0, scanner.cells())
+                                .mapToObj(cell -> scanner.text(cell).strip())
+                                .toList(),
+                        IntStream.range(0, scanner.cells()).allMatch(scanner::isQuoted));
+                if (row.number > skip && row.filled() > 0) {
+                    rows.add(row);
+                }
+            }
+            return new Head(dialect, skip, rows, Optional.empty(), false);
+        } catch (BadRow bad) {
+            return new Head(dialect, skip, rows, Optional.of(bad), scanner.cells() == ColumnNames.LIMIT);
+        }
+    }
+}

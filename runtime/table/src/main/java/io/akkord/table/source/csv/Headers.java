@@ -1,0 +1,82 @@
+package io.akkord.table.source.csv;
+
+import io.akkord.table.source.cell.Cells;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Tells titles, names and values apart. In doubt a row belongs to the table: one that does not fit is then named, not lost. */
+final class Headers {
+    private static final Pattern YEAR = Pattern.compile("(19|20)\\d\\d");
+
+    private Headers() {}
+
+    /** Titles are narrower than the table, and end with an empty row, or where words stand above values. */
+    static int countTitles(Head head) {
+        List<Head.Row> rows = head.rows();
+        int width = head.usualWidth();
+        long mostFilled = 0;
+        int widest = 0;
+        for (int i = 1; i < rows.size(); i++) {
+            Head.Row above = rows.get(i - 1);
+            Head.Row row = rows.get(i);
+            mostFilled = Math.max(mostFilled, above.filled());
+            widest = Math.max(widest, above.width());
+            if (row.filled() > mostFilled && row.width() >= width) {
+                boolean isSetOff = row.number() > above.number() + 1 && (widest < width || mostFilled == 1);
+                boolean isSparse = mostFilled <= Math.max(2, width / 2);
+                if ((isSetOff && 2 * row.filled() > width)
+                        || (isSparse && hasWordsAboveValues(rows.subList(i, rows.size())))) {
+                    return i;
+                }
+            }
+        }
+        return 0;
+    }
+
+    /** The first row has names, unless it has values wherever the others do. */
+    static boolean startsWithNames(List<Head.Row> table) {
+        Head.Row first = table.get(0);
+        List<String> aboveValues = table.size() == 1
+                ? first.cells()
+                : valueColumns(table)
+                        .mapToObj(first::cell)
+                        .filter(cell -> !isMissing(cell))
+                        .toList();
+        return aboveValues.isEmpty()
+                || !aboveValues.stream().allMatch(Cells::looksLikeValue)
+                || areYearsAboveOthers(table);
+    }
+
+    private static boolean hasWordsAboveValues(List<Head.Row> table) {
+        Head.Row first = table.get(0);
+        return 2 * first.filled() > first.width()
+                && first.cells().stream().noneMatch(Cells::looksLikeValue)
+                && valueColumns(table).anyMatch(column -> !isMissing(first.cell(column)));
+    }
+
+    /** As in {@code country,2023,2024}. */
+    private static boolean areYearsAboveOthers(List<Head.Row> table) {
+        return valueColumns(table).count() > 1
+                && valueColumns(table)
+                        .allMatch(column -> YEAR.matcher(table.get(0).cell(column))
+                                        .matches()
+                                && !YEAR.matcher(table.get(1).cell(column)).matches());
+    }
+
+    /** The columns that below the first row have mostly numbers or dates. */
+    private static IntStream valueColumns(List<Head.Row> table) {
+        return IntStream.range(0, table.get(0).width())
+                .filter(column -> table.stream()
+                                .skip(1)
+                                .map(row -> row.cell(column))
+                                .filter(cell -> !isMissing(cell))
+                                .mapToInt(cell -> Cells.looksLikeValue(cell) ? 1 : -1)
+                                .sum()
+                        > 0);
+    }
+
+    private static boolean isMissing(String cell) {
+        return cell.isEmpty() || Cells.isNullWord(cell);
+    }
+}

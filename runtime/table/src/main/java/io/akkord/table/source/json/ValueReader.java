@@ -1,0 +1,129 @@
+package io.akkord.table.source.json;
+
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonToken;
+import io.akkord.table.source.cell.CellReader;
+import io.akkord.table.source.cell.CellType;
+import io.akkord.table.source.file.ColumnNames;
+import io.akkord.table.source.staging.ColumnBuffer;
+import io.akkord.table.source.text.BadRow;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Reads the values of one shape. Nested ones are checked while they are copied, so that DuckDB neither rounds nor drops a part. */
+final class ValueReader {
+    private final Shape shape;
+    private final String column;
+    private final JsonRows rows;
+    private final CellReader scalars;
+    private final List<ValueReader> parts;
+    private final Map<String, ValueReader> fields = new HashMap<>();
+    private final ColumnBuffer scratch = new ColumnBuffer();
+
+    ValueReader(Shape shape, String column, JsonRows rows) {
+        this.shape = shape;
+        this.column = column;
+        this.rows = rows;
+        this.scalars = shape.format().reader();
+        this.parts = shape.parts().stream()
+                .map(part -> new ValueReader(part, column, rows))
+                .toList();
+        parts.forEach(part -> fields.put(part.shape.name(), part));
+    }
+
+    void read(JsonParser parser, ColumnBuffer out) throws IOException {
+        if (parser.hasToken(JsonToken.VALUE_NULL)) {
+            return;
+        }
+        if (shape.kind() == Shape.Kind.SCALAR && parser.currentToken().isScalarValue()) {
+            readScalar(parser, out);
+            return;
+        }
+        ByteArrayOutputStream json = new ByteArrayOutputStream();
+        try (JsonGenerator copy = JsonRows.FACTORY.createGenerator(json)) {
+            copy(parser, copy);
+        }
+        out.addBytes(json.toByteArray());
+    }
+
+    private void readScalar(JsonParser parser, ColumnBuffer out) throws IOException {
+        byte[] text = parser.getText().getBytes(StandardCharsets.UTF_8);
+        boolean isOtherKind = parser.hasToken(JsonToken.VALUE_STRING)
+                && shape.format().type().isNumber()
+                && !shape.format().isGiven();
+        if (isOtherKind || !scalars.read(text, 0, text.length, out)) {
+            throw new BadRow(
+                    rows.count() + 1,
+                    ColumnNames.quoted(column),
+                    (isOtherKind ? "the string " : "") + shape.format().refusal(column, parser.getText()));
+        }
+    }
+
+    private void copy(JsonParser parser, JsonGenerator out) throws IOException {
+        JsonToken token = parser.currentToken();
+        boolean takesAnything = parts.isEmpty() && shape.format().type().kind() == CellType.Kind.TEXT;
+        if (token == JsonToken.VALUE_NULL || takesAnything) {
+            copyAnything(parser, out);
+        } else if (token.isScalarValue() && shape.kind() == Shape.Kind.SCALAR) {
+            scratch.clear();
+            readScalar(parser, scratch);
+            // As a string, so that it does not pass through a double.
+            out.writeString(parser.getText());
+        } else if (token == JsonToken.START_ARRAY && shape.kind() == Shape.Kind.ARRAY) {
+            out.writeStartArray();
+            while (parser.nextToken() != JsonToken.END_ARRAY) {
+                parts.get(0).copy(parser, out);
+            }
+            out.writeEndArray();
+        } else if (token == JsonToken.START_OBJECT && shape.kind() == Shape.Kind.OBJECT) {
+            copyFields(parser, out);
+        } else {
+            throw unforeseen(
+                    rows,
+                    column,
+                    ColumnNames.quoted(parser.getText()) + " begins no " + ColumnNames.quoted(shape.type()));
+        }
+    }
+
+    private void copyFields(JsonParser parser, JsonGenerator out) throws IOException {
+        out.writeStartObject();
+        for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
+            ValueReader field = fields.get(name);
+            if (field == null) {
+                throw unforeseen(rows, column, "no sampled row has its field " + ColumnNames.quoted(name));
+            }
+            out.writeFieldName(name);
+            parser.nextToken();
+            field.copy(parser, out);
+        }
+        out.writeEndObject();
+    }
+
+    /** Numbers keep their digits. */
+    private static void copyAnything(JsonParser parser, JsonGenerator out) throws IOException {
+        int depth = 0;
+        do {
+            JsonToken token = parser.currentToken();
+            depth += (token.isStructStart() ? 1 : 0) - (token.isStructEnd() ? 1 : 0);
+            if (token.isNumeric()) {
+                out.writeNumber(parser.getText());
+            } else {
+                out.copyCurrentEvent(parser);
+            }
+        } while (depth > 0 && parser.nextToken() != null);
+    }
+
+    static BadRow unforeseen(JsonRows rows, String column, String problem) {
+        String name = ColumnNames.quoted(column);
+        return new BadRow(
+                rows.count() + 1,
+                name,
+                problem + "; have types guessed from all rows by sample_size = -1, or set types = {" + name
+                        + ": 'JSON'}");
+    }
+}

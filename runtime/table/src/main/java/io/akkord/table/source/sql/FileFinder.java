@@ -1,0 +1,132 @@
+package io.akkord.table.source.sql;
+
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.akkord.table.engine.Sql;
+import io.akkord.table.schema.TableException;
+import io.akkord.table.source.Source;
+import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Walks the tree of a query, and puts a table in the place of each file. Equal sources become one table. */
+final class FileFinder {
+    /** The parser limits the depth of a query, and each of its levels takes several of JSON. */
+    static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
+            .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(Integer.MAX_VALUE)
+                    .build())
+            .build());
+
+    private static final Pattern ABSOLUTE = Pattern.compile("/|~/|[a-zA-Z][-+.\\w]*:[/\\\\]");
+    private static final Pattern WRITES = Pattern.compile("(INSERT|UPDATE|DELETE|MERGE|COPY)\\w*_NODE");
+
+    private final SqlText text;
+    private final String directory;
+    private final Map<Source, String> names = new LinkedHashMap<>();
+
+    FileFinder(SqlText text, String directory) {
+        this.text = text;
+        this.directory = directory;
+    }
+
+    static TableException noQuery() {
+        return new TableException(
+                "The text must be exactly one query, such as SELECT, FROM or WITH; nothing that writes or sets is run");
+    }
+
+    /** @param outer the names of tables that are in scope */
+    void visit(JsonNode node, List<String> outer) throws IOException {
+        JsonNode common = node.path("cte_map").path("map");
+        List<String> known = common.isEmpty()
+                ? outer
+                : Stream.concat(outer.stream(), common.valueStream().map(table -> table.path("key")
+                                .asText()))
+                        .toList();
+        String type = node.path("type").asText();
+        if (type.equals("BASE_TABLE")) {
+            visitTable(node, known);
+        } else if (type.equals("TABLE_FUNCTION")) {
+            visitCall(node);
+        } else if (WRITES.matcher(type).matches()) {
+            throw noQuery();
+        }
+        for (JsonNode child : node) {
+            if (child.isContainerNode()) {
+                visit(child, known);
+            }
+        }
+    }
+
+    List<FileReferences.Named> tables() {
+        return names.entrySet().stream()
+                .map(table -> new FileReferences.Named(table.getValue(), table.getKey()))
+                .toList();
+    }
+
+    private void visitTable(JsonNode table, List<String> known) throws IOException {
+        List<String> parts = parts(table);
+        String name = String.join(".", parts);
+        boolean isPath =
+                parts.size() == 1 && (name.contains("/") || name.contains(".") || text.isText(location(table), name));
+        if ((isPath || FileFormat.ofName(name).isPresent()) && known.stream().noneMatch(name::equalsIgnoreCase)) {
+            String pattern = absolute(name);
+            replace(
+                    table,
+                    text.find(location(table), parts, false),
+                    FileFormat.of(pattern).source(List.of(pattern), List.of()),
+                    alias(name));
+        }
+    }
+
+    private void visitCall(JsonNode table) {
+        JsonNode function = table.path("function");
+        String called = function.path("function_name").asText();
+        FileFormat.ofFunction(called).ifPresent(format -> {
+            if (table.path("with_ordinality").asText().equals("WITH_ORDINALITY")) {
+                throw new TableException(called + " has no WITH ORDINALITY; select row_number() OVER () instead");
+            }
+            ReadCall call = ReadCall.of(function, format);
+            replace(
+                    table,
+                    text.find(location(table), parts(function), true),
+                    format.source(call.patterns().stream().map(this::absolute).toList(), call.options()),
+                    called);
+        });
+    }
+
+    private void replace(JsonNode table, SqlText.Span span, Source source, String alias) {
+        String name = Sql.name(names.computeIfAbsent(source, first -> "file#" + (names.size() + 1)));
+        boolean needsAlias = table.path("alias").asText().isEmpty() && location(table) > 0;
+        text.replace(span, name + (needsAlias ? " AS " + Sql.name(alias) : " "));
+    }
+
+    private String absolute(String pattern) {
+        return ABSOLUTE.matcher(pattern).lookingAt() ? pattern : directory + "/" + pattern;
+    }
+
+    /** As DuckDB has it: a pattern is its own name, a file has that up to its first dot. */
+    private static String alias(String path) {
+        return path.matches("(?s).*[*?\\[].*") ? path : path.replaceFirst("(?s)^(?:.*/)?\\.*([^/.]+)[^/]*/*$", "$1");
+    }
+
+    private static List<String> parts(JsonNode named) {
+        return named.at("/qualified_name/path")
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
+    }
+
+    /** What follows DESCRIBE or TABLE has none, and can have no alias. */
+    private static int location(JsonNode table) {
+        JsonNode location = table.path("query_location");
+        return location.canConvertToInt() ? location.asInt() : 0;
+    }
+}

@@ -1,0 +1,66 @@
+package io.akkord.table.source.sql;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.akkord.api.Task;
+import io.akkord.storage.Storage;
+import io.akkord.table.engine.Workspace;
+import io.akkord.table.schema.TableException;
+import io.akkord.table.source.Source;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.List;
+
+/**
+ * A user's query in which the names of tables stand for its files.
+ *
+ * @param sql one query, without a semicolon
+ */
+public record FileReferences(String sql, List<Named> tables) {
+    /** @param name as it is in the query, without quotes */
+    public record Named(String name, Source source) {}
+
+    /** The task of {@link #resolve}, with the working directory of this process. */
+    public static Task<FileReferences> in(String sql, Collection<String> knownTables) {
+        return Task.call(
+                FileReferences::resolve,
+                sql,
+                Storage.absolute("."),
+                knownTables.stream().sorted().toList());
+    }
+
+    /**
+     * @param directory where relative paths begin
+     * @param knownTables names that are no files, whatever they look like
+     * @throws TableException unless the text is one query, with options that are known
+     */
+    public static FileReferences resolve(String sql, String directory, List<String> knownTables)
+            throws IOException, SQLException {
+        SqlText text = new SqlText(sql);
+        FileFinder finder = new FileFinder(text, directory);
+        finder.visit(parse(text), knownTables);
+        return new FileReferences(text.toString(), finder.tables());
+    }
+
+    private static JsonNode parse(SqlText text) throws IOException, SQLException {
+        JsonNode tree;
+        try (Workspace workspace = Workspace.open()) {
+            tree = FileFinder.JSON.readTree(workspace.text("SELECT json_serialize_sql(?::VARCHAR)", text.toString()));
+        }
+        if (tree.path("error_type").asText().equals("parser")) {
+            throw new TableException(
+                    "The query cannot be read: " + tree.path("error_message").asText()
+                            + (tree.has("position")
+                                    ? ", at character " + (tree.path("position").asInt() + 1)
+                                    : ""));
+        }
+        if (tree.path("error").asBoolean() && text.hasWord("pivot")) {
+            throw new TableException(
+                    "PIVOT must list its values, as in ON year IN (2024, 2025); Table.pivot finds them itself");
+        }
+        if (tree.path("statements").size() != 1) {
+            throw FileFinder.noQuery();
+        }
+        return tree;
+    }
+}

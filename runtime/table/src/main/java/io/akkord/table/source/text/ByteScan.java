@@ -1,0 +1,53 @@
+package io.akkord.table.source.text;
+
+import io.akkord.storage.Storage;
+import io.akkord.storage.StoredFile;
+import java.io.IOException;
+
+/** Goes through the stored bytes of a file, and fetches them in blocks that grow. For one thread. */
+public final class ByteScan {
+    private static final int MIN_BLOCK = 8 << 10;
+    private static final int MAX_BLOCK = 1 << 20;
+
+    private final Storage storage;
+    private final StoredFile file;
+    private long blockStart;
+    private byte[] block = {};
+    private int at;
+
+    ByteScan(Storage storage, StoredFile file, long from) {
+        this.storage = storage;
+        this.file = file;
+        this.blockStart = from;
+    }
+
+    /** Of the next byte. */
+    public long position() {
+        return blockStart + at;
+    }
+
+    /** The next byte, which stays the next; -1 at the end. */
+    public int peek() throws IOException {
+        if (at == block.length) {
+            blockStart += at;
+            at = 0;
+            block = storage.read(file, blockStart, Math.min(MAX_BLOCK, MIN_BLOCK + 8 * block.length));
+        }
+        return at < block.length ? block[at] & 0xff : -1;
+    }
+
+    public int next() throws IOException {
+        int next = peek();
+        at += next < 0 ? 0 : 1;
+        return next;
+    }
+
+    /** Goes past the next line end, and gives the last byte before it that is no white space, or -1. */
+    public int passLine() throws IOException {
+        int last = -1;
+        for (int next = next(); next >= 0 && next != '\n' && (next != '\r' || peek() == '\n'); next = next()) {
+            last = next > ' ' ? next : last;
+        }
+        return last;
+    }
+}

@@ -1,0 +1,29 @@
+package io.akkord.table.source.text;
+
+import io.akkord.table.source.TableFacts;
+import java.io.IOException;
+import java.sql.SQLException;
+
+/** Guesses what a table is like from the first rows of some of its files. For one thread. */
+public interface Sampler {
+    /** An amount of text. */
+    record Extent(long rows, long bytes) {
+        /** Whether more is to be read; one row always is. */
+        public boolean isBeyond(long readRows, long readBytes) {
+            return readRows == 0 || (readRows < rows && readBytes < bytes);
+        }
+    }
+
+    /** @param facts of the columns that the files have themselves */
+    record Guess(RowFormat format, TableFacts facts) {}
+
+    /**
+     * Reads until one of the limits is reached, and says how far that was.
+     *
+     * @throws BadRow for a row that no type would make readable
+     */
+    Extent sample(TextFile file, Extent limit) throws IOException;
+
+    /** After the last file. */
+    Guess guess(String label, long rows) throws IOException, SQLException;
+}

@@ -1,0 +1,31 @@
+package io.akkord.table.source.text;
+
+import io.akkord.table.source.GivenOptions;
+import java.nio.charset.Charset;
+
+/**
+ * The options of all text formats.
+ *
+ * @param encoding empty if it is to be guessed
+ * @param sampleRows {@link Long#MAX_VALUE} for all
+ */
+public record TextSettings(String encoding, long sampleRows, int maxRowBytes) {
+    static final long USUAL_SAMPLE = 20_000;
+
+    public static TextSettings of(GivenOptions options, int usualMaxRowBytes) {
+        String expected = "a character set that Java knows, such as UTF-8 or windows-1252";
+        String encoding = options.text("encoding", "\\p{Alnum}[-\\w.:]*", expected)
+                .orElse("")
+                .replaceFirst("(?i)^latin-", "latin");
+        if (!encoding.isEmpty() && !Charset.isSupported(encoding)) {
+            throw GivenOptions.wrong("encoding", encoding, expected);
+        }
+        long sample = options.text("sample_size", "-1|[1-9]\\d{0,11}", "a number of rows, or -1 for all")
+                .map(Long::valueOf)
+                .orElse(USUAL_SAMPLE);
+        return new TextSettings(
+                encoding,
+                sample < 0 ? Long.MAX_VALUE : sample,
+                options.count("max_line_size").orElse(usualMaxRowBytes));
+    }
+}
