@@ -12,7 +12,7 @@ public final class Expressions {
 
     /** A column by its name, whichever characters that has. */
     public static Expr col(String name) {
-        return new Expr(Fragment.of(Sql.name(name)), name, Expr.Form.OTHER);
+        return new Expr(Fragment.of(Sql.name(name)), name, Expr.Form.TEXT);
     }
 
     /** A value, which never becomes part of the text of a query. */

@@ -5,9 +5,13 @@ import io.akkord.table.query.Relation;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.value.Parameter;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A piece of SQL, with the values and functions that it names. */
 record Fragment(String sql, List<Binding> bindings) {
+    /** The engine plans by recursion, and some hundred selects at once end its process. */
+    private static final int MOST_SELECTS = 48;
 
     /** Pieces one after the other: fragments, and texts and numbers of the library, which are taken as SQL. */
     static Fragment of(Object... pieces) {
@@ -71,6 +77,19 @@ record Fragment(String sql, List<Binding> bindings) {
 
     /** This query over tables by their names. */
     Relation.Select over(Map<String, Relation> tables) {
-        return new Relation.Select(sql, Map.copyOf(tables), bindings);
+        Map<String, Relation> inputs = new HashMap<>(tables);
+        inputs.replaceAll(
+                (name, input) -> selectsIn(input, Collections.newSetFromMap(new IdentityHashMap<>())) < MOST_SELECTS
+                        ? input
+                        : new Relation.EachPartition("SELECT * FROM input", input));
+        return new Relation.Select(sql, inputs, bindings);
+    }
+
+    /** Those that are planned at once: what a query on each partition reads is planned by itself. */
+    private static int selectsIn(Relation relation, Set<Relation> seen) {
+        if (relation instanceof Relation.Select select && seen.add(select)) {
+            select.tables().values().forEach(input -> selectsIn(input, seen));
+        }
+        return seen.size();
     }
 }

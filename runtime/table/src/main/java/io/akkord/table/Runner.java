@@ -1,6 +1,7 @@
 package io.akkord.table;
 
 import io.akkord.api.AkkordException;
+import io.akkord.api.QuarantinedException;
 import io.akkord.api.RemoteException;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
@@ -28,6 +29,9 @@ record Runner(Session session, long partitionBytes, long resultBytes, Consumer<S
 
     /** Of a statement that the user has not written so. */
     private static final Pattern EXCERPT = Pattern.compile("\\s*\\nLINE \\d+:.*", Pattern.DOTALL);
+
+    private static final String NANOSECONDS =
+            "\nAn Instant with nanoseconds is a TIMESTAMPTZ_NS, of which the engine knows little; use truncatedTo(ChronoUnit.MICROS)";
 
     Runner named(Optional<String> other) {
         return new Runner(session, partitionBytes, resultBytes, guesses, other);
@@ -71,9 +75,14 @@ record Runner(Session session, long partitionBytes, long resultBytes, Consumer<S
     private static String messageOf(Throwable cause) {
         String message = String.valueOf(cause.getMessage());
         if (cause instanceof SQLException) {
-            return EXCERPT.matcher(message).replaceAll("");
+            return (message.startsWith("Parser")
+                            ? message
+                            : EXCERPT.matcher(message).replaceAll(""))
+                    + (message.contains("TIMESTAMPTZ_NS") ? NANOSECONDS : "");
+        } else if (cause instanceof QuarantinedException) {
+            return "a task of the query has failed: " + message;
         }
-        boolean isOnlyAName = cause instanceof FileSystemException file && file.getReason() == null;
+        boolean isOnlyAName = cause instanceof FileSystemException && !message.contains(": ");
         boolean isForUsers =
                 cause instanceof AkkordException || cause instanceof IOException || cause instanceof RemoteException;
         return isForUsers && !isOnlyAName ? message : cause.toString();

@@ -8,13 +8,20 @@ import io.akkord.api.Task;
 import io.akkord.bag.Bag;
 import io.akkord.table.engine.Partition;
 import io.akkord.table.engine.Sql;
+import io.akkord.table.format.CsvOptions;
+import io.akkord.table.format.JdbcOptions;
+import io.akkord.table.format.JsonOptions;
 import io.akkord.table.format.ParquetOptions;
 import io.akkord.table.query.Relation;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.source.Source;
 import io.akkord.table.source.TableFacts;
+import io.akkord.table.source.csv.CsvSource;
+import io.akkord.table.source.jdbc.JdbcSource;
+import io.akkord.table.source.json.JsonSource;
 import io.akkord.table.source.parquet.ParquetSource;
+import io.akkord.table.source.sql.FileReferences;
 import io.akkord.table.value.GivenRows;
 import io.akkord.table.value.TypeInference;
 import java.util.ArrayList;
@@ -70,6 +77,34 @@ public final class Tables {
         return from(new ParquetSource(List.of(url), options));
     }
 
+    /** CSV or TSV, perhaps compressed, by a URL as for {@link #parquet(String)}. How it is written is {@linkplain Table#guesses guessed}. */
+    public Table csv(String url) {
+        return csv(url, CsvOptions.defaults());
+    }
+
+    public Table csv(String url, CsvOptions options) {
+        return from(CsvSource.of(List.of(url), options));
+    }
+
+    /** JSON or JSON Lines, as for {@link #csv(String)}. */
+    public Table json(String url) {
+        return json(url, JsonOptions.defaults());
+    }
+
+    public Table json(String url, JsonOptions options) {
+        return from(JsonSource.of(List.of(url), options));
+    }
+
+    /** The rows of a query to a database, whose driver the workers have. Waits until one has asked for the columns. */
+    public Table jdbc(String url, String query) {
+        return jdbc(url, query, JdbcOptions.defaults());
+    }
+
+    public Table jdbc(String url, String query, JdbcOptions options) {
+        return new Table(
+                runner, Runner.reported(() -> JdbcSource.of(url, query, options).relation(runner.session())));
+    }
+
     /** The rows of any source. */
     public Table from(Source source) {
         return new Table(runner, new Relation.Scan(source));
@@ -118,7 +153,7 @@ public final class Tables {
     }
 
     /**
-     * A query in DuckDB's dialect. It may name files, as in {@code from 'sales/*.csv'}.
+     * A query in DuckDB's dialect. It may name files, as in {@code from 'sales/*.csv'}. Waits until a worker has parsed it.
      *
      * @param arguments stand where the text has {@code {0}}, {@code {1}} and so on, outside of strings and comments: tables,
      *     expressions, Java functions, or values, which never become part of the text
@@ -145,7 +180,10 @@ public final class Tables {
                 filled.add(Fragment.argument(argument));
             }
         }
-        return new Table(runner, Fragment.filled(text, filled).over(inputs));
+        Fragment query = Fragment.filled(text, filled);
+        FileReferences files = runner.compute(FileReferences.in(query.sql(), inputs.keySet()));
+        files.tables().forEach(file -> inputs.put(file.name(), new Relation.Scan(file.source())));
+        return new Table(runner, new Fragment(files.sql(), query.bindings()).over(inputs));
     }
 
     /**

@@ -46,10 +46,10 @@ class JavaFunctionTest extends WithTables {
                 (n, day) -> new Person(day.getValue(), n + "\uD83D\uDE00"));
 
         assertThat(lines(tables.sql(
-                        "select {0}('1500-01-01', '1900-03-29 02:30:00.000001', '1969-01-01 01:00:00.5+01'), {1}(0.12345678901234567890123, 'FRIDAY')",
+                        "select {0}('1500-01-01', '1900-03-29 02:30:00.000000001'::timestamp_ns, '1969-01-01 01:00:00.5+01'), {1}(0.12345678901234567890123, 'FRIDAY')",
                         times, person)))
                 .containsExactly(
-                        "1500-01-01 1900-03-29T02:30:00.000001 1969-01-01T00:00:00.500Z {id=5, name=0.12345678901234567890123\uD83D\uDE00}");
+                        "1500-01-01 1900-03-29T02:30:00.000000001 1969-01-01T00:00:00.500Z {id=5, name=0.12345678901234567890123\uD83D\uDE00}");
         assertRefused(() -> orders.select(times(2).apply(col("price"))).rows(), "DOUBLE", "BIGINT");
         assertRefused(() -> tables.function(Person.class, String.class, Person::name), "cannot take a Person");
     }

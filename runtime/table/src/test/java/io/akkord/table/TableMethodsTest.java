@@ -22,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.table.query.Relation;
 import io.akkord.table.schema.Column;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -69,7 +70,7 @@ class TableMethodsTest extends WithTables {
         assertRefused(() -> people.rename("nmae", "x"), "did you mean \"name\"");
         assertRefused(() -> people.rename("name", "Id"), "two columns");
         assertRefused(() -> people.drop("id", "name"), "no column would be left");
-        assertRefused(() -> people.where("nmae = 1").rows(), "nmae", "name");
+        assertRefused(() -> people.groupBy("nmae").count().rows(), "nmae", "\"name\"");
     }
 
     @Test
@@ -181,5 +182,21 @@ class TableMethodsTest extends WithTables {
                         "n INTEGER 3 0 1 3 2.0 1.0",
                         "s VARCHAR 2 1 a b NULL NULL",
                         "d DOUBLE 3 0 1.0 inf Infinity NaN");
+    }
+
+    @Test
+    void hundredsOfStepsKeepRowsAndOrder() {
+        Table table = people.orderBy("id desc");
+        for (int i = 0; i < 400; i++) {
+            table = table.with("id", "id + 1");
+        }
+
+        assertThat(lines(table)).containsExactly("404 Cy", "402 Bo", "401 Ada");
+    }
+
+    @Test
+    void aDecimalOfTheProgramRoundsNoOther() {
+        assertThat(lines(tables.sql("select greatest(1.234, {0})", new BigDecimal("1.2"))))
+                .containsExactly("1.234");
     }
 }

@@ -80,4 +80,16 @@ class TableWriterTest extends WithTables {
         assertRefused(() -> late.write().file(at("a.parquet")), "overwrite()");
         assertRefused(() -> late.write().file(at("a.xlsx")), "tells no format");
     }
+
+    @Test
+    void textsComeBackFromCsvAndJson() {
+        Table odd = tables.of(Stream.of("a,\"b\"\nc", "", null, " x ", "NULL")
+                .map(name -> new Person(1, name))
+                .toList());
+        odd.write().csv(at("csv"));
+        odd.write().json(at("json"));
+
+        assertThat(tables.json(at("json")).toList(Person.class)).isEqualTo(odd.toList(Person.class));
+        assertThat(tables.csv(at("csv")).toList(Person.class)).isEqualTo(odd.toList(Person.class));
+    }
 }

@@ -2,6 +2,7 @@ package io.akkord.table.function;
 
 import io.akkord.table.engine.Sql;
 import io.akkord.table.schema.TableException;
+import io.akkord.table.value.FromEngine;
 import io.akkord.table.value.SqlType;
 import io.akkord.table.value.ToEngine;
 import java.math.BigDecimal;
@@ -27,7 +28,8 @@ enum VectorType {
     /** As text, since any one scale would round some arguments. */
     DECIMAL(BigDecimal.class, DuckDBColumnType.VARCHAR),
     DATE(LocalDate.class, DuckDBColumnType.DATE),
-    DATE_TIME(LocalDateTime.class, DuckDBColumnType.TIMESTAMP),
+    /** As text, since the engine would round nanoseconds. */
+    DATE_TIME(LocalDateTime.class, DuckDBColumnType.VARCHAR),
     INSTANT(Instant.class, DuckDBColumnType.TIMESTAMP_WITH_TIME_ZONE);
 
     private final Class<?> java;
@@ -60,7 +62,11 @@ enum VectorType {
 
     /** All other arguments are left to the engine, which widens and refuses to narrow. */
     String argument(String expression) {
-        return this == DECIMAL ? Sql.cast(expression, "VARCHAR") : expression;
+        return switch (this) {
+            case DECIMAL -> Sql.cast(expression, "VARCHAR");
+            case DATE_TIME -> Sql.cast("coalesce(" + expression + ", NULL::TIMESTAMP)", "VARCHAR");
+            default -> expression;
+        };
     }
 
     Object read(DuckDBReadableVector vector, long row) {
@@ -73,9 +79,16 @@ enum VectorType {
             case BIG_INTEGER -> vector.getHugeInt(row);
             case DECIMAL -> new BigDecimal(vector.getString(row));
             case DATE -> vector.getLocalDate(row);
-            case DATE_TIME -> vector.getLocalDateTime(row);
+            case DATE_TIME -> dateTime(vector.getString(row));
             case INSTANT -> vector.getOffsetDateTime(row).toInstant();
         };
+    }
+
+    private static Object dateTime(String text) {
+        if (text.contains("+")) {
+            throw new TableException(text + " has a zone, and so is no LocalDateTime; take an Instant");
+        }
+        return FromEngine.parse(text, SqlType.scalar("TIMESTAMP"));
     }
 
     void write(DuckDBWritableVector vector, long row, Object value, SqlType type) {

@@ -64,7 +64,7 @@ public final class FromEngine {
     }
 
     /** The value of a scalar type that was cast to text. */
-    private static Object parse(String text, SqlType type) {
+    public static Object parse(String text, SqlType type) {
         return switch (type.text()) {
             case "DATE" -> TimeTexts.date(text);
             case "TIME", "TIME_NS" -> TimeTexts.time(text);

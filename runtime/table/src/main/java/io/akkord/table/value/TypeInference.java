@@ -130,11 +130,16 @@ public final class TypeInference {
     }
 
     private static SqlType decimal(List<?> values) {
-        int scale = values.stream()
-                .mapToInt(value -> Math.max(0, ((BigDecimal) value).scale()))
+        List<BigDecimal> all = values.stream().map(BigDecimal.class::cast).toList();
+        int scale =
+                all.stream().mapToInt(value -> Math.max(0, value.scale())).max().orElse(USUAL_SCALE);
+        // No wider than needed: beside a type without room for more places, the engine rounds finer values.
+        int whole = all.stream()
+                .mapToInt(value -> Math.max(1, value.precision() - value.scale()))
                 .max()
-                .orElse(USUAL_SCALE);
-        return SqlType.scalar("DECIMAL(" + MOST_DIGITS + "," + Math.min(scale, MOST_DIGITS) + ")");
+                .orElse(MOST_DIGITS);
+        return SqlType.scalar(
+                "DECIMAL(" + Math.min(whole + scale, MOST_DIGITS) + "," + Math.min(scale, MOST_DIGITS) + ")");
     }
 
     private static Class<?> common(List<?> values, String place) {

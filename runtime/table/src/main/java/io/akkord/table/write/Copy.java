@@ -4,13 +4,29 @@ import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.OutputFormat;
+import io.akkord.table.value.Names;
 import io.akkord.table.value.SqlType;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 
 /** The engine's statement that writes rows to a local file, or to a folder for each value of the keys. */
-record Copy(OutputFormat format, boolean hasHeader, List<String> keys) {
+record Copy(OutputFormat format, boolean hasHeader, List<String> keys, List<String> quoted) {
+
+    /** Parts are for programs, of which some trim texts without quotes. */
+    static Copy ofParts(OutputFormat format, List<String> keys, List<Column> columns) {
+        return new Copy(
+                format,
+                true,
+                keys,
+                Names.of(columns.stream()
+                        .filter(column -> column.type().equals("VARCHAR") && !keys.contains(column.name()))
+                        .toList()));
+    }
+
+    static Copy ofOneFile(OutputFormat format, boolean hasHeader) {
+        return new Copy(format, hasHeader, List.of(), List.of());
+    }
 
     /** How many rows it wrote. */
     long run(Workspace workspace, String select, List<Column> columns, Path target) throws SQLException {
@@ -24,10 +40,12 @@ record Copy(OutputFormat format, boolean hasHeader, List<String> keys) {
     }
 
     private String options() {
+        String csv = "FORMAT csv, HEADER " + hasHeader
+                + (quoted.isEmpty() ? "" : ", FORCE_QUOTE (" + Sql.list(quoted, Sql::name) + ")");
         return switch (format) {
             case PARQUET -> "FORMAT parquet, COMPRESSION snappy";
-            case CSV -> "FORMAT csv, HEADER " + hasHeader;
-            case TSV -> "FORMAT csv, DELIMITER '\t', HEADER " + hasHeader;
+            case CSV -> csv;
+            case TSV -> csv + ", DELIMITER '\t'";
             case JSON -> "FORMAT json";
         };
     }

@@ -25,7 +25,7 @@ public record PartSink(OutputFolder folder, OutputFormat format, List<String> ke
     public List<Part> take(Workspace workspace, String select, List<Column> columns, int partition)
             throws SQLException, IOException {
         Path written = workspace.newFile("");
-        if (new Copy(format, true, keys).run(workspace, select, columns, written) == 0) {
+        if (Copy.ofParts(format, keys, columns).run(workspace, select, columns, written) == 0) {
             return List.of();
         }
         if (keys.isEmpty()) {
@@ -51,7 +51,7 @@ public record PartSink(OutputFolder folder, OutputFormat format, List<String> ke
         }
         try (Workspace workspace = Workspace.open()) {
             Path file = workspace.newFile("");
-            new Copy(format, true, List.of()).run(workspace, Sql.empty(columns), columns, file);
+            Copy.ofOneFile(format, true).run(workspace, Sql.empty(columns), columns, file);
             return List.of(part(nameOf(0), file));
         }
     }

@@ -22,7 +22,7 @@ public record Piece(Blob bytes, long rows) {
         public Piece take(Workspace workspace, String select, List<Column> columns, int partition)
                 throws SQLException, IOException {
             Path file = workspace.newFile("");
-            long rows = new Copy(format, partition == 0, List.of()).run(workspace, select, columns, file);
+            long rows = Copy.ofOneFile(format, partition == 0).run(workspace, select, columns, file);
             return new Piece(Blob.take(file), rows);
         }
     }

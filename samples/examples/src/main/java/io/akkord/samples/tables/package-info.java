@@ -1,0 +1,2 @@
+/** Examples of tables. Nobody imports them; for any thread. */
+package io.akkord.samples.tables;
