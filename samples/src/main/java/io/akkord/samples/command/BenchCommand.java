@@ -17,6 +17,7 @@ import io.akkord.samples.bench.TreeCommand;
 import io.akkord.samples.bench.array.ArrayBenchCommand;
 import io.akkord.samples.bench.compare.CompareCommand;
 import io.akkord.samples.bench.guard.GuardCommand;
+import io.akkord.samples.bench.table.TableBenchCommand;
 import io.akkord.samples.bench.taskbench.TaskBenchCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -35,6 +36,7 @@ final class BenchCommand implements Runnable {
         return CommandGroup.of(new BenchCommand())
                 .add("merge", () -> new MergeCommand(terminal))
                 .add("array", () -> new ArrayBenchCommand(terminal))
+                .add("tables", () -> new TableBenchCommand(terminal))
                 .add("tree", () -> new TreeCommand(terminal))
                 .add("rsds", () -> new RsdsCommand(terminal))
                 .add("taskbench", () -> new TaskBenchCommand(terminal))

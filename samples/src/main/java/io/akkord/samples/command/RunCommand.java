@@ -11,6 +11,8 @@ import io.akkord.samples.drill.LimitCommand;
 import io.akkord.samples.drill.NestedCommand;
 import io.akkord.samples.drill.SearchCommand;
 import io.akkord.samples.images.LargeImageCommand;
+import io.akkord.samples.tpch.LargeJoinCommand;
+import io.akkord.samples.tpch.TpchCommand;
 import io.akkord.samples.words.WordsCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -21,7 +23,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "run",
         description =
-                "Run a sample: matmul, svd, stats, large-image, words, crawl, search, nested, limit, drill or failover.")
+                "Run a sample: matmul, svd, stats, large-image, words, tpch, large-join, crawl, search, nested, limit, drill or failover.")
 final class RunCommand implements Runnable {
 
     @Spec
@@ -35,6 +37,8 @@ final class RunCommand implements Runnable {
                 .add("stats", () -> RowsCommand.stats(terminal))
                 .add("large-image", () -> new LargeImageCommand(terminal))
                 .add("words", () -> new WordsCommand(terminal))
+                .add("tpch", () -> new TpchCommand(terminal))
+                .add("large-join", () -> new LargeJoinCommand(terminal))
                 .add("crawl", () -> new CrawlCommand(terminal))
                 .add("search", () -> new SearchCommand(terminal))
                 .add("nested", () -> new NestedCommand(terminal))

@@ -22,6 +22,8 @@ class ContributionsTest {
                         "large-image",
                         "matmul",
                         "words",
+                        "tpch",
+                        "large-join",
                         "crawl",
                         "search",
                         "nested",

@@ -35,9 +35,26 @@ final class PeerRun {
 
     /** @throws AkkordException if the script fails or does not give the field */
     double figure(Duel duel) throws IOException, InterruptedException {
+        Answer answer = run(duel.script(), duel.peerArguments());
+        return lastWith(duel.peerFigure(), answer.text())
+                .orElseThrow(() -> failed(answer, " and gave no " + duel.peerFigure()));
+    }
+
+    /** All lines of JSON, of a script that succeeds. */
+    List<JsonNode> lines(String script, List<String> arguments) throws IOException, InterruptedException {
+        Answer answer = run(script, arguments);
+        if (answer.code() != 0) {
+            throw failed(answer, "");
+        }
+        return objects(answer.text());
+    }
+
+    private record Answer(List<String> command, int code, String text) {}
+
+    private Answer run(String script, List<String> arguments) throws IOException, InterruptedException {
         List<String> command =
-                new ArrayList<>(List.of(python, peers.resolve(duel.script()).toString()));
-        command.addAll(duel.peerArguments());
+                new ArrayList<>(List.of(python, peers.resolve(script).toString()));
+        command.addAll(arguments);
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
         builder.environment().put("PEERS_QUIET_WAIT", "0");
@@ -46,23 +63,32 @@ final class PeerRun {
         builder.environment().putIfAbsent("DASK_DISTRIBUTED__SCHEDULER__WORKER_SATURATION", "inf");
         Process process = builder.start();
         String answer = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        int code = process.waitFor();
-        return lastWith(duel.peerFigure(), answer)
-                .orElseThrow(() -> new AkkordException("the peer's "
-                        + String.join(" ", command) + " ended with code " + code + " and gave no " + duel.peerFigure()
-                        + ". What it said is in " + log + "; " + peers.resolve("README.md") + " says what to install"));
+        return new Answer(command, process.waitFor(), answer);
+    }
+
+    private AkkordException failed(Answer answer, String more) {
+        return new AkkordException(
+                "the peer's " + String.join(" ", answer.command()) + " ended with code " + answer.code() + more
+                        + ". What it said is in " + log + "; " + peers.resolve("README.md") + " says what to install");
     }
 
     /** The value of a field in the last line that has it. */
     static OptionalDouble lastWith(String field, String lines) {
         OptionalDouble found = OptionalDouble.empty();
-        for (String line : lines.lines().filter(each -> each.startsWith("{")).toList()) {
-            JsonNode value = parse(line).path(field);
+        for (JsonNode line : objects(lines)) {
+            JsonNode value = line.path(field);
             if (value.isNumber()) {
                 found = OptionalDouble.of(value.doubleValue());
             }
         }
         return found;
+    }
+
+    private static List<JsonNode> objects(String lines) {
+        return lines.lines()
+                .filter(each -> each.startsWith("{"))
+                .map(PeerRun::parse)
+                .toList();
     }
 
     private static JsonNode parse(String line) {

@@ -1,0 +1,73 @@
+package io.akkord.samples.bench.compare;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.akkord.cluster.cli.output.Json;
+import io.akkord.cluster.cli.output.Terminal;
+import io.akkord.samples.support.PlainDuckDb;
+import io.akkord.samples.support.RunDirectory;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/**
+ * Options that have the cases of a benchmark measured on other systems too, on the same files. The peers' script answers with a line of
+ * JSON for each system and case, which has {@code system}, {@code case}, {@code seconds} and {@code value}.
+ */
+public final class DataPeers {
+    private static final String SCRIPT = "beside.py";
+
+    @Option(
+            names = "--peers",
+            paramLabel = "DIR",
+            description = "Measure Spark, Dask and pandas first, by " + SCRIPT + " in this folder.")
+    private @Nullable Path peers;
+
+    @Option(names = "--python", description = "Python that has the peers' packages. Default: ${DEFAULT-VALUE}.")
+    private String python = "python3";
+
+    /** What the peers have answered. */
+    public record Figures(List<JsonNode> lines) {
+        /** Says for each peer how many times as fast we were, and whether it has our answer. */
+        public List<Json> compare(String name, double seconds, double value, Terminal terminal) {
+            List<Json> all = new ArrayList<>();
+            for (JsonNode line : lines) {
+                if (line.path("case").asText().equals(name)) {
+                    String system = line.path("system").asText();
+                    double theirs = line.path("seconds").asDouble();
+                    boolean agrees = PlainDuckDb.agree(value, line.path("value").asDouble());
+                    terminal.say(String.format(
+                            Locale.ROOT,
+                            "  %-15s %7.3f s, %.1f times ours%s",
+                            system,
+                            theirs,
+                            theirs / seconds,
+                            agrees ? "" : ", with ANOTHER ANSWER"));
+                    all.add(Json.object()
+                            .put("system", system)
+                            .put("seconds", theirs)
+                            .put("ratio", theirs / seconds)
+                            .put("agrees", agrees));
+                }
+            }
+            return all;
+        }
+    }
+
+    /** None unless peers were named. */
+    public Figures measure(Path data, List<String> cases, int warm, int runs, RunDirectory run)
+            throws IOException, InterruptedException {
+        if (peers == null || cases.isEmpty()) {
+            return new Figures(List.of());
+        }
+        List<String> arguments = List.of(
+                "--data=" + data.toAbsolutePath(),
+                "--cases=" + String.join(",", cases),
+                "--warm=" + warm,
+                "--runs=" + runs);
+        return new Figures(new PeerRun(peers, data, python, run.path().resolve("peers.log")).lines(SCRIPT, arguments));
+    }
+}

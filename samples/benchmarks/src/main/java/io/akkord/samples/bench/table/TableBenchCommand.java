@@ -1,0 +1,133 @@
+package io.akkord.samples.bench.table;
+
+import io.akkord.api.SettingsException;
+import io.akkord.cluster.cli.output.ExitCode;
+import io.akkord.cluster.cli.output.Json;
+import io.akkord.cluster.cli.output.Terminal;
+import io.akkord.samples.bench.Medians;
+import io.akkord.samples.bench.compare.DataPeers;
+import io.akkord.samples.bench.table.TableBench.Outcome;
+import io.akkord.samples.support.GeneratedFiles;
+import io.akkord.samples.support.Load;
+import io.akkord.samples.support.Options;
+import io.akkord.samples.support.Place;
+import io.akkord.samples.support.RunDirectory;
+import io.akkord.samples.support.RunOptions;
+import io.akkord.table.Tables;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The benchmark of tables as a command. */
+@Command(
+        name = "tables",
+        description = {
+            "Measure group-by, join and sort on CSV and Parquet, and a query of ten rows: seconds from the files to the answer, median of the runs.",
+            "Exit code 0 only if all answers are right."
+        })
+public final class TableBenchCommand implements Callable<Integer> {
+    private static final String TEN_ROWS = "ten-rows";
+
+    private final Terminal terminal;
+
+    @Option(
+            names = "--only",
+            split = ",",
+            description = "Cases with this in their names, such as csv, group-1m or ten-rows. Default: all.")
+    private List<String> only = List.of("");
+
+    @Option(names = "--rows", description = "Rows of the large table. Default: ${DEFAULT-VALUE}.")
+    private long rows = 10_000_000;
+
+    @Option(names = "--runs", description = "Measured runs of each. Default: ${DEFAULT-VALUE}.")
+    private int runs = 3;
+
+    @Option(names = "--warm", description = "Unmeasured runs before. Default: ${DEFAULT-VALUE}.")
+    private int warm = 1;
+
+    @Option(names = "--workers", description = "Worker processes; 0 to run in this JVM. Default: ${DEFAULT-VALUE}.")
+    private int workers;
+
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description = "Where the tables are generated and kept. Default: in .akkord/data.")
+    private @Nullable Path data;
+
+    @Mixin
+    private DataPeers peers = new DataPeers();
+
+    @Mixin
+    private RunOptions run = new RunOptions();
+
+    public TableBenchCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        check();
+        RunDirectory directory = run.directory("tables");
+        Path files = TableCase.files(GeneratedFiles.folder(data, "tables-" + rows), rows)
+                .make(directory, terminal);
+        List<TableCase> cases =
+                TableCase.all().stream().filter(each -> isChosen(each.name())).toList();
+        DataPeers.Figures theirs =
+                peers.measure(files, cases.stream().map(TableCase::name).toList(), warm, runs, directory);
+        boolean right = true;
+        try (Place place = workers == 0 ? Place.here(directory.path()) : Place.onProcesses(directory.path(), workers)) {
+            TableBench bench = new TableBench(
+                    Tables.in(place.session()), files, directory.path().resolve("sorted"), warm, runs);
+            for (TableCase what : cases) {
+                right &= report(bench.measure(what), theirs);
+            }
+            if (isChosen(TEN_ROWS)) {
+                right &= report(bench.tenRows(TEN_ROWS), theirs);
+            }
+        }
+        return right ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private void check() {
+        Options.requireAtLeast("--rows", rows, 100);
+        Options.requireAtLeast("--runs", runs, 1);
+        Options.requireAtLeast("--warm", warm, 0);
+        Options.requireAtLeast("--workers", workers, 0);
+        List<String> names = Stream.concat(TableCase.all().stream().map(TableCase::name), Stream.of(TEN_ROWS))
+                .toList();
+        for (String word : only) {
+            if (names.stream().noneMatch(name -> name.contains(word))) {
+                throw new SettingsException("--only has \"" + word + "\"; the cases are " + String.join(", ", names));
+            }
+        }
+    }
+
+    private boolean isChosen(String name) {
+        return only.stream().anyMatch(name::contains);
+    }
+
+    private boolean report(Outcome outcome, DataPeers.Figures theirs) {
+        double seconds = Medians.of(outcome.runs());
+        terminal.say(String.format(
+                Locale.ROOT, "%-17s %7.3f s, %s", outcome.name(), seconds, outcome.right() ? "right" : "WRONG"));
+        run.print(
+                terminal,
+                Json.object()
+                        .put("case", outcome.name())
+                        .put("seconds", seconds)
+                        .put("right", outcome.right())
+                        .put("value", outcome.value())
+                        .put("peers", theirs.compare(outcome.name(), seconds, outcome.value(), terminal))
+                        .put("runs", outcome.runs())
+                        .put("rows", rows)
+                        .put("workers", workers)
+                        .put("load", Load.average()));
+        return outcome.right();
+    }
+}

@@ -1,0 +1,2 @@
+/** The benchmark of tables. For the command line. */
+package io.akkord.samples.bench.table;

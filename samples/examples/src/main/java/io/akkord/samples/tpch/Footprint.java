@@ -1,0 +1,51 @@
+package io.akkord.samples.tpch;
+
+import io.akkord.api.Session;
+import io.akkord.api.Task;
+import io.akkord.api.TaskEnvironment;
+import io.akkord.api.TaskOptions;
+import io.akkord.cluster.process.ProcessCluster;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * What a worker has taken since it started, in bytes; the first two are 0 except on Linux.
+ *
+ * @param written to its disk, exchanges included
+ * @param spilled by operations that lacked working memory
+ */
+public record Footprint(long peakResident, long written, long spilled) {
+    /** Asks each worker, by a task. */
+    static Footprint of(ProcessCluster cluster, Session session) {
+        return cluster.workers().stream()
+                .map(worker -> TaskOptions.DEFAULT.withNode(worker.address().toString()))
+                .map(there -> session.compute(Task.call(Footprint::here).withOptions(there)))
+                .reduce(Footprint::and)
+                .orElseThrow();
+    }
+
+    /** Of the worker that runs this as a task. */
+    public static Footprint here() throws IOException {
+        return new Footprint(
+                figure("status", "VmHWM:") << 10,
+                figure("io", "write_bytes:"),
+                TaskEnvironment.current().spilledBytes());
+    }
+
+    private static long figure(String file, String name) throws IOException {
+        Path path = Path.of("/proc/self", file);
+        return Files.isReadable(path)
+                ? Files.readAllLines(path).stream()
+                        .filter(line -> line.startsWith(name))
+                        .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
+                        .sum()
+                : 0;
+    }
+
+    /** The higher peak, and the sums. */
+    Footprint and(Footprint other) {
+        return new Footprint(
+                Math.max(peakResident, other.peakResident), written + other.written, spilled + other.spilled);
+    }
+}

@@ -1,0 +1,158 @@
+package io.akkord.samples.tpch;
+
+import io.akkord.api.SettingsException;
+import io.akkord.cluster.cli.output.ExitCode;
+import io.akkord.cluster.cli.output.Json;
+import io.akkord.cluster.cli.output.Terminal;
+import io.akkord.cluster.process.JvmFlags;
+import io.akkord.cluster.process.ProcessCluster;
+import io.akkord.samples.support.GeneratedFiles;
+import io.akkord.samples.support.Load;
+import io.akkord.samples.support.Options;
+import io.akkord.samples.support.Place;
+import io.akkord.samples.support.PlainDuckDb;
+import io.akkord.samples.support.RunDirectory;
+import io.akkord.samples.support.RunOptions;
+import io.akkord.table.Row;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The queries of TPC-H on worker processes, beside plain DuckDB. */
+@Command(
+        name = "tpch",
+        description = {
+            "Run the 22 queries of TPC-H, and compare answers and processor time with those of DuckDB in one thread, on the same files.",
+            "The time is that of all processes, with planning and compiling. Exit code 0 only if all answers are right."
+        })
+public final class TpchCommand implements Callable<Integer> {
+    private static final double LEAST_SCALE = 0.001;
+
+    private final Terminal terminal;
+
+    @Option(names = "--scale", description = "1 has six million line items. Default: ${DEFAULT-VALUE}.")
+    private double scale = 1;
+
+    @Option(names = "--workers", description = "Worker processes. Default: ${DEFAULT-VALUE}.")
+    private int workers = 2;
+
+    @Option(names = "--kills", description = "So many queries lose all processes half way. Default: ${DEFAULT-VALUE}.")
+    private int kills;
+
+    @Option(names = "--warm", description = "Rounds of all queries before the measured one. Default: ${DEFAULT-VALUE}.")
+    private int warm;
+
+    @Option(names = "--only", split = ",", paramLabel = "NUMBER", description = "Which queries. Default: all.")
+    private List<Integer> only = IntStream.rangeClosed(1, Tpch.QUERIES).boxed().toList();
+
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description = "Where the tables are generated and kept. Default: in .akkord/data.")
+    private @Nullable Path data;
+
+    @Option(names = "--partition-bytes", description = "What one task reads. Default: that of tables.")
+    private @Nullable Long partitionBytes;
+
+    @Option(
+            names = "--java-option",
+            paramLabel = "OPTION",
+            description = "For the nodes, such as -Xmx8g. May be repeated.")
+    private List<String> javaOptions = List.of();
+
+    @Mixin
+    private RunOptions run = new RunOptions();
+
+    public TpchCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        check();
+        RunDirectory directory = run.directory("tpch");
+        Path files =
+                Tpch.files(GeneratedFiles.folder(data, "tpch-" + scale), scale).make(directory, terminal);
+        terminal.say("tpch  scale " + scale + " on " + workers + " workers   journal: " + directory.path());
+        TpchReport report = new TpchReport(only, expected(files), terminal);
+        TpchCluster cluster = new TpchCluster(
+                plan(directory),
+                files,
+                tables -> partitionBytes == null ? tables : tables.withPartitionBytes(partitionBytes));
+        try (cluster) {
+            for (int round = 0; round <= warm; round++) {
+                round(cluster, round == warm ? kills : 0, report);
+            }
+        }
+        List<Repeats> repeats = cluster.repeats();
+        Json orders = Json.object()
+                .put("scale", scale)
+                .put("workers", workers)
+                .put("warm", warm)
+                .put("kills", kills);
+        run.print(terminal, report.conclude(orders, repeats), directory);
+        boolean isAsPromised = report.right() == only.size()
+                && repeats.size() == kills
+                && repeats.stream().allMatch(each -> each.recordedRunAgain() == 0);
+        return isAsPromised ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private void check() {
+        Options.requireAtLeast("--workers", workers, 1);
+        Options.requireAtLeast("--kills", kills, 0);
+        Options.requireAtLeast("--warm", warm, 0);
+        if (!Double.isFinite(scale) || scale < LEAST_SCALE) {
+            throw new SettingsException("--scale is " + scale + "; give " + LEAST_SCALE + " or more");
+        }
+        if (only.stream().anyMatch(number -> number < 1 || number > Tpch.QUERIES)) {
+            throw new SettingsException("--only is " + only + "; give numbers from 1 to " + Tpch.QUERIES);
+        }
+        if (kills > only.size()) {
+            throw new SettingsException(
+                    "--kills is " + kills + "; give at most " + only.size() + ", one for each query");
+        }
+    }
+
+    private ProcessCluster.Plan plan(RunDirectory directory) {
+        JvmFlags flags = new JvmFlags(Stream.concat(JvmFlags.FULL.flags().stream(), javaOptions.stream())
+                .toList());
+        return ProcessCluster.Plan.of(directory.path(), workers)
+                .withFlags(flags)
+                .withAllow(Place.ALLOWED)
+                .withSetting(Place.ALL_FILES);
+    }
+
+    private List<Answer> expected(Path files) throws Exception {
+        try (PlainDuckDb plain = new PlainDuckDb()) {
+            for (String table : Tpch.TABLES) {
+                plain.view(table, files.resolve(table));
+            }
+            List<Answer> answers = new ArrayList<>();
+            for (int number : only) {
+                String sql = Tpch.query(number);
+                answers.add(Answer.measure(Load::cpuSeconds, () -> plain.rows(sql)));
+            }
+            return answers;
+        }
+    }
+
+    /** Kills are spread over the queries; one that came too late is made up for in the next. */
+    private void round(TpchCluster cluster, int wantedKills, TpchReport report) throws Exception {
+        for (int i = 0; i < only.size(); i++) {
+            String sql = Tpch.query(only.get(i));
+            String graph = "query-" + (i + 1);
+            boolean isKilled = cluster.kills() < Math.min(wantedKills, (i + 1) * (wantedKills + 1) / only.size());
+            report.add(Answer.measure(cluster::cpuSeconds, () -> (isKilled
+                            ? cluster.rowsDespiteKill(sql, graph)
+                            : cluster.query(sql).rows())
+                    .stream().map(Row::values).toList()));
+        }
+    }
+}
