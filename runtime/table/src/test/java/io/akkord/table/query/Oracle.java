@@ -97,10 +97,12 @@ final class Oracle implements AutoCloseable {
         return Query.plan(session, relation, layout.partitionBytes(), Optional.empty());
     }
 
+    List<List<String>> partitions(Query query) {
+        return session.compute(query.partitions(new Texts()));
+    }
+
     List<String> rows(Query query) {
-        return session.compute(query.partitions(new Texts())).stream()
-                .flatMap(List::stream)
-                .toList();
+        return partitions(query).stream().flatMap(List::stream).toList();
     }
 
     /** Fails unless columns and rows are those of plain DuckDB, and gives the plan. */

@@ -89,3 +89,6 @@ select count(*) from nation join region on n_regionkey::varchar = r_regionkey an
 select count(distinct t) from (select now() t from nation)
 with w as (select n_name, random() r from nation) select count(*) from w a join w b using (n_name, r)
 select null, [], row(n_name, 1), n_name::enum('PERU', 'it''s') from nation where n_name = 'PERU' order by n_comment
+select length(n_name || ('a' || chr(0) || 'b')) from nation -- one task
+select count(*) from (select ['ÿ', '¿x', 'ÿz', '😀', 'Ā'][1 + n_regionkey] s from nation order by 1 limit 20) where s like 'ÿ%' or s like '😀%'
+select (n_nationkey * (0.1::double + 0.2))::varchar, (1 / 3)::float, (5e-324 * n_nationkey)::varchar, '\x00\xff'::blob, -0.0::double || n_name from nation

@@ -32,8 +32,9 @@ public final class Dialect {
     /** The tree of the engine's own plan for a query: names resolved, casts written out, subqueries turned into joins. */
     public JsonNode plan(String select) {
         String sql = ask("EXPLAIN (SQL) " + select, 2).get(0);
-        // Its tree would end the text there.
-        NotDistributable.when(sql.indexOf('\0') >= 0, "a text with a NUL character");
+        // Its printer cuts a text at the first, and the second may stand for bytes that were no text.
+        NotDistributable.when(
+                sql.contains("\0") || sql.contains("\uFFFD"), "a text with the character U+0000 or U+FFFD");
         try {
             JsonNode parsed = JSON.readTree(
                     ask("SELECT json_serialize_sql(?::VARCHAR)", 1, sql).get(0));
