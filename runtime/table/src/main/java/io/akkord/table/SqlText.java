@@ -53,21 +53,21 @@ public final class SqlText {
     static String fill(String text, List<String> arguments) {
         StringBuilder filled = new StringBuilder();
         BitSet used = new BitSet();
-        int end = 0;
-        for (Matcher found = PLACEHOLDER.matcher(masked(text)); found.find(); end = found.end()) {
+        int start = 0;
+        for (Matcher found = PLACEHOLDER.matcher(masked(text)); found.find(); start = found.end()) {
             int index = Integer.parseInt(found.group(1));
             if (index >= arguments.size()) {
                 throw new TableException(found.group() + " has no argument: there are " + arguments.size()
                         + ", counted from {0}, for: " + text);
             }
             used.set(index);
-            filled.append(text, end, found.start()).append(arguments.get(index));
+            filled.append(text, start, found.start()).append(arguments.get(index));
         }
         if (used.cardinality() < arguments.size()) {
             throw new TableException("an argument is not used; write {" + used.nextClearBit(0)
                     + "} without quotes around it, in: " + text);
         }
-        return filled.append(text, end, text.length()).toString();
+        return filled.append(text, start, text.length()).toString();
     }
 
     /** A text of the same length, in which comments are blanks, and what is quoted or never closed is quotes. */

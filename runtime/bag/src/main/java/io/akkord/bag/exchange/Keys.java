@@ -48,13 +48,11 @@ final class Keys {
             OptionalLong.class,
             OptionalDouble.class);
 
-    private static final Function<Object, List<?>> SCALAR = key -> List.of();
-
     /** What a key of a class consists of. */
     private static final ClassValue<Function<Object, List<?>>> COMPONENTS = new ClassValue<>() {
         @Override
         protected Function<Object, List<?>> computeValue(Class<?> type) {
-            return isScalar(type) ? SCALAR : componentsOf(type);
+            return isScalar(type) ? key -> List.of() : componentsOf(type);
         }
     };
 

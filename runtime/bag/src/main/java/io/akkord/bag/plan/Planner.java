@@ -9,11 +9,10 @@ import io.akkord.bag.flow.Narrow;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 
 /** Makes the tasks of one action. */
 public final class Planner {
-    private final Map<Plan<?>, Layout<?>> known = new IdentityHashMap<>();
+    private final IdentityHashMap<Plan<?>, Layout<?>> known = new IdentityHashMap<>();
     private final Session session;
     private final long spillBytes;
     private final boolean checkpoints;

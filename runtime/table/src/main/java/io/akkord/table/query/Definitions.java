@@ -18,7 +18,7 @@ import java.util.TreeMap;
 /** A relation and all that it reads as a list, each once: what the planner is told, and what stays with the client. */
 final class Definitions {
     private final List<Definition> all = new ArrayList<>();
-    private final Map<Relation, Integer> places = new IdentityHashMap<>();
+    private final IdentityHashMap<Relation, Integer> places = new IdentityHashMap<>();
     private final Map<Source, Integer> sources = new LinkedHashMap<>();
     private final Map<Integer, Relation.Computed> computed = new TreeMap<>();
     private final Set<Binding> bindings = new LinkedHashSet<>();

@@ -97,7 +97,7 @@ final class TimeTexts {
     }
 
     static String of(LocalTime time, SqlType type) {
-        requireHeld(time.getNano(), time, type);
+        requireHeld(time.get(ChronoField.NANO_OF_SECOND), time, type);
         return DateTimeFormatter.ISO_LOCAL_TIME.format(time);
     }
 
@@ -113,11 +113,12 @@ final class TimeTexts {
         return of(LocalDateTime.ofInstant(time, ZoneOffset.UTC), type) + "+00";
     }
 
+    @SuppressWarnings("JavaPeriodGetDays") // beside its months
     static String of(Interval interval, SqlType type) {
         Duration time = interval.time();
-        requireHeld(time.getNano(), time, type);
+        requireHeld(time.toNanosPart(), time, type);
         return interval.period().toTotalMonths() + " months "
-                + interval.period().getDays() + " days " + time.toSeconds() + " seconds " + time.getNano() / 1000
+                + interval.period().getDays() + " days " + time.toSeconds() + " seconds " + time.toNanosPart() / 1000
                 + " microseconds";
     }
 

@@ -127,6 +127,7 @@ public final class ToJava {
     }
 
     /** A day has 24 hours in UTC, and so in the difference of two timestamps. */
+    @SuppressWarnings("JavaPeriodGetDays") // of a period without months
     private static @Nullable Object interval(Interval interval, Class<?> type) {
         if (type == Period.class) {
             return interval.time().isZero() ? interval.period() : null;

@@ -60,9 +60,9 @@ final class DateTimeReader implements CellReader {
         boolean isNamed = digits > 0 && !Cells.isDigit(in.peek());
         int second = isNamed ? month(in) : in.number(1, 2);
         in.require(
-                digits == 0 || isNamed
+                (digits == 0 || isNamed)
                         ? BETWEEN.indexOf(in.peek()) >= 0
-                        : in.peek() == mark && "-/.".indexOf(mark) >= 0);
+                        : (in.peek() == mark && "-/.".indexOf(mark) >= 0));
         in.pass(BETWEEN);
         if (digits == 4) {
             return epochDay(in, first, second, in.number(1, 2));

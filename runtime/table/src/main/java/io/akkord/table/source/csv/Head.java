@@ -59,7 +59,8 @@ record Head(Dialect dialect, int skipped, List<Row> rows, Optional<BadRow> failu
         }
         char usual = Compression.withoutEnding(file.stored().name()).matches("(?i).*\\.(tsv|tab)") ? '\t' : ',';
         List<Head> heads = new ArrayList<>();
-        for (char separator : SEPARATORS.toCharArray()) {
+        for (int i = 0; i < SEPARATORS.length(); i++) {
+            char separator = SEPARATORS.charAt(i);
             if (separator == usual || text.indexOf(separator) >= 0) {
                 heads.add(read(file, given.withSeparator(separator), skip));
             }

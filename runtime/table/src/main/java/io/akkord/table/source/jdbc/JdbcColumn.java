@@ -1,5 +1,7 @@
 package io.akkord.table.source.jdbc;
 
+import static java.time.temporal.ChronoField.NANO_OF_SECOND;
+
 import io.akkord.table.schema.Column;
 import io.akkord.table.source.cell.CellType;
 import io.akkord.table.source.file.ColumnNames;
@@ -81,9 +83,10 @@ record JdbcColumn(int index, Column column, Optional<CellType> cell) {
             case DATE -> present(row.getObject(index, LocalDate.class), row)
                     .ifPresent(value -> out.addInt(Math.toIntExact(value.toEpochDay())));
             case TIME -> present(row.getObject(index, LocalTime.class), row)
-                    .ifPresent(value -> out.addLong(micros(value.toSecondOfDay(), value.getNano())));
+                    .ifPresent(value -> out.addLong(micros(value.toSecondOfDay(), value.get(NANO_OF_SECOND))));
             case TIMESTAMP -> present(row.getObject(index, LocalDateTime.class), row)
-                    .ifPresent(value -> out.addLong(micros(value.toEpochSecond(ZoneOffset.UTC), value.getNano())));
+                    .ifPresent(value ->
+                            out.addLong(micros(value.toEpochSecond(ZoneOffset.UTC), value.get(NANO_OF_SECOND))));
             case INSTANT -> present(row.getObject(index, OffsetDateTime.class), row)
                     .ifPresent(value -> out.addLong(micros(value.toEpochSecond(), value.getNano())));
         }
