@@ -12,6 +12,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 
@@ -63,6 +64,11 @@ public final class Storage {
         return Location.of(url).url();
     }
 
+    /** The path that a URL means, if it is of this machine's file system. Touches no file. */
+    public static Optional<Path> pathOf(String url) {
+        return Optional.of(Location.of(url)).filter(Location::isLocal).map(Location::toPath);
+    }
+
     /** The URL of something in a folder. */
     public static String resolve(String folder, String relative) {
         return Location.of(folder).resolve(relative).url();
@@ -79,6 +85,15 @@ public final class Storage {
     public List<StoredFile> list(String pattern) throws IOException {
         Location location = Location.of(pattern);
         return location.isWeb() ? List.of(stat(pattern)) : new Listing(store(location), guard).of(location);
+    }
+
+    /** The names of the files and folders that lie directly in a folder, hidden ones too, sorted; none if it is missing. */
+    public List<String> names(String folder) throws IOException {
+        Location location = locate(folder);
+        return store(location).children(location).stream()
+                .map(child -> child.location().name())
+                .sorted()
+                .toList();
     }
 
     /** The file with exactly this URL. */
@@ -145,6 +160,24 @@ public final class Storage {
     public boolean createIfAbsent(String url, Content content) throws IOException {
         Location file = locate(url);
         return store(file).write(file, content::writeTo, false);
+    }
+
+    /** Moves a file in place of one that is there. In one step only on a local disk; elsewhere it is copied, then deleted. */
+    public void move(String from, String to) throws IOException {
+        Location source = locate(from);
+        Location target = locate(to);
+        if (source.isLocal() && target.isLocal()) {
+            Files.createDirectories(target.parent().toPath());
+            Files.move(source.toPath(), target.toPath(), StandardCopyOption.ATOMIC_MOVE);
+        } else if (!source.equals(target)) {
+            StoredFile file = stat(from);
+            write(to, out -> {
+                try (InputStream in = open(file)) {
+                    in.transferTo(out);
+                }
+            });
+            delete(from);
+        }
     }
 
     /** Deletes a file, or a folder with all in it, if it is there. */
