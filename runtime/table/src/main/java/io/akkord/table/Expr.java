@@ -9,7 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is computed for each row or group; made by {@link Expressions}. Immutable. An operand is another expression or a value: {@code
+ * What is computed for each row or group; made by {@link Exprs}. Immutable. An operand is another expression or a value: {@code
  * eq("F")} compares with a text, {@code eq(col("F"))} with a column.
  */
 public final class Expr {
@@ -26,34 +26,34 @@ public final class Expr {
         OTHER
     }
 
-    private final Fragment sql;
+    private final BoundSql sql;
     private final String name;
     private final Form form;
 
-    Expr(Fragment sql, String name, Form form) {
+    Expr(BoundSql sql, String name, Form form) {
         this.sql = sql;
         this.name = name;
         this.form = form;
     }
 
     static Expr of(@Nullable Object operand) {
-        return operand instanceof Expr expression ? expression : new Expr(Fragment.argument(operand), "?", Form.OTHER);
+        return operand instanceof Expr expression ? expression : new Expr(BoundSql.argument(operand), "?", Form.OTHER);
     }
 
     /** @param template has {@code {0}} for the first operand, and so on */
     static Expr composed(String template, @Nullable Object... operands) {
         List<Expr> all = Arrays.stream(operands).map(Expr::of).toList();
-        String name = SqlText.fill(template, all.stream().map(Expr::toString).toList());
+        String name = SqlScript.fill(template, all.stream().map(Expr::toString).toList());
         return new Expr(
-                Fragment.filled(template, all.stream().map(Fragment::argument).toList()),
+                BoundSql.filled(template, all.stream().map(BoundSql::argument).toList()),
                 name.length() > LONGEST_NAME ? "expression" : name,
                 Form.OTHER);
     }
 
-    static Expr call(Fragment function, String name, @Nullable Object[] operands) {
+    static Expr call(BoundSql function, String name, @Nullable Object[] operands) {
         List<Expr> all = Arrays.stream(operands).map(Expr::of).toList();
         return new Expr(
-                Fragment.of(function, "(", Fragment.list(all, Expr::sql), ")"),
+                BoundSql.of(function, "(", BoundSql.list(all, Expr::sql), ")"),
                 name + "(" + Sql.list(all, Expr::toString) + ")",
                 Form.CALL);
     }
@@ -151,12 +151,12 @@ public final class Expr {
             return composed("{0} IN (SELECT unnest({1}))", this, values);
         }
         // A set may have another order in the next run of the program.
-        List<Fragment> sorted = values.stream()
-                .map(Fragment::argument)
-                .sorted(Comparator.comparing(Fragment::sql))
+        List<BoundSql> sorted = values.stream()
+                .map(BoundSql::argument)
+                .sorted(Comparator.comparing(BoundSql::sql))
                 .toList();
         return new Expr(
-                Fragment.of("(", sql, ") IN (", Fragment.join(", ", sorted), ")"), name + " IN (?)", Form.OTHER);
+                BoundSql.of("(", sql, ") IN (", BoundSql.join(", ", sorted), ")"), name + " IN (?)", Form.OTHER);
     }
 
     /** The other where this is NULL. */
@@ -176,29 +176,29 @@ public final class Expr {
 
     /** This aggregate of only the rows that meet a condition. */
     public Expr filter(Expr condition) {
-        return new Expr(Fragment.of(requireCall(), " FILTER (WHERE ", condition.sql, ")"), name, Form.CALL);
+        return new Expr(BoundSql.of(requireCall(), " FILTER (WHERE ", condition.sql, ")"), name, Form.CALL);
     }
 
     /** This aggregate or window function for each row, over the rows of its window. */
     public Expr over(Window window) {
-        return new Expr(Fragment.of(requireCall(), " OVER (", window.sql(), ")"), name, Form.OTHER);
+        return new Expr(BoundSql.of(requireCall(), " OVER (", window.sql(), ")"), name, Form.OTHER);
     }
 
-    public SortKey asc() {
-        return new SortKey(Fragment.of("(", sql, ") ASC"), false);
+    public SortOrder asc() {
+        return new SortOrder(BoundSql.of("(", sql, ") ASC"), false);
     }
 
-    public SortKey desc() {
-        return new SortKey(Fragment.of("(", sql, ") DESC"), false);
+    public SortOrder desc() {
+        return new SortOrder(BoundSql.of("(", sql, ") DESC"), false);
     }
 
-    Fragment sql() {
+    BoundSql sql() {
         return sql;
     }
 
     /** As it stands in a SELECT. */
-    Fragment selected() {
-        return form == Form.TEXT ? sql : Fragment.of("(", sql, ") AS ", Sql.name(name));
+    BoundSql selected() {
+        return form == Form.TEXT ? sql : BoundSql.of("(", sql, ") AS ", Sql.name(name));
     }
 
     private Expr binary(String operator, @Nullable Object other) {
@@ -209,7 +209,7 @@ public final class Expr {
         return composed("({0} " + operator + " {1})", this, other);
     }
 
-    private Fragment requireCall() {
+    private BoundSql requireCall() {
         if (form != Form.CALL) {
             throw new TableException(
                     name

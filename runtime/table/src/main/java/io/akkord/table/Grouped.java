@@ -26,7 +26,7 @@ public final class Grouped {
 
     /** The keys, and a column {@code count}. */
     public Table count() {
-        return agg(Expressions.count());
+        return agg(Exprs.count());
     }
 
     /** As {@link #pivot(String, List, Expr)} with all values of the column in their order, up to 1,000. Runs a query for them, now. */
@@ -34,7 +34,7 @@ public final class Grouped {
         List<Row> found = table.unnamed()
                 .select(column)
                 .distinct()
-                .top(MOST_PIVOT_VALUES + 1, Expressions.asc(column))
+                .top(MOST_PIVOT_VALUES + 1, Exprs.asc(column))
                 .rows();
         if (found.size() > MOST_PIVOT_VALUES) {
             throw new TableException(
@@ -49,7 +49,7 @@ public final class Grouped {
     public Table pivot(String column, List<?> values, Expr aggregate) {
         List<Expr> cells = values.stream()
                 .map(value -> aggregate
-                        .filter(Expressions.col(column).isSameAs(value))
+                        .filter(Exprs.col(column).isSameAs(value))
                         .as("".equals(value) ? "(empty)" : TextTable.plain(value)))
                 .toList();
         Names.requireDistinct(

@@ -45,7 +45,7 @@ public final class JavaFunction {
         return Expr.call(name(), "function", arguments);
     }
 
-    Fragment name() {
-        return new Fragment(binding.name(), List.of(binding));
+    BoundSql name() {
+        return new BoundSql(binding.name(), List.of(binding));
     }
 }

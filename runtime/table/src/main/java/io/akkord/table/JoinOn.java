@@ -3,16 +3,16 @@ package io.akkord.table;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Which rows of two tables are partners; made by {@link Expressions#on} and {@link Expressions#using}. A key that is NULL has none. */
+/** Which rows of two tables are partners; made by {@link Exprs#on} and {@link Exprs#using}. A key that is NULL has none. */
 public final class JoinOn {
     static final JoinOn ALWAYS = new JoinOn(List.of(), List.of());
 
     record Key(String left, String right) {}
 
     private final List<Key> keys;
-    private final List<Fragment> conditions;
+    private final List<BoundSql> conditions;
 
-    private JoinOn(List<Key> keys, List<Fragment> conditions) {
+    private JoinOn(List<Key> keys, List<BoundSql> conditions) {
         this.keys = keys;
         this.conditions = conditions;
     }
@@ -23,13 +23,13 @@ public final class JoinOn {
                         Stream.concat(keys.stream(), Stream.of(new Key(left, right)))
                                 .toList(),
                         conditions)
-                .and(Expressions.left(left).eq(Expressions.right(right)));
+                .and(Exprs.left(left).eq(Exprs.right(right)));
     }
 
     public JoinOn and(Expr condition) {
         return new JoinOn(
                 keys,
-                Stream.concat(conditions.stream(), Stream.of(Fragment.argument(condition)))
+                Stream.concat(conditions.stream(), Stream.of(BoundSql.argument(condition)))
                         .toList());
     }
 
@@ -37,7 +37,7 @@ public final class JoinOn {
         return keys;
     }
 
-    Fragment sql() {
-        return conditions.isEmpty() ? Fragment.of("true") : Fragment.join(" AND ", conditions);
+    BoundSql sql() {
+        return conditions.isEmpty() ? BoundSql.of("true") : BoundSql.join(" AND ", conditions);
     }
 }

@@ -13,8 +13,8 @@ final class Summary {
         List<Column> columns = table.schema();
         String figures = Sql.list(columns.size(), i -> figures(columns.get(i), i));
         String rows = Sql.list(columns.size(), i -> row(columns.get(i), i));
-        return table.select(Expressions.expr("count(*) AS total, " + figures))
-                .select(Expressions.expr("unnest([" + rows + "], max_depth := 2)"));
+        return table.select(Exprs.expr("count(*) AS total, " + figures))
+                .select(Exprs.expr("unnest([" + rows + "], max_depth := 2)"));
     }
 
     private static String figures(Column column, int index) {

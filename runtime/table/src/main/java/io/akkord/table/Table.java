@@ -45,16 +45,16 @@ public sealed class Table extends TableActions permits CachedTable {
 
     /** The rows for which the condition is true, not false or NULL. */
     public Table where(Expr condition) {
-        return sameColumns(Fragment.of(" WHERE ", Fragment.argument(condition)));
+        return sameColumns(BoundSql.of(" WHERE ", BoundSql.argument(condition)));
     }
 
-    /** By a condition in SQL: see {@link Expressions#expr}. */
+    /** By a condition in SQL: see {@link Exprs#expr}. */
     public Table where(String sql, @Nullable Object... arguments) {
-        return where(Expressions.expr(sql, arguments));
+        return where(Exprs.expr(sql, arguments));
     }
 
     public Table select(String... columns) {
-        return select(Expressions.columns(columns), "");
+        return select(Exprs.columns(columns), "");
     }
 
     public Table select(Expr... columns) {
@@ -73,9 +73,9 @@ public sealed class Table extends TableActions permits CachedTable {
         });
     }
 
-    /** By an expression in SQL: see {@link Expressions#expr}. */
+    /** By an expression in SQL: see {@link Exprs#expr}. */
     public Table with(String column, String sql, @Nullable Object... arguments) {
-        return with(column, Expressions.expr(sql, arguments));
+        return with(column, Exprs.expr(sql, arguments));
     }
 
     public Table drop(String... columns) {
@@ -84,11 +84,11 @@ public sealed class Table extends TableActions permits CachedTable {
     }
 
     public Table rename(String column, String name) {
-        return edited(all -> all.set(indexOf(column), Expressions.col(column).as(name)));
+        return edited(all -> all.set(indexOf(column), Exprs.col(column).as(name)));
     }
 
     public Grouped groupBy(String... columns) {
-        return new Grouped(this, Expressions.columns(columns));
+        return new Grouped(this, Exprs.columns(columns));
     }
 
     public Grouped groupBy(Expr... keys) {
@@ -102,7 +102,7 @@ public sealed class Table extends TableActions permits CachedTable {
 
     /** The inner join by columns that both have. */
     public Table join(Table right, String key, String... more) {
-        return join(right, Expressions.using(key, more));
+        return join(right, Exprs.using(key, more));
     }
 
     public Table join(Table right, JoinOn on) {
@@ -116,7 +116,7 @@ public sealed class Table extends TableActions permits CachedTable {
      * @throws TableException if a key is missing, or is of another kind than its partner, as text and number
      */
     public Table join(Table right, JoinOn on, JoinKind kind) {
-        return new Pair(this, right).join(on, kind);
+        return new TablePair(this, right).join(on, kind);
     }
 
     /** Each row with each of the other. */
@@ -126,36 +126,36 @@ public sealed class Table extends TableActions permits CachedTable {
 
     /** These rows, then those of the other. As in all set operations, columns are matched by name. */
     public Table unionAll(Table other) {
-        return new Pair(this, other).combine("UNION ALL");
+        return new TablePair(this, other).combine("UNION ALL");
     }
 
     /** The rows that either has, each once. */
     public Table union(Table other) {
-        return new Pair(this, other).combine("UNION");
+        return new TablePair(this, other).combine("UNION");
     }
 
     /** The rows that both have, each once. */
     public Table intersect(Table other) {
-        return new Pair(this, other).combine("INTERSECT");
+        return new TablePair(this, other).combine("INTERSECT");
     }
 
     /** The rows that the other has not, each once. */
     public Table except(Table other) {
-        return new Pair(this, other).combine("EXCEPT");
+        return new TablePair(this, other).combine("EXCEPT");
     }
 
     public Table distinct() {
-        return new Table(runner, query(Fragment.of("DISTINCT *"), ""), heading);
+        return new Table(runner, query(BoundSql.of("DISTINCT *"), ""), heading);
     }
 
     /** @param keys names of columns, after which may stand {@code asc} or {@code desc} */
     public Table orderBy(String... keys) {
-        return orderBy(SortKey.parse(keys));
+        return orderBy(SortOrder.parse(keys));
     }
 
     /** The order lasts through filters, limits, and columns without a window. */
-    public Table orderBy(SortKey... keys) {
-        return sameColumns(SortKey.clause(List.of(keys)));
+    public Table orderBy(SortOrder... keys) {
+        return sameColumns(SortOrder.clause(List.of(keys)));
     }
 
     /** The first rows. */
@@ -164,8 +164,8 @@ public sealed class Table extends TableActions permits CachedTable {
     }
 
     /** The first rows in an order, without sorting all. */
-    public Table top(long rows, SortKey... keys) {
-        return sameColumns(Fragment.of(SortKey.clause(List.of(keys)), " LIMIT ", rowCount(rows)));
+    public Table top(long rows, SortOrder... keys) {
+        return sameColumns(BoundSql.of(SortOrder.clause(List.of(keys)), " LIMIT ", rowCount(rows)));
     }
 
     /** Each row with a probability. The same seed takes the same rows of the same partitions. */
@@ -200,7 +200,7 @@ public sealed class Table extends TableActions permits CachedTable {
         if (columns.isEmpty()) {
             throw new TableException("no column would be left; a table has at least one");
         }
-        return new Table(runner, query(Fragment.list(columns, Expr::selected), clauses));
+        return new Table(runner, query(BoundSql.list(columns, Expr::selected), clauses));
     }
 
     private int indexOf(String column) {
@@ -208,8 +208,7 @@ public sealed class Table extends TableActions permits CachedTable {
     }
 
     private Table edited(Consumer<List<Expr>> edit) {
-        List<Expr> all =
-                new ArrayList<>(columns().stream().map(Expressions::col).toList());
+        List<Expr> all = new ArrayList<>(columns().stream().map(Exprs::col).toList());
         edit.accept(all);
         return new Table(
                 runner,
@@ -218,12 +217,12 @@ public sealed class Table extends TableActions permits CachedTable {
                         Names.requireDistinct(all.stream().map(Expr::toString).toList())));
     }
 
-    private Table sameColumns(Fragment clauses) {
-        return new Table(runner, query(Fragment.of("*"), clauses), heading);
+    private Table sameColumns(BoundSql clauses) {
+        return new Table(runner, query(BoundSql.of("*"), clauses), heading);
     }
 
-    private Relation query(Fragment columns, Object clauses) {
-        return Fragment.of("SELECT ", columns, " FROM ", Sql.name(INPUT), clauses)
+    private Relation query(BoundSql columns, Object clauses) {
+        return BoundSql.of("SELECT ", columns, " FROM ", Sql.name(INPUT), clauses)
                 .over(Map.of(INPUT, relation));
     }
 }

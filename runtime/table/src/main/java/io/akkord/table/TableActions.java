@@ -74,24 +74,24 @@ public abstract sealed class TableActions permits Table {
     public Stream<Row> stream() {
         Query query = plan();
         List<String> names = Names.of(query.columns());
-        return Stored.rows(runner, query).map(values -> new Row(names, values));
+        return StoredResults.rows(runner, query).map(values -> new Row(names, values));
     }
 
     /** As {@link #stream()}, of records as in {@link #toList}. */
     public <T> Stream<T> stream(Class<T> type) {
         Query query = plan();
         Function<List<@Nullable Object>, T> maker = maker(type, query);
-        return Stored.rows(runner, query).map(maker);
+        return StoredResults.rows(runner, query).map(maker);
     }
 
     /** The first rows. Partitions are read only until there are enough, unless the first row depends on all. */
     public List<Row> head(int rows) {
-        return Head.of(self(), rowCount(rows)).rows();
+        return FirstRows.of(self(), rowCount(rows)).rows();
     }
 
     /** The first rows in aligned columns; the last line says whether there are more. */
     public String toText(int rows) {
-        Head head = Head.of(self(), rowCount(rows) + 1);
+        FirstRows head = FirstRows.of(self(), rowCount(rows) + 1);
         return TextTable.of(head.columns(), head.rows(), rows);
     }
 

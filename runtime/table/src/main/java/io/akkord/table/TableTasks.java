@@ -25,7 +25,7 @@ public final class TableTasks {
     }
 
     public Task<Long> count() {
-        return fetch(table.select(Expressions.count()).plan()).map(TableTasks::countOf);
+        return fetch(table.select(Exprs.count()).plan()).map(TableTasks::countOf);
     }
 
     /** The records of each partition, as in {@link Table#toList}, in their order. */

@@ -10,8 +10,8 @@ import io.akkord.table.query.Query;
 import io.akkord.table.schema.OutputFormat;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.value.Names;
+import io.akkord.table.write.FilePiece;
 import io.akkord.table.write.PartSink;
-import io.akkord.table.write.Piece;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -107,19 +107,19 @@ public final class TableWriter {
                     "one file cannot be partitioned by " + keys + "; write a folder, as by parquet(folder)");
         }
         Query query = table.plan();
-        List<Task<Piece>> pieces = query.partitions(new Piece.Writer(format));
+        List<Task<FilePiece>> pieces = query.partitions(new FilePiece.Writer(format));
         if (pieces.size() == 1) {
             return copy(table.runner.compute(pieces.get(0)), out);
         } else if (format == OutputFormat.PARQUET) {
             return copy(
                     table.runner.compute(Task.combine(
-                            Piece::parquet, query.columns(), Task.gather(query.partitions(new Rows.Keep())))),
+                            FilePiece::parquet, query.columns(), Task.gather(query.partitions(new Rows.Keep())))),
                     out);
         }
-        Stored<Piece> stored = Stored.temporary(table.runner, pieces, Piece::extent);
+        StoredResults<FilePiece> stored = StoredResults.temporary(table.runner, pieces, FilePiece::extent);
         try {
             long rows = 0;
-            for (Task<Piece> piece : stored.results()) {
+            for (Task<FilePiece> piece : stored.results()) {
                 rows += copy(table.runner.unnamed().compute(piece), out);
             }
             return rows;
@@ -128,7 +128,7 @@ public final class TableWriter {
         }
     }
 
-    private static long copy(Piece piece, OutputStream out) throws IOException {
+    private static long copy(FilePiece piece, OutputStream out) throws IOException {
         try (InputStream in = piece.bytes().open()) {
             in.transferTo(out);
         }

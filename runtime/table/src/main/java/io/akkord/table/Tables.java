@@ -162,28 +162,25 @@ public final class Tables {
         return sql(text, Map.of(), arguments);
     }
 
-    /** A query that knows tables by names. */
-    public Table sql(String text, Map<String, Table> tables) {
-        return sql(text, tables, new Object[0]);
-    }
-
-    private Table sql(String text, Map<String, Table> tables, @Nullable Object[] arguments) {
+    /** As {@link #sql(String, Object...)}, and knows tables by names. Those that the text does not mention are not looked at. */
+    public Table sql(String text, Map<String, ? extends Table> tables, @Nullable Object... arguments) {
         Map<String, Relation> inputs = new HashMap<>();
         tables.forEach((name, table) -> inputs.put(name, table.relation));
-        List<Fragment> filled = new ArrayList<>();
+        inputs.keySet().removeIf(name -> !SqlScript.mayName(text, name));
+        List<BoundSql> filled = new ArrayList<>();
         for (Object argument : arguments) {
             if (argument instanceof Table table) {
                 String name = "{" + filled.size() + "}";
                 inputs.put(name, table.relation);
-                filled.add(Fragment.of(Sql.name(name)));
+                filled.add(BoundSql.of(Sql.name(name)));
             } else {
-                filled.add(Fragment.argument(argument));
+                filled.add(BoundSql.argument(argument));
             }
         }
-        Fragment query = Fragment.filled(text, filled);
+        BoundSql query = BoundSql.filled(text, filled);
         FileReferences files = runner.compute(FileReferences.in(query.sql(), inputs.keySet()));
         files.tables().forEach(file -> inputs.put(file.name(), new Relation.Scan(file.source())));
-        return new Table(runner, new Fragment(files.sql(), query.bindings()).over(inputs));
+        return new Table(runner, new BoundSql(files.sql(), query.bindings()).over(inputs));
     }
 
     /**

@@ -2,6 +2,7 @@ package io.akkord.table;
 
 import io.akkord.table.engine.Sql;
 import io.akkord.table.schema.Column;
+import io.akkord.table.value.Printable;
 import io.akkord.table.value.SqlType;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -9,7 +10,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -19,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 /** Rows for people: aligned, and with a last line that says what is left out. */
 final class TextTable {
     private static final int LONGEST_CELL = 60;
-    /** What would move the cursor of a terminal, or turn the text around. */
-    private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\u2028-\\u202e\\u2066-\\u2069]");
-
     private static final Pattern NO_WIDTH = Pattern.compile("[\\p{Mn}\\p{Me}\\p{Cf}]");
     private static final Pattern DOUBLE_WIDTH = Pattern.compile(
             "[\\u1100-\\u115f\\u2e80-\\ua4cf\\uac00-\\ud7a3\\uf900-\\ufaff\\uff01-\\uff60\\x{1f300}-\\x{1faff}\\x{20000}-\\x{3ffff}]");
@@ -63,15 +60,7 @@ final class TextTable {
     private String cell(String text) {
         boolean isCut = text.codePointCount(0, text.length()) > LONGEST_CELL;
         hasCutCells |= isCut;
-        return CONTROL.matcher(isCut ? text.substring(0, text.offsetByCodePoints(0, LONGEST_CELL - 3)) + "..." : text)
-                .replaceAll(found -> Matcher.quoteReplacement(
-                        switch (found.group()) {
-                            case "\n" -> "\\n";
-                            case "\r" -> "\\r";
-                            case "\t" -> "\\t";
-                            default -> "\\u"
-                                    + HexFormat.of().toHexDigits(found.group().charAt(0));
-                        }));
+        return Printable.line(isCut ? text.substring(0, text.offsetByCodePoints(0, LONGEST_CELL - 3)) + "..." : text);
     }
 
     private static int width(String text) {

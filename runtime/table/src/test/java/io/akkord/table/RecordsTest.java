@@ -1,6 +1,6 @@
 package io.akkord.table;
 
-import static io.akkord.table.Expressions.lit;
+import static io.akkord.table.Exprs.lit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

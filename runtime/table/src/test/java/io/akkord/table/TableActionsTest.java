@@ -1,7 +1,7 @@
 package io.akkord.table;
 
-import static io.akkord.table.Expressions.col;
-import static io.akkord.table.Expressions.sum;
+import static io.akkord.table.Exprs.col;
+import static io.akkord.table.Exprs.sum;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 

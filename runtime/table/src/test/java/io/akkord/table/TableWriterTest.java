@@ -1,6 +1,6 @@
 package io.akkord.table;
 
-import static io.akkord.table.Expressions.expr;
+import static io.akkord.table.Exprs.expr;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;

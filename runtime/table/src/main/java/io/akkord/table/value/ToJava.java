@@ -111,7 +111,7 @@ public final class ToJava {
         if (type.isInstance(value)) {
             return value;
         } else if (value instanceof Number number) {
-            return ExactNumbers.as(number, type);
+            return NumberConversion.as(number, type);
         } else if (value instanceof String text) {
             return text(text, type);
         } else if (value instanceof Instant time && time.isAfter(Instant.MIN) && time.isBefore(Instant.MAX)) {

@@ -1,10 +1,10 @@
 package io.akkord.samples.tables;
 
-import static io.akkord.table.Expressions.by;
-import static io.akkord.table.Expressions.col;
-import static io.akkord.table.Expressions.desc;
-import static io.akkord.table.Expressions.rank;
-import static io.akkord.table.Expressions.sum;
+import static io.akkord.table.Exprs.by;
+import static io.akkord.table.Exprs.col;
+import static io.akkord.table.Exprs.desc;
+import static io.akkord.table.Exprs.rank;
+import static io.akkord.table.Exprs.sum;
 
 import io.akkord.api.Session;
 import io.akkord.table.Table;

@@ -1,6 +1,6 @@
 package io.akkord.samples.tables;
 
-import static io.akkord.table.Expressions.col;
+import static io.akkord.table.Exprs.col;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.Akkord;

@@ -13,10 +13,10 @@ import java.util.List;
 import java.util.Set;
 
 /** The first rows of a table, for which as little is read as can be. */
-record Head(List<Column> columns, List<Row> rows) {
+record FirstRows(List<Column> columns, List<Row> rows) {
     private static final int GROWTH = 4;
 
-    static Head of(Table table, long rows) {
+    static FirstRows of(Table table, long rows) {
         Query query = table.plan();
         Batch.Fetch first = new Batch.Fetch(rows, table.runner.resultBytes());
         List<Task<Batch>> partitions = query.partitions(first);
@@ -36,7 +36,7 @@ record Head(List<Column> columns, List<Row> rows) {
             found.addAll(TableTasks.rowsOf(Names.of(query.columns()), batch));
             read = end;
         }
-        return new Head(query.columns(), found.stream().limit(rows).toList());
+        return new FirstRows(query.columns(), found.stream().limit(rows).toList());
     }
 
     /** How many of the tasks that these need read nothing but literals. */
@@ -56,6 +56,6 @@ record Head(List<Column> columns, List<Row> rows) {
 
     private static boolean isGiven(Task<?> task) {
         return task.kind() == Task.Kind.LITERAL
-                || (task.kind() == Task.Kind.GATHER && task.inputs().stream().allMatch(Head::isGiven));
+                || (task.kind() == Task.Kind.GATHER && task.inputs().stream().allMatch(FirstRows::isGiven));
     }
 }

@@ -18,41 +18,41 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A piece of SQL, with the values and functions that it names. */
-record Fragment(String sql, List<Binding> bindings) {
+record BoundSql(String sql, List<Binding> bindings) {
     /** The engine plans by recursion, and some hundred selects at once end its process. */
     private static final int MOST_SELECTS = 48;
 
     /** Pieces one after the other: fragments, and texts and numbers of the library, which are taken as SQL. */
-    static Fragment of(Object... pieces) {
+    static BoundSql of(Object... pieces) {
         return join(
                 "",
                 Stream.of(pieces)
-                        .map(piece -> piece instanceof Fragment fragment
+                        .map(piece -> piece instanceof BoundSql fragment
                                 ? fragment
-                                : new Fragment(piece.toString(), List.of()))
+                                : new BoundSql(piece.toString(), List.of()))
                         .toList());
     }
 
-    static <T> Fragment list(Collection<T> elements, Function<T, Fragment> written) {
+    static <T> BoundSql list(Collection<T> elements, Function<T, BoundSql> written) {
         return join(", ", elements.stream().map(written).toList());
     }
 
-    static Fragment join(String separator, List<Fragment> fragments) {
-        return new Fragment(
-                fragments.stream().map(Fragment::sql).collect(Collectors.joining(separator)), bindingsOf(fragments));
+    static BoundSql join(String separator, List<BoundSql> fragments) {
+        return new BoundSql(
+                fragments.stream().map(BoundSql::sql).collect(Collectors.joining(separator)), bindingsOf(fragments));
     }
 
     /** A user's text with its placeholders filled. */
-    static Fragment filled(String text, List<Fragment> arguments) {
-        return new Fragment(
-                SqlText.fill(
-                        SqlText.single(text),
-                        arguments.stream().map(Fragment::sql).toList()),
+    static BoundSql filled(String text, List<BoundSql> arguments) {
+        return new BoundSql(
+                SqlScript.fill(
+                        SqlScript.single(text),
+                        arguments.stream().map(BoundSql::sql).toList()),
                 bindingsOf(arguments));
     }
 
     /** What stands for an argument of a user. */
-    static Fragment argument(@Nullable Object argument) {
+    static BoundSql argument(@Nullable Object argument) {
         if (argument == null) {
             return of("NULL");
         } else if (argument instanceof Optional<?> optional) {
@@ -65,10 +65,10 @@ record Fragment(String sql, List<Binding> bindings) {
             throw new TableException("a table cannot stand in an expression; join it, or give it to Tables.sql");
         }
         Parameter value = Parameter.of(argument);
-        return new Fragment(value.sql(), List.of(value));
+        return new BoundSql(value.sql(), List.of(value));
     }
 
-    private static List<Binding> bindingsOf(List<Fragment> fragments) {
+    private static List<Binding> bindingsOf(List<BoundSql> fragments) {
         return fragments.stream()
                 .flatMap(fragment -> fragment.bindings.stream())
                 .distinct()

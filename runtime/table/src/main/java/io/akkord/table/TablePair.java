@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Joins and set operations of two tables, whose columns are checked first: the engine would cast texts to numbers without a word. */
-record Pair(Table left, Table right) {
+record TablePair(Table left, Table right) {
     private static final String LEFT_NAME = "left table";
     private static final String RIGHT_NAME = "right table";
     static final String LEFT = Sql.name(LEFT_NAME);
@@ -25,25 +25,24 @@ record Pair(Table left, Table right) {
                 .toList();
         List<Expr> columns = new ArrayList<>();
         for (String name : left.columns()) {
-            columns.add(Names.indexOf(name, shared) < 0 ? Expressions.left(name) : sharedKey(name, kind));
+            columns.add(Names.indexOf(name, shared) < 0 ? Exprs.left(name) : sharedKey(name, kind));
         }
         for (String name : kind == JoinKind.SEMI || kind == JoinKind.ANTI ? List.<String>of() : right.columns()) {
             if (Names.indexOf(name, shared) < 0) {
-                columns.add(
-                        Expressions.right(name).as(Names.indexOf(name, left.columns()) < 0 ? name : name + "_right"));
+                columns.add(Exprs.right(name).as(Names.indexOf(name, left.columns()) < 0 ? name : name + "_right"));
             }
         }
         String tables = LEFT + " " + kind.name().replace('_', ' ') + " JOIN " + RIGHT;
         return table(
-                Fragment.of("SELECT ", Fragment.list(columns, Expr::selected), " FROM ", tables, " ON ", on.sql()),
+                BoundSql.of("SELECT ", BoundSql.list(columns, Expr::selected), " FROM ", tables, " ON ", on.sql()),
                 Names.requireDistinct(columns.stream().map(Expr::toString).toList()));
     }
 
     private static Expr sharedKey(String name, JoinKind kind) {
         return switch (kind) {
-            case RIGHT -> Expressions.right(name);
-            case FULL -> Expressions.left(name).orElse(Expressions.right(name));
-            default -> Expressions.left(name);
+            case RIGHT -> Exprs.right(name);
+            case FULL -> Exprs.left(name).orElse(Exprs.right(name));
+            default -> Exprs.left(name);
         };
     }
 
@@ -52,10 +51,10 @@ record Pair(Table left, Table right) {
                 .distinct()
                 .forEach(name -> requireComparable(name, name));
         String select = "SELECT " + Sql.list(left.columns(), Sql::name) + " FROM ";
-        return table(Fragment.of(select, LEFT, " ", operator, " ", select, RIGHT), left.columns());
+        return table(BoundSql.of(select, LEFT, " ", operator, " ", select, RIGHT), left.columns());
     }
 
-    private Table table(Fragment query, List<String> names) {
+    private Table table(BoundSql query, List<String> names) {
         return new Table(
                 left.runner,
                 query.over(Map.of(LEFT_NAME, left.relation, RIGHT_NAME, right.relation)),

@@ -14,21 +14,21 @@ import java.sql.SQLException;
 import java.util.List;
 
 /** A piece of one file that holds a whole table. */
-public record Piece(Blob bytes, long rows) {
+public record FilePiece(Blob bytes, long rows) {
 
     /** Makes a piece of each partition; only the first has a header. */
-    public record Writer(OutputFormat format) implements Sink<Piece> {
+    public record Writer(OutputFormat format) implements Sink<FilePiece> {
         @Override
-        public Piece take(Workspace workspace, String select, List<Column> columns, int partition)
+        public FilePiece take(Workspace workspace, String select, List<Column> columns, int partition)
                 throws SQLException, IOException {
             Path file = workspace.newFile("");
             long rows = Copy.ofOneFile(format, partition == 0).run(workspace, select, columns, file);
-            return new Piece(Blob.take(file), rows);
+            return new FilePiece(Blob.take(file), rows);
         }
     }
 
     /** One piece of all that {@link Rows.Keep} gave, as Parquet files cannot be appended to each other. */
-    public static Piece parquet(List<Column> columns, List<Partition> kept) throws SQLException, IOException {
+    public static FilePiece parquet(List<Column> columns, List<Partition> kept) throws SQLException, IOException {
         try (Workspace workspace = Workspace.open()) {
             String all = Rows.open(kept.stream().map(Rows.class::cast).toList(), workspace, columns);
             return new Writer(OutputFormat.PARQUET).take(workspace, all, columns, 0);

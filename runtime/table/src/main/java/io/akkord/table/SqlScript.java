@@ -5,11 +5,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads as much of SQL as it takes to tell what stands outside of strings, quoted names and comments. */
-public final class SqlText {
+public final class SqlScript {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\d{1,9})}");
     private static final Pattern COMMENT_MARK = Pattern.compile("/\\*|\\*/");
     private static final Pattern OPAQUE = Pattern.compile(
@@ -17,7 +18,7 @@ public final class SqlText {
                     + "|(?<![\\w$])(\\$(?:[\\p{L}_][\\p{L}\\w]*+)?\\$).*?(?:\\1|\\z)",
             Pattern.DOTALL);
 
-    private SqlText() {}
+    private SqlScript() {}
 
     /** The statements of a script, without semicolons, and without the comments between them. */
     public static List<String> statements(String script) {
@@ -49,25 +50,51 @@ public final class SqlText {
         return statements.get(0);
     }
 
-    /** Replaces {@code {0}}, {@code {1}} and so on; each must be there. */
-    static String fill(String text, List<String> arguments) {
+    /** The numbers of the placeholders {@code {0}}, {@code {1}} and so on that a text has, ascending. */
+    public static List<Integer> placeholders(String text) {
+        return PLACEHOLDER
+                .matcher(masked(text))
+                .results()
+                .map(found -> Integer.valueOf(found.group(1)))
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /** Puts SQL in the place of each placeholder, by its number. */
+    public static String replace(String text, IntFunction<String> sql) {
         StringBuilder filled = new StringBuilder();
-        BitSet used = new BitSet();
         int start = 0;
         for (Matcher found = PLACEHOLDER.matcher(masked(text)); found.find(); start = found.end()) {
-            int index = Integer.parseInt(found.group(1));
+            filled.append(text, start, found.start()).append(sql.apply(Integer.parseInt(found.group(1))));
+        }
+        return filled.append(text, start, text.length()).toString();
+    }
+
+    /** As {@link #replace}; each placeholder must have its argument, and each argument its placeholder. */
+    static String fill(String text, List<String> arguments) {
+        BitSet used = new BitSet();
+        String filled = replace(text, index -> {
             if (index >= arguments.size()) {
-                throw new TableException(found.group() + " has no argument: there are " + arguments.size()
+                throw new TableException("{" + index + "} has no argument: there are " + arguments.size()
                         + ", counted from {0}, for: " + text);
             }
             used.set(index);
-            filled.append(text, start, found.start()).append(arguments.get(index));
-        }
+            return arguments.get(index);
+        });
         if (used.cardinality() < arguments.size()) {
             throw new TableException("an argument is not used; write {" + used.nextClearBit(0)
                     + "} without quotes around it, in: " + text);
         }
-        return filled.append(text, start, text.length()).toString();
+        return filled;
+    }
+
+    /** False only if the text cannot mean a table of this name, with whichever quotes. */
+    static boolean mayName(String text, String name) {
+        return !name.matches("\\w+")
+                || Pattern.compile("(?i)(?<!\\w)" + name + "(?!\\w)")
+                        .matcher(text)
+                        .find();
     }
 
     /** A text of the same length, in which comments are blanks, and what is quoted or never closed is quotes. */

@@ -7,7 +7,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A number as another class, if it stays the same. A double is the same as the decimal that it is printed as. */
-final class ExactNumbers {
+final class NumberConversion {
     private static final Map<Class<?>, Function<BigDecimal, Number>> NEAREST = Map.of(
             Byte.class,
             BigDecimal::byteValue,
@@ -26,7 +26,7 @@ final class ExactNumbers {
             BigDecimal.class,
             decimal -> decimal);
 
-    private ExactNumbers() {}
+    private NumberConversion() {}
 
     /** Null if the class has no such number. */
     static @Nullable Number as(Number number, Class<?> type) {

@@ -7,12 +7,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes expressions, windows and conditions of joins; to be imported statically. Aggregates pass over NULL. */
-public final class Expressions {
-    private Expressions() {}
+public final class Exprs {
+    private Exprs() {}
 
     /** A column by its name, whichever characters that has. */
     public static Expr col(String name) {
-        return new Expr(Fragment.of(Sql.name(name)), name, Expr.Form.TEXT);
+        return new Expr(BoundSql.of(Sql.name(name)), name, Expr.Form.TEXT);
     }
 
     /** A value, which never becomes part of the text of a query. */
@@ -23,16 +23,16 @@ public final class Expressions {
     /** An expression in SQL, such as {@code expr("price * {0}", rate)}; arguments are as for {@link Tables#sql(String, Object...)}, but no tables. */
     public static Expr expr(String sql, @Nullable Object... arguments) {
         return new Expr(
-                Fragment.filled(
-                        sql, Arrays.stream(arguments).map(Fragment::argument).toList()),
-                SqlText.single(sql),
+                BoundSql.filled(
+                        sql, Arrays.stream(arguments).map(BoundSql::argument).toList()),
+                SqlScript.single(sql),
                 Expr.Form.TEXT);
     }
 
     /** Any function of DuckDB, with expressions and values: {@code call("round", col("price"), 2)}. */
     public static Expr call(String function, @Nullable Object... arguments) {
         // Some, as coalesce, are keywords, and unknown in quotes.
-        return Expr.call(Fragment.of(function.matches("\\w+") ? function : Sql.name(function)), function, arguments);
+        return Expr.call(BoundSql.of(function.matches("\\w+") ? function : Sql.name(function)), function, arguments);
     }
 
     public static Expr not(Expr condition) {
@@ -46,7 +46,7 @@ public final class Expressions {
 
     /** Of all rows. */
     public static Expr count() {
-        return new Expr(Fragment.of("count(*)"), "count", Expr.Form.CALL);
+        return new Expr(BoundSql.of("count(*)"), "count", Expr.Form.CALL);
     }
 
     /** Of the values that are not NULL. */
@@ -139,16 +139,16 @@ public final class Expressions {
     /** The window of the rows that are equal in these columns; of all rows if there is none. */
     public static Window by(String... columns) {
         return new Window(
-                Fragment.of(columns.length == 0 ? "" : "PARTITION BY " + Sql.list(List.of(columns), Sql::name)),
+                BoundSql.of(columns.length == 0 ? "" : "PARTITION BY " + Sql.list(List.of(columns), Sql::name)),
                 List.of(),
                 "");
     }
 
-    public static SortKey asc(String column) {
+    public static SortOrder asc(String column) {
         return col(column).asc();
     }
 
-    public static SortKey desc(String column) {
+    public static SortOrder desc(String column) {
         return col(column).desc();
     }
 
@@ -173,15 +173,15 @@ public final class Expressions {
 
     /** In the condition of a join, a column of the table whose method was called. */
     public static Expr left(String column) {
-        return expr(Pair.LEFT + "." + Sql.name(column)).as(column);
+        return expr(TablePair.LEFT + "." + Sql.name(column)).as(column);
     }
 
     /** In the condition of a join, a column of the other table. */
     public static Expr right(String column) {
-        return expr(Pair.RIGHT + "." + Sql.name(column)).as(column);
+        return expr(TablePair.RIGHT + "." + Sql.name(column)).as(column);
     }
 
     static List<Expr> columns(String... names) {
-        return Stream.of(names).map(Expressions::col).toList();
+        return Stream.of(names).map(Exprs::col).toList();
     }
 }
