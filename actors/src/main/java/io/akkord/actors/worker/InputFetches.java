@@ -10,6 +10,7 @@ import io.akkord.execution.result.Kept;
 import io.akkord.execution.transfer.Intake;
 import io.akkord.execution.transfer.TransferClient;
 import io.akkord.execution.transfer.TransferException;
+import io.akkord.execution.value.encoded.EncodedSource;
 import io.akkord.execution.value.encoded.ReceivedPart;
 import io.akkord.execution.value.type.UndecodableException;
 import java.util.HashSet;
@@ -142,21 +143,32 @@ final class InputFetches {
                         () -> {
                             try (TaskEnvironment.Binding bound =
                                     host.environment().bind(holds)) {
-                                return stored(graph, task, parts);
+                                return stored(graph, task, parts, holds);
                             }
                         },
                         host.reader()));
     }
 
-    private WorkerMessage stored(String graph, int task, int[] parts) {
+    private WorkerMessage stored(String graph, int task, int[] parts, Holds holds) {
         GraphId id = new GraphId(graph);
         Optional<WorkerMessage> arrived = parts.length == 0
-                ? host.checkpoints().read(id, task).map(bytes -> keep(graph, task, bytes))
+                ? ServedResults.storedLarge(host.checkpoints(), id, task)
+                        .flatMap(source -> decoded(source, graph))
+                        .map(taken -> keep(graph, task, taken, holds))
+                        .or(() -> host.checkpoints().read(id, task).map(bytes -> keep(graph, task, bytes)))
                 : ServedResults.storedParts(host.checkpoints(), id, task, parts)
                         .map(found -> found.stream()
                                 .map(part -> part.receive(host.codec(graph)))
                                 .toList())
                         .map(values -> keepParts(graph, task, parts, values));
         return arrived.orElseGet(() -> new WorkerMessage.InputUnavailable(graph, task, "the checkpoint is damaged"));
+    }
+
+    private Optional<Intake.Taken> decoded(EncodedSource source, String graph) {
+        try {
+            return Optional.of(new Intake.Taken(source.decode(host.codec(graph)), source.size()));
+        } catch (UndecodableException | NotAllowedException e) {
+            return Optional.empty();
+        }
     }
 }

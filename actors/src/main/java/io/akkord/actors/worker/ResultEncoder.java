@@ -9,6 +9,7 @@ import io.akkord.execution.result.Kept;
 import io.akkord.execution.task.TaskBody;
 import io.akkord.execution.value.Measure;
 import io.akkord.execution.value.ValueCodec;
+import io.akkord.persistence.checkpoint.ResultBytes;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -64,12 +65,15 @@ record ResultEncoder(WorkerHost host, Runnable beforeVisible) {
     private Encoded store(TaskRow task, Encoded result, ValueCodec codec) throws InterruptedException {
         GraphId graph = new GraphId(task.graphId());
         host.space().awaitRoom(result.size());
-        byte[] bytes = result.value().encoded(codec);
+        ResultBytes bytes =
+                new ResultBytes(result.size(), result.digest(), result.value().content(codec)::writeTo);
         if (!task.options().impure()) {
             host.checkpoints().store(graph, task.task(), bytes, beforeVisible);
             return result;
         }
-        byte[] first = host.checkpoints().storeFirst(graph, task.task(), bytes, beforeVisible);
-        return first == bytes ? result : Encoded.of(Kept.shared(codec.decode(first)), first, Completions.CHECKPOINT);
+        return host.checkpoints()
+                .storeFirst(graph, task.task(), bytes, beforeVisible)
+                .map(first -> Encoded.of(Kept.shared(codec.decode(first)), first, Completions.CHECKPOINT))
+                .orElse(result);
     }
 }

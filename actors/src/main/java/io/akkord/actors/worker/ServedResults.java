@@ -12,10 +12,12 @@ import java.util.Optional;
 
 /** What a worker gives to who fetches from it: what it holds, else what is stored. */
 record ServedResults(ResultStore results, CheckpointStore checkpoints) implements ResultSource {
+    private static final int LARGE_BYTES = 1 << 20;
 
     @Override
     public Optional<EncodedValue> find(String graph, int task) {
         return results.encoded(graph, task)
+                .or(() -> storedLarge(checkpoints, new GraphId(graph), task).map(EncodedSource::toSend))
                 .or(() -> checkpoints.read(new GraphId(graph), task).map(EncodedValue::of));
     }
 
@@ -24,6 +26,18 @@ record ServedResults(ResultStore results, CheckpointStore checkpoints) implement
         return results.parts().encoded(graph, task, parts).or(() -> storedParts(
                         checkpoints, new GraphId(graph), task, parts)
                 .map(found -> found.stream().map(EncodedSource::toSend).toList()));
+    }
+
+    /** A stored result that is intact, and too large to be taken onto the heap: it may consist of blobs. */
+    static Optional<EncodedSource> storedLarge(CheckpointStore checkpoints, GraphId graph, int task) {
+        long size = checkpoints.size(graph, task).orElse(0);
+        if (size < LARGE_BYTES || size > Integer.MAX_VALUE) {
+            return Optional.empty();
+        }
+        return checkpoints.locate(graph, task).flatMap(file -> {
+            EncodedSource source = EncodedSource.of(file, CheckpointStore.RESULT_OFFSET, (int) size);
+            return CheckpointStore.digestOf(file).filter(source::hasChecksum).map(intact -> source);
+        });
     }
 
     /** Reads the whole file only if the parts are not intact by themselves. */

@@ -20,8 +20,8 @@ record CheckpointHeader(int graph, int task, long length, int digest) {
     private static final int MAGIC = 0x414B4350;
     private static final int FORMAT = 1;
 
-    static CheckpointHeader of(GraphId graph, int task, byte[] result) {
-        return new CheckpointHeader(nameOf(graph), task, result.length, crc(result, 0, result.length));
+    static CheckpointHeader of(GraphId graph, int task, ResultBytes result) {
+        return new CheckpointHeader(nameOf(graph), task, result.size(), result.digest());
     }
 
     private static int nameOf(GraphId graph) {

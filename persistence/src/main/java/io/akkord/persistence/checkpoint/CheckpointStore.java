@@ -48,7 +48,7 @@ public final class CheckpointStore {
      * @throws CheckpointException if it could not be made durable
      */
     public int store(GraphId graph, int task, byte[] encoded) {
-        return store(graph, task, encoded, () -> {});
+        return store(graph, task, ResultBytes.of(encoded), () -> {});
     }
 
     /**
@@ -56,7 +56,7 @@ public final class CheckpointStore {
      *
      * @param beforeVisible runs when the bytes are on the disk and nobody can see them yet; if it throws, nobody ever does
      */
-    public int store(GraphId graph, int task, byte[] encoded, Runnable beforeVisible) {
+    public int store(GraphId graph, int task, ResultBytes encoded, Runnable beforeVisible) {
         try {
             return write(graph, task, encoded, beforeVisible, DurableFiles.Naming.REPLACE);
         } catch (IOException e) {
@@ -65,26 +65,26 @@ public final class CheckpointStore {
     }
 
     /**
-     * As {@link #store(GraphId, int, byte[], Runnable)}, of a task whose attempts give different results: the one that was
+     * As {@link #store(GraphId, int, ResultBytes, Runnable)}, of a task whose attempts give different results: the one that was
      * stored first stays, since it may be recorded already.
      *
-     * @return the result that is stored: this one, or the other attempt's
+     * @return the other attempt's result; empty if this one is stored
      */
-    public byte[] storeFirst(GraphId graph, int task, byte[] encoded, Runnable beforeVisible) {
+    public Optional<byte[]> storeFirst(GraphId graph, int task, ResultBytes encoded, Runnable beforeVisible) {
         try {
             write(graph, task, encoded, beforeVisible, DurableFiles.Naming.FIRST);
-            return encoded;
+            return Optional.empty();
         } catch (FileAlreadyExistsException e) {
-            return read(graph, task).orElseGet(() -> {
-                store(graph, task, encoded);
-                return encoded;
+            return read(graph, task).or(() -> {
+                store(graph, task, encoded, () -> {});
+                return Optional.empty();
             });
         } catch (IOException e) {
             throw unwritable(graph, task, e);
         }
     }
 
-    private int write(GraphId graph, int task, byte[] encoded, Runnable beforeVisible, DurableFiles.Naming naming)
+    private int write(GraphId graph, int task, ResultBytes encoded, Runnable beforeVisible, DurableFiles.Naming naming)
             throws IOException {
         Path folder = folderOf(graph);
         CheckpointHeader header = CheckpointHeader.of(graph, task, encoded);
@@ -128,6 +128,11 @@ public final class CheckpointStore {
                         .filter(header -> header.isOf(graph, task))
                         .map(header -> file)
                 : Optional.empty();
+    }
+
+    /** The CRC32C that a {@linkplain #locate located} result should have. */
+    public static Optional<Integer> digestOf(Path located) {
+        return ResultFolder.header(located).map(CheckpointHeader::digest);
     }
 
     /**

@@ -1,8 +1,10 @@
 package io.akkord.persistence.checkpoint;
 
+import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
@@ -52,14 +54,14 @@ public final class DurableFiles {
     }
 
     /** As {@link #write(Path, Content)}, in a folder that is made if it is missing. */
-    static void write(Path folder, String name, byte[] head, byte[] rest, Runnable beforeNaming, Naming naming)
+    static void write(Path folder, String name, byte[] head, ResultBytes rest, Runnable beforeNaming, Naming naming)
             throws IOException {
         makeFolder(folder);
-        ByteBuffer[] parts = {ByteBuffer.wrap(head), ByteBuffer.wrap(rest)};
         Content both = file -> {
-            while (parts[0].hasRemaining() || parts[1].hasRemaining()) {
-                file.write(parts);
-            }
+            OutputStream out = new BufferedOutputStream(Channels.newOutputStream(file));
+            out.write(head);
+            rest.writing().to(out);
+            out.flush();
         };
         write(folder, name, both, beforeNaming, naming);
     }

@@ -66,9 +66,9 @@ class CheckpointStoreTest {
 
     @Test
     void aWriterThatWasGivenUpLeavesWhatAnotherHasStored() throws IOException {
-        store.store(GRAPH, 4, bytes(20), () -> store.store(GRAPH, 4, bytes(30)));
+        store.store(GRAPH, 4, ResultBytes.of(bytes(20)), () -> store.store(GRAPH, 4, bytes(30)));
         assertThat(store.read(GRAPH, 4)).as("the later rename").hasValue(bytes(20));
-        assertThatThrownBy(() -> store.store(GRAPH, 4, bytes(40), () -> {
+        assertThatThrownBy(() -> store.store(GRAPH, 4, ResultBytes.of(bytes(40)), () -> {
                     assertThat(store.read(GRAPH, 4)).as("unseen yet").hasValue(bytes(20));
                     throw new CancellationException("given up");
                 }))
@@ -203,7 +203,8 @@ class CheckpointStoreTest {
         for (int life = 1; life <= 2; life++) {
             store.store(GRAPH, 1, bytes(10));
             store.setAside(GRAPH);
-            assertThat(store.storeFirst(GRAPH, 1, bytes(20), () -> {})).isEqualTo(bytes(20));
+            assertThat(store.storeFirst(GRAPH, 1, ResultBytes.of(bytes(20)), () -> {}))
+                    .isEmpty();
             Path aside = directory.resolve("shared/checkpoints/nightly.1.set-aside-" + life);
             assertThat(aside.resolve("1.result")).isRegularFile();
             store.delete(GRAPH);
@@ -244,11 +245,14 @@ class CheckpointStoreTest {
 
     @Test
     void ofSeveralAttemptsTheFirstResultStaysUnlessItIsDamaged() throws IOException {
-        assertThat(store.storeFirst(GRAPH, 1, bytes(10), () -> {})).isEqualTo(bytes(10));
-        assertThat(store.storeFirst(GRAPH, 1, bytes(20), () -> {})).isEqualTo(bytes(10));
+        assertThat(store.storeFirst(GRAPH, 1, ResultBytes.of(bytes(10)), () -> {}))
+                .isEmpty();
+        assertThat(store.storeFirst(GRAPH, 1, ResultBytes.of(bytes(20)), () -> {}))
+                .contains(bytes(10));
         assertThat(store.read(GRAPH, 1)).contains(bytes(10));
         Files.write(file(1), new byte[3]);
-        assertThat(store.storeFirst(GRAPH, 1, bytes(20), () -> {})).isEqualTo(bytes(20));
+        assertThat(store.storeFirst(GRAPH, 1, ResultBytes.of(bytes(20)), () -> {}))
+                .isEmpty();
         assertThat(store.read(GRAPH, 1)).contains(bytes(20));
     }
 }

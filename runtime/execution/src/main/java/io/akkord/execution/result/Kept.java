@@ -7,6 +7,7 @@ import io.akkord.execution.value.Immutability;
 import io.akkord.execution.value.Measure;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.encoded.EncodedParts;
+import io.akkord.execution.value.encoded.EncodedValue;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -108,6 +109,13 @@ public sealed interface Kept {
     byte[] encoded(ValueCodec codec);
 
     Measure measure(ValueCodec codec);
+
+    /** Of a large value that is not encoded yet, the bytes are never held together. */
+    default EncodedValue.Content content(ValueCodec codec) {
+        return this instanceof Shared shared
+                ? stream -> codec.encodeTo(shared.value(), stream)
+                : EncodedValue.of(encoded(codec)).content();
+    }
 
     /** One of its parts; reading that fails if there is no such part. */
     Kept part(int index);

@@ -197,7 +197,7 @@ public final class ResultStore implements AutoCloseable {
         Held.View view = held.view();
         Kept kept = view.value();
         if (kept != null && held.size() >= STREAMED_BYTES) {
-            return Optional.of(new EncodedValue(held.size(), Spiller.content(kept, codec)));
+            return Optional.of(new EncodedValue(held.size(), kept.content(codec)));
         }
         SpillFile file = view.file();
         if (file != null && !view.isInMemory() && held.size() >= STREAMED_BYTES) {

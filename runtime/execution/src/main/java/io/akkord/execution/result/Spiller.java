@@ -134,13 +134,6 @@ final class Spiller implements MemoryAccount {
         if (encoded != null) {
             return EncodedValue.of(encoded).content();
         }
-        return content(Objects.requireNonNull(view.value()), codec);
-    }
-
-    /** Of a large value that is not encoded yet, the bytes are never held together. */
-    static EncodedValue.Content content(Kept kept, ValueCodec codec) {
-        return kept instanceof Kept.Shared shared
-                ? stream -> codec.encodeTo(shared.value(), stream)
-                : EncodedValue.of(kept.encoded(codec)).content();
+        return Objects.requireNonNull(view.value()).content(codec);
     }
 }
