@@ -65,6 +65,7 @@
     <openblas.version>0.3.31-1.5.13</openblas.version>
     <javacpp.version>1.5.13</javacpp.version>
     <duckdb.version>2.0.0.1</duckdb.version>
+    <opendal.version>0.48.2</opendal.version>
     <tpch.version>1.2</tpch.version>
     <guava.version>33.4.8-jre</guava.version>
     <commons-compress.version>1.28.0</commons-compress.version>
@@ -74,6 +75,7 @@
     <aircompressor.version>2.0.3</aircompressor.version>
     <!-- Set by the profiles of platforms below. -->
     <native.platform>linux-x86_64</native.platform>
+    <opendal.platform>linux-x86_64</opendal.platform>
     <jspecify.version>1.0.0</jspecify.version>
     <!-- The starter is compiled with the older one, and runs with both. -->
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
@@ -124,6 +126,11 @@
       <dependency>
         <groupId>io.akkord</groupId>
         <artifactId>akkord-testkit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.akkord</groupId>
+        <artifactId>akkord-storage-testkit</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -280,6 +287,17 @@
         <groupId>org.duckdb</groupId>
         <artifactId>duckdb_jdbc</artifactId>
         <version>${duckdb.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.opendal</groupId>
+        <artifactId>opendal</artifactId>
+        <version>${opendal.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.opendal</groupId>
+        <artifactId>opendal</artifactId>
+        <version>${opendal.version}</version>
+        <classifier>${opendal.platform}</classifier>
       </dependency>
       <dependency>
         <groupId>io.trino.tpch</groupId>
@@ -500,6 +518,7 @@
       <properties>
         <postgresql-server.platform>linux-arm64v8</postgresql-server.platform>
         <native.platform>linux-arm64</native.platform>
+        <opendal.platform>linux-aarch_64</opendal.platform>
       </properties>
     </profile>
     <profile>
@@ -513,6 +532,7 @@
       <properties>
         <postgresql-server.platform>darwin-arm64v8</postgresql-server.platform>
         <native.platform>macosx-arm64</native.platform>
+        <opendal.platform>osx-aarch_64</opendal.platform>
       </properties>
     </profile>
     <profile>
@@ -526,6 +546,7 @@
       <properties>
         <postgresql-server.platform>darwin-amd64</postgresql-server.platform>
         <native.platform>macosx-x86_64</native.platform>
+        <opendal.platform>osx-x86_64</opendal.platform>
       </properties>
     </profile>
     <profile>

@@ -19,6 +19,7 @@
     <module>core</module>
     <module>execution</module>
     <module>simulation</module>
+    <module>storage-testkit</module>
     <module>storage</module>
     <module>array</module>
     <module>image</module>

@@ -32,6 +32,23 @@
       <artifactId>akkord-logging</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <!-- The launcher reads and writes buckets. -->
+    <dependency>
+      <groupId>org.apache.opendal</groupId>
+      <artifactId>opendal</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.opendal</groupId>
+      <artifactId>opendal</artifactId>
+      <classifier>${opendal.platform}</classifier>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-storage-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Tests read class files with it; at run time a library of Akka's needs it. -->
     <dependency>
       <groupId>org.ow2.asm</groupId>

@@ -3,9 +3,9 @@ package io.akkord.storage;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.Guard;
-import io.akkord.storage.store.LocalStore;
 import io.akkord.storage.store.Location;
 import io.akkord.storage.store.Store;
+import io.akkord.storage.store.Variables;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -191,9 +191,6 @@ public final class Storage {
     }
 
     Store store(Location location) throws IOException {
-        if (!location.isLocal()) {
-            throw new IOException(location + ": there is no store for " + location.scheme() + ":");
-        }
-        return new LocalStore();
+        return Stores.of(location, Variables.OF_PROCESS);
     }
 }

@@ -18,8 +18,13 @@ public interface Store {
     /** What lies directly in a folder; nothing if there is none. */
     List<Entry> children(Location folder) throws IOException;
 
-    /** At least this range, which is within the file. The caller sees to its end and to the version. */
+    /** At least this range, which is within the file. The caller sees to its end. */
     InputStream open(Entry file, long offset, long length) throws IOException;
+
+    /** Whether {@link #open} fails by itself at bytes of another version; else the caller asks before and after. */
+    default boolean readsOneVersion() {
+        return false;
+    }
 
     /**
      * Makes a file appear whole, and its folders with it.

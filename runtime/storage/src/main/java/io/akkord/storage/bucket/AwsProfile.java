@@ -1,0 +1,58 @@
+package io.akkord.storage.bucket;
+
+import io.akkord.storage.store.Variables;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A section of the two files of AWS's tools. OpenDAL reads them too, but mixes their token with the keys of variables,
+ * and takes a profile that is missing for none.
+ */
+record AwsProfile(String name, Map<String, String> values) {
+    static AwsProfile chosen(Variables variables) throws IOException {
+        String name = variables.first("AWS_PROFILE").orElse("default");
+        Path config = file(variables, "AWS_CONFIG_FILE", "config");
+        Path credentials = file(variables, "AWS_SHARED_CREDENTIALS_FILE", "credentials");
+        Map<String, String> values = section(config, name);
+        values.putAll(section(credentials, name));
+        if (values.isEmpty() && !name.equals("default")) {
+            throw new IOException(
+                    "AWS_PROFILE is '" + name + "', which is neither in " + config + " nor in " + credentials);
+        }
+        return new AwsProfile(name, values);
+    }
+
+    Optional<String> get(String key) {
+        return Optional.ofNullable(values.get(key)).filter(value -> !value.isEmpty());
+    }
+
+    private static Path file(Variables variables, String variable, String name) {
+        String home = variables.first("HOME").orElse(System.getProperty("user.home"));
+        return variables.first(variable).map(Path::of).orElse(Path.of(home, ".aws", name));
+    }
+
+    private static Map<String, String> section(Path file, String name) throws IOException {
+        Map<String, String> values = new HashMap<>();
+        boolean within = false;
+        for (String line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
+            String[] pair = line.strip().split("\\s*=\\s*", 2);
+            if (pair[0].startsWith("[")) {
+                within =
+                        pair[0].replaceAll("^\\[\\s*(profile\\s+)?|\\s*].*", "").equals(name);
+            } else if (within && pair.length == 2) {
+                values.put(pair[0], pair[1]);
+            }
+        }
+        return values;
+    }
+
+    @Override
+    public String toString() {
+        return "the profile '" + name + "'";
+    }
+}

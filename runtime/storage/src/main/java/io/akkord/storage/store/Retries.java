@@ -1,0 +1,58 @@
+package io.akkord.storage.store;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.FileSystemException;
+import java.time.Duration;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** Repeats what is {@link Unavailable}, with growing pauses, for a time that begins at the first failure. */
+public record Retries(Duration patience) {
+    private static final String PATIENCE = "AKKORD_STORAGE_RETRY_SECONDS";
+    private static final long FIRST_PAUSE_MILLIS = 50;
+    private static final long LONGEST_PAUSE_MILLIS = 3_000;
+
+    /** What does no harm if it is done twice. */
+    public interface Call<T> {
+        T call() throws IOException;
+    }
+
+    public static Retries of(Variables variables) {
+        return new Retries(Duration.ofSeconds(variables.number(PATIENCE, 60)));
+    }
+
+    public <T> T run(Location about, Call<T> call) throws IOException {
+        long firstFailure = 0;
+        for (int tries = 1; ; tries++) {
+            try {
+                return call.call();
+            } catch (Unavailable e) {
+                firstFailure = tries == 1 ? System.nanoTime() : firstFailure;
+                if (System.nanoTime() - firstFailure >= patience.toNanos()) {
+                    throw new FileSystemException(
+                            about.toString(),
+                            null,
+                            e.getMessage() + "; gave up after " + tries + " tries in " + patience.toSeconds()
+                                    + " s, which " + PATIENCE + " sets");
+                }
+                pause(about, tries);
+            }
+        }
+    }
+
+    /** Keeps the flag of the thread. */
+    public static InterruptedIOException interrupted(Location about) {
+        Thread.currentThread().interrupt();
+        return new InterruptedIOException("Interrupted while waiting for " + about);
+    }
+
+    private static void pause(Location about, int tries) throws InterruptedIOException {
+        long most = Math.min(LONGEST_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(tries, 10));
+        try {
+            // By chance, so that the tasks of a cluster do not come back all at once.
+            Thread.sleep(ThreadLocalRandom.current().nextLong(most / 2, most));
+        } catch (InterruptedException e) {
+            throw interrupted(about);
+        }
+    }
+}
