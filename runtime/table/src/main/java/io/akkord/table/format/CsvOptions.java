@@ -77,6 +77,11 @@ public record CsvOptions(List<Option> given) implements TextOptions<CsvOptions> 
         return with(new Option("nullstr", List.of(texts)));
     }
 
+    /** Whether {@code ""} is null rather than an empty text. Default: in files that put even numbers in quotes. */
+    public CsvOptions allowQuotedNulls(boolean areNull) {
+        return with("allow_quoted_nulls", areNull);
+    }
+
     /** Whether rows with too few cells are filled with nulls. Default: they are refused. */
     public CsvOptions nullPadding(boolean areFilled) {
         return with("null_padding", areFilled);

@@ -8,6 +8,7 @@ import io.akkord.table.engine.Partition;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
 import io.akkord.table.schema.Column;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -50,13 +51,16 @@ public final class Sources {
                 assertThat(workspace.describe(select))
                         .map(Column::type)
                         .isEqualTo(columns.stream().map(Column::type).toList());
-                rows.addAll(workspace.query(
-                        "SELECT concat_ws('|', "
-                                + Sql.list(columns.size(), i -> "coalesce(#" + (i + 1) + "::VARCHAR, 'null')")
-                                + ") FROM (" + select + ")",
-                        row -> row.getString(1)));
+                rows.addAll(rows(workspace, select, columns));
             }
         }
         return rows;
+    }
+
+    static List<String> rows(Workspace workspace, String select, List<Column> columns) throws SQLException {
+        String cells = Sql.list(
+                columns.size(),
+                i -> "coalesce(#" + (i + 1) + "::" + columns.get(i).type() + "::VARCHAR, 'null')");
+        return workspace.query("SELECT concat_ws('|', " + cells + ") FROM (" + select + ")", row -> row.getString(1));
     }
 }

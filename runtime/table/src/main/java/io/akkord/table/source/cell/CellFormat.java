@@ -2,7 +2,7 @@ package io.akkord.table.source.cell;
 
 import io.akkord.table.source.file.ColumnNames;
 import io.akkord.table.source.staging.ColumnBuffer;
-import java.util.Locale;
+import java.util.List;
 
 /**
  * How the values of a column are written.
@@ -12,6 +12,9 @@ import java.util.Locale;
  */
 public record CellFormat(CellType type, Convention convention, String pattern, boolean isGiven) {
     public static final CellFormat TEXT = new CellFormat(CellType.VARCHAR, Convention.NEUTRAL, "", false);
+
+    /** In pairs; only the first is guessed. */
+    private static final List<String> BOOLEANS = List.of("false", "true", "0", "1", "f", "t", "n", "y", "no", "yes");
 
     public CellReader reader() {
         return switch (type.kind()) {
@@ -50,17 +53,12 @@ public record CellFormat(CellType type, Convention convention, String pattern, b
     }
 
     private boolean readBoolean(byte[] text, int from, int to, ColumnBuffer out) {
-        int value =
-                switch (Cells.text(text, from, to).toLowerCase(Locale.ROOT)) {
-                    case "true" -> 1;
-                    case "false" -> 0;
-                    case "1", "t", "y", "yes" -> isGiven ? 1 : -1;
-                    case "0", "f", "n", "no" -> isGiven ? 0 : -1;
-                    default -> -1;
-                };
-        if (value >= 0) {
-            out.addLong(value);
+        for (int i = 0; i < (isGiven ? BOOLEANS.size() : 2); i++) {
+            if (Cells.isWord(text, from, to, BOOLEANS.get(i))) {
+                out.addLong(i % 2);
+                return true;
+            }
         }
-        return value >= 0;
+        return false;
     }
 }

@@ -11,6 +11,7 @@ public final class Cells {
     private static final Set<String> NULL_WORDS = Set.of("NA", "N/A", "n/a", "#N/A", "NULL", "null", "\\N");
     private static final int LONGEST_NULL_WORD = 4;
     private static final Pattern VALUE = Pattern.compile("[-+.(\u2212\\p{Sc}]{0,2}\\d[-+.,:/')%\\d\\h\\p{Sc}TZeE]*+");
+    private static final Pattern WITH_WORD = Pattern.compile("\\d\\P{L}*+\\p{L}*+\\P{L}*+");
 
     private Cells() {}
 
@@ -33,6 +34,20 @@ public final class Cells {
     /** Whether people would take it for a number or a date rather than a word. */
     public static boolean looksLikeValue(String cell) {
         return VALUE.matcher(cell).matches();
+    }
+
+    /** Whether it is a value, or one with a word in it such as {@code 12 kg} or {@code 3 Okt 2024}. */
+    static boolean resemblesValue(String cell) {
+        return looksLikeValue(cell) || WITH_WORD.matcher(cell).matches();
+    }
+
+    /** @param word of ASCII, in lower case; the cell may be in any */
+    static boolean isWord(byte[] text, int from, int to, String word) {
+        boolean isSame = to - from == word.length();
+        for (int i = from; isSame && i < to; i++) {
+            isSame = Character.toLowerCase(text[i] & 0xff) == word.charAt(i - from);
+        }
+        return isSame;
     }
 
     static boolean isDigit(int character) {

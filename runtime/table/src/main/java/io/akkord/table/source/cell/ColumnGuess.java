@@ -32,7 +32,7 @@ public final class ColumnGuess {
     private CellFormat lastLeft;
     private boolean isNumeric;
     private long values;
-    private int startingWithDigit;
+    private int likeValues;
     private Witness lastDecisive = new Witness("", "");
     private Witness notNeutral = lastDecisive;
 
@@ -45,10 +45,8 @@ public final class ColumnGuess {
     /** @param place names the file and the row */
     public void add(byte[] text, int from, int to, Supplier<String> place) {
         counter.add(text, from, to);
-        if (values++ < LOOKED_AT
-                && from < to
-                && (Cells.isDigit(text[from]) || Cells.looksLikeValue(Cells.text(text, from, to)))) {
-            startingWithDigit++;
+        if (values++ < LOOKED_AT && Cells.resemblesValue(Cells.text(text, from, to))) {
+            likeValues++;
         }
         if (left.isEmpty() || (isNumeric && hasKnownShape(text, from, to))) {
             return;
@@ -70,10 +68,15 @@ public final class ColumnGuess {
 
     /** Those that fit, the preferred one first. A given type stays even if it does not fit: reading says where. */
     List<CellFormat> formats() {
-        if (left.isEmpty() || (values == 0 && !isGiven)) {
+        if (left.isEmpty() || isUnknown()) {
             return List.of(isGiven ? lastLeft : CellFormat.TEXT);
         }
         return left.stream().map(Candidate::format).toList();
+    }
+
+    /** Whether it is text only because no value was seen. */
+    boolean isUnknown() {
+        return values == 0 && !isGiven;
     }
 
     /** The first value that needs a convention. */
@@ -83,7 +86,7 @@ public final class ColumnGuess {
 
     /** What made text of a column that looks like numbers or dates. */
     Optional<Witness> spoiler() {
-        return left.isEmpty() && !isGiven && 2L * startingWithDigit >= Math.min(values, LOOKED_AT)
+        return left.isEmpty() && !isGiven && 2L * likeValues >= Math.min(values, LOOKED_AT)
                 ? Optional.of(lastDecisive)
                 : Optional.empty();
     }

@@ -1,9 +1,7 @@
 package io.akkord.table.source.cell;
 
 import io.akkord.table.source.staging.ColumnBuffer;
-import java.time.LocalDate;
 import java.time.Month;
-import java.time.Year;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -30,7 +28,13 @@ final class DateTimeReader implements CellReader {
 
     @Override
     public boolean read(byte[] text, int from, int to, ColumnBuffer out) {
-        Cursor in = new Cursor(text, from, to);
+        boolean isLocal =
+                kind == CellType.Kind.TIMESTAMP || (kind == CellType.Kind.DATE && to - from == IsoTimes.DATE_BYTES);
+        long micros = isLocal ? IsoTimes.micros(text, from, to) : IsoTimes.OTHER;
+        return micros == IsoTimes.OTHER ? readAny(new Cursor(text, from, to), out) : add(kind, micros, out);
+    }
+
+    private boolean readAny(Cursor in, ColumnBuffer out) {
         long micros = kind == CellType.Kind.TIME ? time(in) : date(in) * DAY;
         if ((kind == CellType.Kind.TIMESTAMP && !in.isAtEnd()) || kind == CellType.Kind.INSTANT) {
             in.require(in.digitsAhead() == 0);
@@ -87,13 +91,8 @@ final class DateTimeReader implements CellReader {
     }
 
     private static long epochDay(Cursor in, int year, int month, int day) {
-        return in.require(year >= 1
-                        && month >= 1
-                        && month <= 12
-                        && day >= 1
-                        && day <= Month.of(month).length(Year.isLeap(year)))
-                ? LocalDate.of(year, month, day).toEpochDay()
-                : 0;
+        long days = IsoTimes.epochDay(year, month, day);
+        return in.require(days != IsoTimes.OTHER) ? days : 0;
     }
 
     private long time(Cursor in) {

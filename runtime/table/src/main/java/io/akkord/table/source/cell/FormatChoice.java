@@ -8,6 +8,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Chooses the format of each column. Where two conventions fit one, the other columns decide, or else the user must. */
 public final class FormatChoice {
@@ -15,6 +16,7 @@ public final class FormatChoice {
     private final Typing typing;
     private final boolean isPointUsual;
     private final List<String> guesses = new ArrayList<>();
+    private final List<String> unknown = new ArrayList<>();
 
     /** @param isPointUsual whether {@code 1.234} has a decimal point in such files, if nothing speaks against it */
     public FormatChoice(Typing typing, Collection<ColumnGuess> columns, boolean isPointUsual) {
@@ -31,9 +33,10 @@ public final class FormatChoice {
     public CellFormat choose(String name, ColumnGuess column) {
         CellFormat first = column.formats().get(0);
         String shown = "column " + ColumnNames.quoted(name);
-        column.spoiler()
-                .ifPresent(value -> guesses.add(
-                        shown + " is text because of " + value + "; else set types, nullstr or date_format"));
+        column.spoiler().ifPresent(value -> guesses.add(shown + " is text because of " + value + "; else set types"));
+        if (column.isUnknown()) {
+            unknown.add(name);
+        }
         if (first.convention() == Convention.NEUTRAL) {
             boolean mayHaveFractions = first.type().kind() == CellType.Kind.FLOATING
                     || first.type().scale() > 0;
@@ -62,7 +65,10 @@ public final class FormatChoice {
 
     /** Of the choices so far, a line for each that may surprise. */
     public List<String> guesses() {
-        return List.copyOf(guesses);
+        String withoutValues = "no sampled row has a value in " + ColumnNames.shown(unknown)
+                + ", which is read as text; else set types or sample_size";
+        return Stream.concat(guesses.stream(), unknown.isEmpty() ? Stream.empty() : Stream.of(withoutValues))
+                .toList();
     }
 
     private Optional<Convention> settled(CellType type, boolean hasPoint) {

@@ -1,8 +1,8 @@
 package io.akkord.table.source.cell;
 
+import com.fasterxml.jackson.core.io.NumberInput;
 import io.akkord.table.source.staging.ColumnBuffer;
 import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.Locale;
 import java.util.stream.DoubleStream;
 
@@ -10,13 +10,15 @@ import java.util.stream.DoubleStream;
 final class NumberReader implements CellReader {
     private static final int LONG_DIGITS = 18;
     private static final int DOUBLE_DIGITS = 15;
-    private static final double[] POWERS_OF_TEN =
-            DoubleStream.iterate(1, power -> 10 * power).limit(LONG_DIGITS + 1).toArray();
+    private static final double[] POWERS_OF_TEN = DoubleStream.iterate(1, power -> 10 * power)
+            .limit(DOUBLE_DIGITS + 1)
+            .toArray();
 
     private final CellType type;
     private final boolean isGiven;
     private final char decimal;
     private final Numeral numeral;
+    private final char[] characters = new char[Numeral.MEASURED_DIGITS + 2];
 
     NumberReader(CellFormat format) {
         type = format.type();
@@ -47,11 +49,11 @@ final class NumberReader implements CellReader {
         }
         int scale = Math.max(0, to - mark - 1);
         int count = mark - first + scale;
-        if (mark == first || count > LONG_DIGITS || (text[first] == '0' && mark - first > 1)) {
+        if (mark == first || (text[first] == '0' && mark - first > 1)) {
             return false;
         }
         if (type.kind() == CellType.Kind.INTEGER) {
-            return mark == to && addInteger(isNegative ? -digits : digits, out);
+            return mark == to && count <= LONG_DIGITS && addInteger(isNegative ? -digits : digits, out);
         }
         if (type.kind() == CellType.Kind.DECIMAL) {
             return decimal != ','
@@ -60,11 +62,19 @@ final class NumberReader implements CellReader {
                     && Cells.readText(text, from, to, out);
         }
         if (count > DOUBLE_DIGITS) {
-            return false;
+            return !Numeral.isLong(mark - first, scale) && addRounded(text, from, to, out);
         }
         // Both are exact, so the one rounding is the right one.
         double value = (double) digits / POWERS_OF_TEN[scale];
         out.addDouble(isNegative ? -value : value);
+        return true;
+    }
+
+    private boolean addRounded(byte[] text, int from, int to, ColumnBuffer out) {
+        for (int i = from; i < to; i++) {
+            characters[i - from] = text[i] == ',' ? '.' : (char) text[i];
+        }
+        out.addDouble(NumberInput.parseDouble(characters, 0, to - from, true));
         return true;
     }
 
@@ -112,8 +122,8 @@ final class NumberReader implements CellReader {
 
     /** Whether the digits that were written can be had again from the double. */
     private static boolean keeps(double value, BigDecimal written) {
-        return new BigDecimal(value).round(new MathContext(written.precision())).compareTo(written) == 0
-                || BigDecimal.valueOf(value).compareTo(written) == 0;
+        BigDecimal error = new BigDecimal(value).subtract(written).abs();
+        return error.add(error).compareTo(written.stripTrailingZeros().ulp()) <= 0;
     }
 
     private static boolean addNotFinite(String word, ColumnBuffer out) {

@@ -5,12 +5,16 @@ import java.math.BigDecimal;
 
 /** Takes a number as people write it, such as {@code -1.234,5}, and holds it as Java does. */
 final class Numeral {
+    /** As many as programs print of a double, with the zeros before them. */
+    static final int MEASURED_DIGITS = 21;
+
     private static final int MAX_BYTES = 400;
+    private static final int PHONE_DIGITS = 8;
     private static final char NONE = '\uffff';
 
     private final char decimal;
     private final String thousands;
-    private final boolean allowsLeadingZeros;
+    private final boolean isGiven;
 
     private char[] plain = {};
     private int length;
@@ -23,7 +27,7 @@ final class Numeral {
     Numeral(CellFormat format) {
         decimal = mark(format.convention());
         thousands = " '\u00a0\u202f\u2009\u2019" + mark(format.convention().opposite());
-        allowsLeadingZeros = format.isGiven();
+        isGiven = format.isGiven();
     }
 
     static char mark(Convention convention) {
@@ -49,7 +53,10 @@ final class Numeral {
         }
         fractionDigits = take(decimal, '.') ? digits() : 0;
         hasExponent = take('e', 'e') || take('E', 'e');
-        return wholeDigits + fractionDigits > 0 && (!hasExponent || exponent()) && at == text.length();
+        return wholeDigits + fractionDigits > 0
+                && (!hasExponent || exponent())
+                && at == text.length()
+                && !isPhoneNumber();
     }
 
     boolean isWrittenWhole() {
@@ -58,7 +65,11 @@ final class Numeral {
 
     /** Whether it may be an amount or a key of more digits than a double has, rather than a measurement. */
     boolean isLong() {
-        return !hasExponent && wholeDigits + fractionDigits > (wholeDigits > 12 ? 15 : 21);
+        return !hasExponent && isLong(wholeDigits, fractionDigits);
+    }
+
+    static boolean isLong(int wholeDigits, int fractionDigits) {
+        return wholeDigits + fractionDigits > (wholeDigits > 12 ? 15 : MEASURED_DIGITS);
     }
 
     double toDouble() {
@@ -67,6 +78,10 @@ final class Numeral {
 
     BigDecimal toDecimal() {
         return new BigDecimal(plain, 0, length);
+    }
+
+    private boolean isPhoneNumber() {
+        return !isGiven && plain[0] == '+' && wholeDigits >= PHONE_DIGITS && isWrittenWhole();
     }
 
     private boolean wholePart() {
@@ -81,7 +96,7 @@ final class Numeral {
                 }
             }
         }
-        return !startsWithZero || wholeDigits == 1 || allowsLeadingZeros;
+        return !startsWithZero || wholeDigits == 1 || isGiven;
     }
 
     private boolean exponent() {

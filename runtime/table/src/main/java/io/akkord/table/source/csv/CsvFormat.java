@@ -3,11 +3,12 @@ package io.akkord.table.source.csv;
 import io.akkord.storage.StoredFile;
 import io.akkord.table.source.cell.CellFormat;
 import io.akkord.table.source.cell.CellReader;
+import io.akkord.table.source.cell.CellType;
+import io.akkord.table.source.cell.Cells;
 import io.akkord.table.source.file.ColumnNames;
 import io.akkord.table.source.staging.ColumnBuffer;
 import io.akkord.table.source.staging.Encoding;
 import io.akkord.table.source.text.BadRow;
-import io.akkord.table.source.text.ByteScan;
 import io.akkord.table.source.text.RowFormat;
 import io.akkord.table.source.text.RowOutput;
 import io.akkord.table.source.text.TextFile;
@@ -30,8 +31,17 @@ public record CsvFormat(CsvSettings settings, List<CellFormat> formats, Optional
             if (!rows.isNull(cell)
                     && !reader.read(row.bytes(), row.start(cell), row.end(cell), buffer)
                     && !rows.isMissing(cell)) {
-                throw new BadRow(row.row(), ColumnNames.quoted(name), format.refusal(name, row.text(cell)));
+                throw refusal(row);
             }
+        }
+
+        private BadRow refusal(CsvScanner row) {
+            String value = row.text(cell);
+            boolean mayMeanNull = format.type().kind() != CellType.Kind.TEXT && !Cells.looksLikeValue(value);
+            return new BadRow(
+                    row.row(),
+                    ColumnNames.quoted(name),
+                    format.refusal(name, value) + (mayMeanNull ? "; if it means null, set nullstr" : ""));
         }
     }
 
@@ -46,21 +56,10 @@ public record CsvFormat(CsvSettings settings, List<CellFormat> formats, Optional
                 && settings.skipFooter().orElse(0) == 0;
     }
 
-    /**
-     * A line end is either between two rows or inside quotes. In the second case a quote must follow within the length of a row, and
-     * the end of a cell after that. So this takes the first line end for which that is not so, and guesses nothing.
-     */
     @Override
     public long rowStart(TextFile file, long offset) throws IOException {
-        ByteScan scan = file.scan(Math.min(
-                file.stored().size(), Math.max(offset, Layout.of(file, settings).firstRowEnd())));
-        while (true) {
-            scan.passLine();
-            long start = scan.position();
-            if (!findsClosingQuote(scan)) {
-                return start;
-            }
-        }
+        long belowHeader = Math.max(offset, Layout.of(file, settings).firstRowEnd());
+        return new RowBorders(file.scan(Math.min(file.stored().size(), belowHeader)), settings.dialect()).next();
     }
 
     @Override
@@ -75,7 +74,7 @@ public record CsvFormat(CsvSettings settings, List<CellFormat> formats, Optional
             if (to == file.stored().size()
                     && settings.skipFooter().isEmpty()
                     && formats.stream().anyMatch(format -> format.type().isNumber())) {
-                totals.requireNone(layout.names().get(0));
+                totals.requireNone(layout.names());
             }
             return rows.scanner().row();
         }
@@ -106,21 +105,5 @@ public record CsvFormat(CsvSettings settings, List<CellFormat> formats, Optional
             }
         }
         return targets.toArray(Target[]::new);
-    }
-
-    private boolean findsClosingQuote(ByteScan scan) throws IOException {
-        Dialect dialect = settings.dialect();
-        long limit = scan.position() + dialect.maxRowBytes();
-        for (int next = scan.next(); next >= 0 && scan.position() <= limit; next = scan.next()) {
-            if (next == dialect.quote() && scan.peek() == dialect.quote()) {
-                scan.next();
-            } else if (next == dialect.quote()) {
-                while (scan.peek() == dialect.padding()) {
-                    scan.next();
-                }
-                return scan.peek() < 0 || dialect.endsCell(scan.peek());
-            }
-        }
-        return false;
     }
 }

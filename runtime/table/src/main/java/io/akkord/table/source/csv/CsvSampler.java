@@ -50,6 +50,7 @@ final class CsvSampler implements Sampler {
             return new Extent(0, 0);
         }
         match(file, layout);
+        noteGuesses(file, layout);
         List<ColumnGuess> own = layout.names().stream().map(this::column).toList();
         try (DataRows rows =
                 new DataRows(file, settings, layout, 0, file.stored().size())) {
@@ -139,6 +140,16 @@ final class CsvSampler implements Sampler {
                                     FileSet.shown(file.stored())));
         } else if (!source.files().unionByName()) {
             ColumnNames.requireSame(first, names, file.stored(), layout.names());
+        }
+    }
+
+    private void noteGuesses(TextFile file, Layout layout) {
+        if (!layout.madeUp().isEmpty()) {
+            guesses.putIfAbsent("names", ColumnNames.shown(layout.madeUp()) + " stand for missing or repeated names");
+        }
+        if (layout.quotesNulls() && settings.quotedNulls().isEmpty()) {
+            guesses.putIfAbsent(
+                    "allow_quoted_nulls = false", "all cells have quotes, so an empty pair of them is null");
         }
         if (!layout.titles().isEmpty()) {
             guesses.putIfAbsent(

@@ -26,6 +26,7 @@ final class CsvScanner implements Closeable {
     private final Dialect dialect;
     private final int padding;
     private final long separators;
+    private final long quotes;
 
     private byte[] buffer = new byte[FIRST_BYTES + Long.BYTES];
     private long dropped;
@@ -44,6 +45,7 @@ final class CsvScanner implements Closeable {
         this.dialect = dialect;
         this.padding = dialect.padding();
         this.separators = ONES * dialect.separator();
+        this.quotes = ONES * dialect.quote();
     }
 
     /** Goes to the next row; a comment is one without cells. */
@@ -127,9 +129,9 @@ final class CsvScanner implements Closeable {
     }
 
     private int scanPlain(int start) {
-        int at = nextSpecial(start);
+        int at = nextSpecial(start, separators);
         while (!dialect.endsCell(buffer[at])) {
-            at = nextSpecial(at + 1);
+            at = nextSpecial(at + 1, separators);
         }
         int end = at;
         for (; end > start && buffer[end - 1] == padding; end--) {
@@ -139,11 +141,11 @@ final class CsvScanner implements Closeable {
         return at;
     }
 
-    /** The next separator or byte up to CR: subtracting from all bytes at once sets the top bit of the first that is smaller. */
-    private int nextSpecial(int from) {
+    /** The next wanted byte or one up to CR: subtracting from all bytes at once sets the top bit of the first that is smaller. */
+    private int nextSpecial(int from, long wanted) {
         for (int at = from; ; at += Long.BYTES) {
             long word = (long) LONGS.get(buffer, at);
-            long found = (((word ^ separators) - ONES) | (word - ONES * ('\r' + 1))) & ~word & (ONES << 7);
+            long found = (((word ^ wanted) - ONES) | (word - ONES * ('\r' + 1))) & ~word & (ONES << 7);
             if (found != 0) {
                 return at + (Long.numberOfTrailingZeros(found) >>> 3);
             }
@@ -152,6 +154,7 @@ final class CsvScanner implements Closeable {
 
     private int scanQuoted(int start) {
         for (int at = start; at < limit; at++) {
+            at = dialect.escape() == Dialect.NONE ? nextSpecial(at, quotes) : at;
             if (isEscape(at)) {
                 hasEscapes = true;
                 at++;

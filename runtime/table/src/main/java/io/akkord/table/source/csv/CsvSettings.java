@@ -12,6 +12,7 @@ public record CsvSettings(
         Optional<Integer> skipFooter,
         List<String> names,
         List<String> nulls,
+        Optional<Boolean> quotedNulls,
         boolean nullPadding,
         boolean keepsEmptyRows) {
     static CsvSettings of(GivenOptions options, int maxRowBytes) {
@@ -22,6 +23,7 @@ public record CsvSettings(
                 options.count("skip_footer"),
                 options.list("names"),
                 options.list("nullstr"),
+                options.flag("allow_quoted_nulls"),
                 options.flag("null_padding").orElse(false),
                 options.flag("keep_empty_rows").orElse(false));
     }
@@ -35,6 +37,7 @@ public record CsvSettings(
                 skipFooter,
                 names,
                 nulls,
+                quotedNulls,
                 nullPadding,
                 keepsEmptyRows);
     }

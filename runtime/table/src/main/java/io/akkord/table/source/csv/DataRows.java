@@ -84,7 +84,7 @@ final class DataRows implements Closeable {
     }
 
     private boolean isEmpty(int cell, CsvScanner row) {
-        return row.start(cell) == row.end(cell) && (layout.quotesAll() || !row.isQuoted(cell));
+        return row.start(cell) == row.end(cell) && (layout.quotesNulls() || !row.isQuoted(cell));
     }
 
     private boolean isEmptyFrom(int first, CsvScanner row) {

@@ -1,9 +1,11 @@
 package io.akkord.table.source.csv;
 
+import io.akkord.table.source.cell.Cells;
 import io.akkord.table.source.file.ColumnNames;
 import io.akkord.table.source.text.TextFile;
 import java.io.IOException;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -13,8 +15,9 @@ import java.util.stream.IntStream;
  * @param rowsAboveData with the header
  * @param firstRowEnd an offset at or after the end of its first row
  * @param names none if the file is empty
+ * @param madeUp those of the names that stand for missing or repeated ones in the header
  * @param maxCells how many a row may have; those after the named ones are empty
- * @param quotesAll whether every cell has quotes, so that an empty pair of them is no empty text, but null
+ * @param quotesNulls whether an empty pair of quotes is no empty text, but null
  */
 record Layout(
         Dialect dialect,
@@ -23,8 +26,9 @@ record Layout(
         long rowsAboveData,
         long firstRowEnd,
         List<String> names,
+        List<String> madeUp,
         int maxCells,
-        boolean quotesAll) {
+        boolean quotesNulls) {
     private static final int BYTE_ORDER_MARK = 3;
 
     static Layout of(TextFile file, CsvSettings settings) throws IOException {
@@ -40,6 +44,7 @@ record Layout(
                     Long.MAX_VALUE,
                     file.stored().size(),
                     List.of(),
+                    List.of(),
                     0,
                     false);
         }
@@ -51,6 +56,8 @@ record Layout(
                         0, Math.max(settings.names().size(), hasHeader ? usedWidth(table) : first.width()))
                 .mapToObj(i -> i < settings.names().size() ? settings.names().get(i) : name(first, i, hasHeader))
                 .toList();
+        List<String> unique = ColumnNames.unique(names);
+        Set<String> written = Set.copyOf(names);
         long aboveTable = titles > 0 ? first.number() - 1 : head.skipped();
         return new Layout(
                 head.dialect(),
@@ -58,9 +65,18 @@ record Layout(
                 hasHeader,
                 hasHeader ? first.number() : aboveTable,
                 first.end() + BYTE_ORDER_MARK,
-                ColumnNames.unique(names),
+                unique,
+                unique.stream()
+                        .filter(name -> hasHeader && !written.contains(name))
+                        .toList(),
                 Math.max(names.size(), Math.max(first.width(), head.usualWidth())),
-                table.stream().allMatch(Head.Row::isAllQuoted));
+                settings.quotedNulls().orElseGet(() -> quotesEvenNumbers(table)));
+    }
+
+    /** Who quotes only texts can write null without quotes. */
+    private static boolean quotesEvenNumbers(List<Head.Row> table) {
+        return table.stream().allMatch(Head.Row::isAllQuoted)
+                && table.stream().flatMap(row -> row.cells().stream()).anyMatch(Cells::looksLikeValue);
     }
 
     private static String name(Head.Row first, int column, boolean hasHeader) {

@@ -1,6 +1,7 @@
 package io.akkord.table.source.json;
 
 import com.fasterxml.jackson.core.JsonParser;
+import io.akkord.table.source.staging.ColumnBuffer;
 import io.akkord.table.source.staging.Encoding;
 import io.akkord.table.source.text.ByteScan;
 import io.akkord.table.source.text.RowFormat;
@@ -10,12 +11,12 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Reads the files of a table. A field that a row lacks is null; one that the table lacks is an error. */
 public record JsonFormat(List<Shape> shapes, int maxRowBytes) implements RowFormat {
-    private interface Field {
-        void read(JsonParser value) throws IOException;
-    }
+    /** @param buffer none if the column is not needed */
+    private record Field(ValueReader reader, @Nullable ColumnBuffer buffer) {}
 
     @Override
     public List<Encoding> encodings() {
@@ -44,11 +45,7 @@ public record JsonFormat(List<Shape> shapes, int maxRowBytes) implements RowForm
         Map<String, Field> fields = new HashMap<>();
         for (int i = 0; i < shapes.size(); i++) {
             ValueReader reader = new ValueReader(shapes.get(i), shapes.get(i).name(), rows);
-            fields.put(
-                    shapes.get(i).name(),
-                    out.column(i)
-                            .<Field>map(buffer -> value -> reader.read(value, buffer))
-                            .orElse(JsonParser::skipChildren));
+            fields.put(shapes.get(i).name(), new Field(reader, out.column(i).orElse(null)));
         }
         rows.read(file.open(from, to), new JsonRows.Visitor() {
             @Override
@@ -57,7 +54,11 @@ public record JsonFormat(List<Shape> shapes, int maxRowBytes) implements RowForm
                 if (field == null) {
                     throw ValueReader.unforeseen(rows, name, "no sampled row has this field");
                 }
-                field.read(value);
+                if (field.buffer == null) {
+                    value.skipChildren();
+                } else {
+                    field.reader.read(value, field.buffer);
+                }
             }
 
             @Override

@@ -5,7 +5,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import io.akkord.table.source.file.ColumnNames;
 import io.akkord.table.source.text.BadRow;
@@ -22,7 +22,6 @@ final class JsonRows {
     static final JsonFactory FACTORY = JsonFactory.builder()
             .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS, JsonReadFeature.ALLOW_TRAILING_COMMA)
             .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .streamReadConstraints(StreamReadConstraints.builder()
                     .maxNestingDepth(ColumnNames.MAX_DEPTH)
                     .maxStringLength(Integer.MAX_VALUE)
@@ -30,8 +29,8 @@ final class JsonRows {
             .build();
 
     /** What the parser says about itself. */
-    private static final Pattern ASIDE =
-            Pattern.compile(", from `[^`]*`| \\((start marker|for \\w+ starting|not recognized).*|: enable `.*");
+    private static final Pattern ASIDE = Pattern.compile(
+            ", from `[^`]*`| \\((start marker|for \\w+ starting|not recognized).*|: enable `.*|: expected a valid value.*");
 
     /** Is shown the fields of each row. */
     interface Visitor {
@@ -77,13 +76,21 @@ final class JsonRows {
                 throw new BadRow(
                         count + 1, "more follows after the array of rows; write one array, or one object a line");
             }
+        } catch (StreamConstraintsException e) {
+            throw new BadRow(count + 1, beyondLimit(e));
         } catch (JsonProcessingException e) {
-            throw new BadRow(
-                    count + 1,
-                    "it cannot be read as JSON: "
-                            + ASIDE.matcher(e.getOriginalMessage().replaceAll("\\p{Cc}", "?"))
-                                    .replaceAll(""));
+            throw new BadRow(count + 1, "it cannot be read as JSON: " + plain(e));
         }
+    }
+
+    private static String beyondLimit(StreamConstraintsException e) {
+        return e.getOriginalMessage().contains("nesting depth")
+                ? "it is nested more than " + ColumnNames.MAX_DEPTH + " deep, which is the limit; write it flatter"
+                : "it is beyond a limit: " + plain(e);
+    }
+
+    private static String plain(JsonProcessingException e) {
+        return ASIDE.matcher(e.getOriginalMessage().replaceAll("\\p{Cc}", "?")).replaceAll("");
     }
 
     private void readRow(JsonParser parser, Visitor visitor) throws IOException {

@@ -24,6 +24,9 @@ final class ValueReader {
     private final List<ValueReader> parts;
     private final Map<String, ValueReader> fields = new HashMap<>();
     private final ColumnBuffer scratch = new ColumnBuffer();
+    private byte[] text = new byte[64];
+    private long objects;
+    private long lastOwner = -1;
 
     ValueReader(Shape shape, String column, JsonRows rows) {
         this.shape = shape;
@@ -37,6 +40,7 @@ final class ValueReader {
     }
 
     void read(JsonParser parser, ColumnBuffer out) throws IOException {
+        requireFirstIn(rows.count());
         if (parser.hasToken(JsonToken.VALUE_NULL)) {
             return;
         }
@@ -52,28 +56,60 @@ final class ValueReader {
     }
 
     private void readScalar(JsonParser parser, ColumnBuffer out) throws IOException {
-        byte[] text = parser.getText().getBytes(StandardCharsets.UTF_8);
+        int length = encode(parser);
         boolean isOtherKind = parser.hasToken(JsonToken.VALUE_STRING)
                 && shape.format().type().isNumber()
                 && !shape.format().isGiven();
-        if (isOtherKind || !scalars.read(text, 0, text.length, out)) {
-            throw new BadRow(
-                    rows.count() + 1,
-                    ColumnNames.quoted(column),
-                    (isOtherKind ? "the string " : "") + shape.format().refusal(column, parser.getText()));
+        if (isOtherKind || !scalars.read(text, 0, length, out)) {
+            throw badRow((isOtherKind ? "the string " : "") + shape.format().refusal(column, parser.getText()));
         }
+    }
+
+    /** Puts the text of a scalar into {@link #text} as UTF-8, and says how long it is. */
+    private int encode(JsonParser parser) throws IOException {
+        char[] characters = parser.getTextCharacters();
+        int offset = parser.getTextOffset();
+        int length = parser.getTextLength();
+        text = length <= text.length ? text : new byte[2 * length];
+        int bits = 0;
+        for (int i = 0; i < length; i++) {
+            bits |= characters[offset + i];
+            text[i] = (byte) characters[offset + i];
+        }
+        if (bits < 0x80) {
+            return length;
+        }
+        String value = parser.getText();
+        if (bits >= Character.MIN_SURROGATE
+                && value.codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE)) {
+            throw badRow(ColumnNames.quoted(value) + " has half of a surrogate pair, which is no character; remove it");
+        }
+        text = value.getBytes(StandardCharsets.UTF_8);
+        return text.length;
+    }
+
+    /** @param owner the number of the row or object whose field this reads */
+    private void requireFirstIn(long owner) {
+        if (lastOwner == owner) {
+            throw badRow("the field " + ColumnNames.quoted(shape.name()) + " is there twice; remove one");
+        }
+        lastOwner = owner;
+    }
+
+    private BadRow badRow(String problem) {
+        return new BadRow(rows.count() + 1, ColumnNames.quoted(column), problem);
     }
 
     private void copy(JsonParser parser, JsonGenerator out) throws IOException {
         JsonToken token = parser.currentToken();
         boolean takesAnything = parts.isEmpty() && shape.format().type().kind() == CellType.Kind.TEXT;
-        if (token == JsonToken.VALUE_NULL || takesAnything) {
-            copyAnything(parser, out);
-        } else if (token.isScalarValue() && shape.kind() == Shape.Kind.SCALAR) {
+        if (token != JsonToken.VALUE_NULL && token.isScalarValue() && shape.kind() == Shape.Kind.SCALAR) {
             scratch.clear();
             readScalar(parser, scratch);
             // As a string, so that it does not pass through a double.
             out.writeString(parser.getText());
+        } else if (token == JsonToken.VALUE_NULL || takesAnything) {
+            copyAnything(parser, out);
         } else if (token == JsonToken.START_ARRAY && shape.kind() == Shape.Kind.ARRAY) {
             out.writeStartArray();
             while (parser.nextToken() != JsonToken.END_ARRAY) {
@@ -92,11 +128,13 @@ final class ValueReader {
 
     private void copyFields(JsonParser parser, JsonGenerator out) throws IOException {
         out.writeStartObject();
+        objects++;
         for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
             ValueReader field = fields.get(name);
             if (field == null) {
                 throw unforeseen(rows, column, "no sampled row has its field " + ColumnNames.quoted(name));
             }
+            field.requireFirstIn(objects);
             out.writeFieldName(name);
             parser.nextToken();
             field.copy(parser, out);
@@ -105,13 +143,16 @@ final class ValueReader {
     }
 
     /** Numbers keep their digits. */
-    private static void copyAnything(JsonParser parser, JsonGenerator out) throws IOException {
+    private void copyAnything(JsonParser parser, JsonGenerator out) throws IOException {
         int depth = 0;
         do {
             JsonToken token = parser.currentToken();
             depth += (token.isStructStart() ? 1 : 0) - (token.isStructEnd() ? 1 : 0);
             if (token.isNumeric()) {
                 out.writeNumber(parser.getText());
+            } else if (token == JsonToken.VALUE_STRING) {
+                int length = encode(parser);
+                out.writeUTF8String(text, 0, length);
             } else {
                 out.copyCurrentEvent(parser);
             }

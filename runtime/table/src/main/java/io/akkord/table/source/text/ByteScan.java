@@ -42,10 +42,30 @@ public final class ByteScan {
         return next;
     }
 
+    /** Goes to the next such byte, but not beyond an offset, and gives the last byte that it has passed, or -1. */
+    public int passUpTo(int wanted, long limit) throws IOException {
+        int last = -1;
+        while (position() < limit && peek() >= 0 && peek() != wanted) {
+            int end = (int) Math.min(block.length, limit - blockStart);
+            int found = at;
+            while (found < end && block[found] != wanted) {
+                found++;
+            }
+            at = found;
+            last = block[at - 1] & 0xff;
+        }
+        return last;
+    }
+
+    /** @param passed what {@link #next} has just given */
+    public boolean hasEndedLine(int passed) throws IOException {
+        return passed < 0 || passed == '\n' || (passed == '\r' && peek() != '\n');
+    }
+
     /** Goes past the next line end, and gives the last byte before it that is no white space, or -1. */
     public int passLine() throws IOException {
         int last = -1;
-        for (int next = next(); next >= 0 && next != '\n' && (next != '\r' || peek() == '\n'); next = next()) {
+        for (int next = next(); !hasEndedLine(next); next = next()) {
             last = next > ' ' ? next : last;
         }
         return last;
