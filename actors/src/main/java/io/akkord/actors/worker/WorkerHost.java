@@ -10,6 +10,7 @@ import io.akkord.actors.node.TransferChannel;
 import io.akkord.api.GraphId;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.scratch.Provisions;
+import io.akkord.api.scratch.ScratchFolder;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
@@ -93,6 +94,7 @@ public final class WorkerHost implements AutoCloseable {
         this.results = new ResultStore(
                 codec, this::codec, worker.memoryLimit(), settings.storage().spill());
         this.checkpoints = new CheckpointStore(settings.storage().checkpoints());
+        ScratchFolder.sweep(settings.storage().spill());
         this.provisions = new Provisions(
                 settings.storage().spill(),
                 new Provisions.Limits(worker.workingMemory(), worker.slots(), worker.allowedFiles()),

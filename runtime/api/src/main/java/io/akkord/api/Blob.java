@@ -1,10 +1,9 @@
 package io.akkord.api;
 
 import io.akkord.api.scratch.ScratchFile;
+import io.akkord.api.scratch.ScratchOutput;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
-import java.io.FileInputStream;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -28,6 +27,12 @@ public final class Blob {
     /** Up to so many bytes stay in memory. */
     public static final int SMALL_BYTES = 32 * 1024;
 
+    /** Writes the bytes of a blob, once. It may close the stream. */
+    @FunctionalInterface
+    public interface Writing {
+        void to(OutputStream out) throws IOException;
+    }
+
     private final byte[] bytes;
     private final @Nullable ScratchFile file;
 
@@ -45,11 +50,9 @@ public final class Blob {
     public static Blob take(Path file) throws IOException {
         long size = Files.size(file);
         if (size > SMALL_BYTES && !Files.isSymbolicLink(file)) {
-            return inFile(own -> {
-                try (InputStream in = new FileInputStream(Files.move(file, own).toFile())) {
-                    return ScratchFile.copy(in, size, OutputStream.nullOutputStream());
-                }
-            });
+            return new Blob(
+                    new byte[0],
+                    ScratchFile.take(file, TaskEnvironment.current().scratch(), TaskEnvironment.holds()));
         }
         Blob blob;
         try (InputStream in = Files.newInputStream(file)) {
@@ -73,16 +76,19 @@ public final class Blob {
             new DataInputStream(in).readFully(bytes);
             return new Blob(bytes, null);
         }
-        return inFile(own -> {
-            try (OutputStream out = new FileOutputStream(own.toFile())) {
-                return ScratchFile.copy(in, size, out);
-            }
-        });
+        return write(out -> ScratchFile.copy(in, size, out));
     }
 
-    private static Blob inFile(ScratchFile.Maker maker) throws IOException {
-        return new Blob(
-                new byte[0], ScratchFile.make(TaskEnvironment.current().scratch(), TaskEnvironment.holds(), maker));
+    /** What is written to a stream, which has a buffer. If that throws, or the disk is full, no file stays. */
+    public static Blob write(Writing writing) throws IOException {
+        ScratchOutput out = new ScratchOutput(SMALL_BYTES, TaskEnvironment.current()::scratch);
+        try {
+            writing.to(out);
+            ScratchFile file = out.finish(TaskEnvironment.holds()).orElse(null);
+            return new Blob(out.inMemory(), file);
+        } finally {
+            out.discard();
+        }
     }
 
     public long size() {

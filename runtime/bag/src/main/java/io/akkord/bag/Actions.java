@@ -3,7 +3,7 @@ package io.akkord.bag;
 import io.akkord.api.Operation1;
 import io.akkord.api.Operation2;
 import io.akkord.api.Task;
-import io.akkord.bag.plan.Plan;
+import io.akkord.bag.plan.BagPlan;
 import io.akkord.storage.StoredFile;
 import java.util.List;
 import java.util.Optional;
@@ -17,10 +17,10 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed class Actions<T> permits Bag {
     final Bags bags;
-    final Plan<T> plan;
+    final BagPlan<T> plan;
     private final @Nullable String graph;
 
-    Actions(Bags bags, Plan<T> plan, @Nullable String graph) {
+    Actions(Bags bags, BagPlan<T> plan, @Nullable String graph) {
         this.bags = bags;
         this.plan = plan;
         this.graph = graph;

@@ -4,14 +4,14 @@ import io.akkord.api.Operation1;
 import io.akkord.api.Operation2;
 import io.akkord.api.Portable;
 import io.akkord.api.Task;
-import io.akkord.bag.exchange.Aggregate;
-import io.akkord.bag.exchange.Join;
+import io.akkord.bag.exchange.Combiner;
+import io.akkord.bag.exchange.Pairing;
+import io.akkord.bag.flow.BagStep;
 import io.akkord.bag.flow.Direction;
 import io.akkord.bag.flow.Narrow;
-import io.akkord.bag.flow.Step;
+import io.akkord.bag.plan.BagPlan;
 import io.akkord.bag.plan.Exchanges;
-import io.akkord.bag.plan.Layout;
-import io.akkord.bag.plan.Plan;
+import io.akkord.bag.plan.OpenStage;
 import io.akkord.bag.value.CoGroup;
 import io.akkord.bag.value.Pair;
 import java.util.Collection;
@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * @param <T> type of the records
  */
 public final class Bag<T> extends Actions<T> {
-    Bag(Bags bags, Plan<T> plan) {
+    Bag(Bags bags, BagPlan<T> plan) {
         super(bags, plan, null);
     }
 
@@ -77,7 +77,8 @@ public final class Bag<T> extends Actions<T> {
 
     /** Each record once, with how often it occurs. */
     public Bag<Pair<T, Long>> frequencies() {
-        return derive(input -> Exchanges.<T, T, Long>combine(input, Narrow::itself, new Aggregate.Counting<>()));
+        return derive(input -> Exchanges.<T, T, long[]>combine(input, Narrow::itself, new Combiner.Counting<>()))
+                .map(Combiner.Counting::unwrap);
     }
 
     /**
@@ -90,7 +91,7 @@ public final class Bag<T> extends Actions<T> {
             Operation1<? super T, ? extends V> value,
             Operation2<V, V, V> reduce) {
         return derive(input ->
-                Exchanges.combine(input, key, new Aggregate.Reducing<T, V>(Portable.of(value), Portable.of(reduce))));
+                Exchanges.combine(input, key, new Combiner.Reducing<T, V>(Portable.of(value), Portable.of(reduce))));
     }
 
     /** Each key with its records reduced to one. */
@@ -101,8 +102,8 @@ public final class Bag<T> extends Actions<T> {
     /**
      * Each key with its records folded, in the order of the bag. Both functions may change their arguments.
      *
-     * @param zero each stretch of a key's records begins with a copy of it, so merging with it must change nothing
-     * @param merge associative; joins what two neighbouring stretches gave
+     * @param zero each partition begins a key with a copy of it, so merging with it must change nothing
+     * @param merge associative; joins what two neighbouring partitions gave
      */
     public <K, A> Bag<Pair<K, A>> foldBy(
             Operation1<? super T, ? extends K> key,
@@ -110,7 +111,7 @@ public final class Bag<T> extends Actions<T> {
             Operation2<A, ? super T, A> add,
             Operation2<A, A, A> merge) {
         return derive(input ->
-                Exchanges.combine(input, key, new Aggregate.Folding<T, A>(zero, Portable.of(add), Portable.of(merge))));
+                Exchanges.combine(input, key, new Combiner.Folding<T, A>(zero, Portable.of(add), Portable.of(merge))));
     }
 
     /**
@@ -121,7 +122,7 @@ public final class Bag<T> extends Actions<T> {
         return derive(input -> Exchanges.group(input, key));
     }
 
-    /** As {@link #groupBy}, for two bags. A key that is an {@code int} in one matches a {@code long} in the other, and null matches null. */
+    /** As {@link #groupBy}, for two bags. An {@code int} in a key matches the same {@code long}, and null matches null. */
     public <K, U> Bag<CoGroup<K, T, U>> cogroup(
             Bag<U> other, Operation1<? super T, ? extends K> key, Operation1<? super U, ? extends K> otherKey) {
         return new Bag<>(
@@ -131,25 +132,25 @@ public final class Bag<T> extends Actions<T> {
     /** Each record with each one of the other bag whose key {@linkplain #cogroup matches}. */
     public <K, U> Bag<Pair<T, U>> join(
             Bag<U> other, Operation1<? super T, ? extends K> key, Operation1<? super U, ? extends K> otherKey) {
-        return cogroup(other, key, otherKey).then(new Join<>(false, false));
+        return cogroup(other, key, otherKey).then(new Pairing<>(false, false));
     }
 
     /** As {@link #join}, with the records of this bag that match none. */
     public <K, U> Bag<Pair<T, Optional<U>>> leftJoin(
             Bag<U> other, Operation1<? super T, ? extends K> key, Operation1<? super U, ? extends K> otherKey) {
-        return cogroup(other, key, otherKey).then(new Join<>(false, true));
+        return cogroup(other, key, otherKey).then(new Pairing<>(false, true));
     }
 
     /** As {@link #join}, with the records of the other bag that match none. */
     public <K, U> Bag<Pair<Optional<T>, U>> rightJoin(
             Bag<U> other, Operation1<? super T, ? extends K> key, Operation1<? super U, ? extends K> otherKey) {
-        return cogroup(other, key, otherKey).then(new Join<>(true, false));
+        return cogroup(other, key, otherKey).then(new Pairing<>(true, false));
     }
 
     /** As {@link #join}, with the records of both bags that match none. */
     public <K, U> Bag<Pair<Optional<T>, Optional<U>>> fullJoin(
             Bag<U> other, Operation1<? super T, ? extends K> key, Operation1<? super U, ? extends K> otherKey) {
-        return cogroup(other, key, otherKey).then(new Join<>(true, true));
+        return cogroup(other, key, otherKey).then(new Pairing<>(true, true));
     }
 
     /** The least key first and null last; records of equal keys keep their order. */
@@ -180,11 +181,11 @@ public final class Bag<T> extends Actions<T> {
         return tasks().partitions();
     }
 
-    private <R> Bag<R> then(Step<T, R> step) {
+    private <R> Bag<R> then(BagStep<T, R> step) {
         return derive(input -> input.then(step));
     }
 
-    private <R> Bag<R> derive(Function<Layout<T>, Layout<R>> next) {
+    private <R> Bag<R> derive(Function<OpenStage<T>, OpenStage<R>> next) {
         return new Bag<>(bags, planner -> next.apply(planner.layOut(plan)));
     }
 }

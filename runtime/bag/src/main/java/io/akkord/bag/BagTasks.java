@@ -4,12 +4,12 @@ import io.akkord.api.Operation1;
 import io.akkord.api.Operation2;
 import io.akkord.api.Portable;
 import io.akkord.api.Task;
+import io.akkord.bag.flow.BagStep;
 import io.akkord.bag.flow.Direction;
 import io.akkord.bag.flow.Ending;
 import io.akkord.bag.flow.Narrow;
-import io.akkord.bag.flow.Step;
 import io.akkord.bag.flow.Top;
-import io.akkord.bag.plan.Layout;
+import io.akkord.bag.plan.OpenStage;
 import io.akkord.storage.OutputFolder;
 import io.akkord.storage.StoredFile;
 import java.util.List;
@@ -22,14 +22,14 @@ import java.util.Optional;
  * @param <T> type of the records
  */
 public final class BagTasks<T> {
-    private final Layout<T> layout;
+    private final OpenStage<T> layout;
 
-    BagTasks(Layout<T> layout) {
+    BagTasks(OpenStage<T> layout) {
         this.layout = layout;
     }
 
     public Task<Long> count() {
-        return Task.reduce(layout.end(new Ending.Count<>()), Layout.FAN_IN, Long::sum);
+        return Task.reduce(layout.end(new Ending.Count<>()), OpenStage.FAN_IN, Long::sum);
     }
 
     public Task<List<T>> toList() {
@@ -63,12 +63,12 @@ public final class BagTasks<T> {
         return layout.end(new Ending.ToList<>());
     }
 
-    private Task<List<T>> first(int count, Step<T, T> choice) {
+    private Task<List<T>> first(int count, BagStep<T, T> choice) {
         Bags.requireAtLeast(0, count, "number of records");
         return listOf(layout.summarize(choice));
     }
 
-    private Task<List<T>> listOf(Layout<T> single) {
+    private Task<List<T>> listOf(OpenStage<T> single) {
         return single.end(new Ending.ToList<>()).get(0);
     }
 }

@@ -8,10 +8,10 @@ import io.akkord.bag.file.Avro;
 import io.akkord.bag.file.Format;
 import io.akkord.bag.file.JsonDocuments;
 import io.akkord.bag.file.JsonLines;
-import io.akkord.bag.file.Lines;
 import io.akkord.bag.file.RecordType;
+import io.akkord.bag.file.TextLines;
 import io.akkord.bag.file.WholeFiles;
-import io.akkord.bag.plan.Planner;
+import io.akkord.bag.plan.BagPlanner;
 import io.akkord.bag.value.FileBytes;
 import io.akkord.storage.Storage;
 import java.nio.charset.Charset;
@@ -71,7 +71,7 @@ public final class Bags {
 
     /** As {@link #lines(String)}, with another encoding for files without a byte order mark. */
     public Bag<String> lines(String pattern, Charset charset) {
-        return read(pattern, new Lines(charset.name()));
+        return read(pattern, new TextLines(charset.name()));
     }
 
     /**
@@ -108,7 +108,7 @@ public final class Bags {
     public <T> Bag<T> of(Collection<? extends T> records, int partitions) {
         requireAtLeast(1, partitions, "number of partitions");
         List<T> all = new ArrayList<>(records);
-        return fromPartitions(Planner.chunks(all, (all.size() - 1) / partitions + 1).stream()
+        return fromPartitions(BagPlanner.chunks(all, (all.size() - 1) / partitions + 1).stream()
                 .map(Task::literal)
                 .toList());
     }
@@ -128,8 +128,8 @@ public final class Bags {
         return session;
     }
 
-    Planner planner(boolean checkpoints) {
-        return new Planner(session, spillBytes, checkpoints);
+    BagPlanner planner(boolean checkpoints) {
+        return new BagPlanner(session, spillBytes, checkpoints);
     }
 
     static void requireAtLeast(long least, long value, String what) {

@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.OperationRefusedException;
+import io.akkord.api.TaskEnvironment;
+import io.akkord.api.scratch.Provisions;
 import io.akkord.bag.value.Pair;
 import java.io.IOException;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -80,6 +83,22 @@ class FunctionsTest extends InlineBags {
                         .groupBy(n -> "all")
                         .toList())
                 .containsExactly(new Pair<>("all", List.of(1, 2, 3)));
+    }
+
+    @Test
+    void whatIsSpilledIsToldAndDeletedAlsoIfAFunctionFails() {
+        Provisions.Limits limits = new Provisions.Limits(1 << 22, 1, List.of());
+        int[] made = {0};
+        Bag<String> texts = bags.of(List.of(1))
+                .mapPartitions(seed -> new Random(1).longs(50_000).mapToObj(Long::toString))
+                .map(text -> ++made[0] == 50_000 ? fail(text) : text);
+        try (Provisions worker = new Provisions(folder, limits, bytes -> {});
+                TaskEnvironment.Binding bound = new TaskEnvironment(worker).bind()) {
+            assertThat(failureOf(texts.distinct())).isInstanceOf(IOException.class);
+
+            assertThat(worker.spilledBytes()).isGreaterThan(500_000);
+            assertThat(worker.scratch()).isDirectoryNotContaining("glob:**.blob");
+        }
     }
 
     @Test

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class KeysTest extends InlineBags {
@@ -82,6 +83,37 @@ class KeysTest extends InlineBags {
                         .join(bags.of(List.of(2L, 3L)), n -> n, n -> n)
                         .toList())
                 .containsExactly(new Pair<>(2, 2L));
+    }
+
+    @Test
+    void anIntWithinAKeyJoinsALong() {
+        assertThat(bags.of(List.of(1, 2))
+                        .join(bags.of(List.of(2L, 3L)), n -> List.of("a", n), n -> List.of("a", n))
+                        .toList())
+                .containsExactly(new Pair<>(2, 2L));
+    }
+
+    @Test
+    void arraysOfOneContentAreOneKeyWhateverTheirClassOrTheBitsOfTheirNaN() {
+        double otherNaN = Double.longBitsToDouble(0xFFF8000000000000L);
+        List<Object> keys =
+                List.of(new double[] {Double.NaN}, new double[] {otherNaN}, new String[] {"a"}, new Object[] {"a"});
+
+        assertThat(bags.of(keys, 1).frequencies().map(Pair::second).toList()).containsExactly(2L, 2L);
+    }
+
+    /** Else a task that runs again on another worker could sort a record into a second partition, or none. */
+    @Test
+    void sumsOfDoublesAreTheSameWhateverSpills() {
+        List<Double> numbers = new Random(1).doubles(3000).boxed().toList();
+
+        assertThat(Stream.of(1, 3000, 10_000, 1 << 20)
+                        .map(bytes -> bags.withSpillBytes(bytes)
+                                .of(numbers, 2)
+                                .reduceByKey(n -> (int) (n * 50), Double::sum)
+                                .toList())
+                        .distinct())
+                .hasSize(1);
     }
 
     @Test

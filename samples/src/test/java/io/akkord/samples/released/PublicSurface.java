@@ -27,6 +27,7 @@ final class PublicSurface {
             "io.akkord.image.segment",
             "io.akkord.storage",
             "io.akkord.bag",
+            "io.akkord.bag.value",
             "io.akkord.table",
             "io.akkord.table.schema",
             "io.akkord.cluster.node.AkkordExtension",

@@ -24,11 +24,6 @@ public final class ScratchFile {
     private static final AtomicLong NAMES = new AtomicLong();
     private static final int PIECE = 64 * 1024;
 
-    /** Makes the file, and gives the CRC32C of its bytes. */
-    public interface Maker {
-        int make(Path file) throws IOException;
-    }
-
     private final File file;
     private final long size;
     private final long modified;
@@ -44,17 +39,25 @@ public final class ScratchFile {
         this.deletion = CLEANER.register(this, file::delete);
     }
 
-    /** A new file in a folder, which is among these holds. */
-    public static ScratchFile make(Path folder, Holds holds, Maker maker) throws IOException {
-        Path path = folder.resolve(NAMES.incrementAndGet() + ".blob");
-        try {
-            ScratchFile made = new ScratchFile(path.toFile(), maker.make(path));
-            holds.adopt(made);
-            return made;
+    /** Moves a file into a folder; it is among these holds. */
+    public static ScratchFile take(Path file, Path folder, Holds holds) throws IOException {
+        Path own = newName(folder);
+        try (InputStream in = new FileInputStream(Files.move(file, own).toFile())) {
+            return of(own, copy(in, Files.size(own), OutputStream.nullOutputStream()), holds);
         } catch (IOException | RuntimeException e) {
-            Files.deleteIfExists(path);
+            Files.deleteIfExists(own);
             throw e;
         }
+    }
+
+    static Path newName(Path folder) {
+        return folder.resolve(NAMES.incrementAndGet() + ".blob");
+    }
+
+    static ScratchFile of(Path written, int crc32c, Holds holds) {
+        ScratchFile made = new ScratchFile(written.toFile(), crc32c);
+        holds.adopt(made);
+        return made;
     }
 
     /** Copies the next so many bytes, and gives their CRC32C. */

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,15 @@ import org.jspecify.annotations.Nullable;
 public final class ScratchFolder implements AutoCloseable {
     private static final String PREFIX = "akkord-scratch-";
     private static final String LOCK = "lock";
+
+    /** With the time of its start, as in a container each process may have the same id. */
+    private static final String OF_THIS_PROCESS =
+            PREFIX + ProcessHandle.current().pid() + "-"
+                    + ProcessHandle.current()
+                            .info()
+                            .startInstant()
+                            .map(Instant::toEpochMilli)
+                            .orElse(0L) + "-";
 
     private final Path parent;
     private @Nullable Path path;
@@ -46,36 +56,37 @@ public final class ScratchFolder implements AutoCloseable {
     }
 
     private Path make() throws IOException {
-        Path made = Files.createTempDirectory(
-                parent.toRealPath(), PREFIX + ProcessHandle.current().pid() + "-");
+        sweep(parent);
+        Path made = Files.createTempDirectory(parent.toRealPath(), OF_THIS_PROCESS);
         // Locked before it has its name, so that nobody finds it free.
         Path unnamed = made.resolve(LOCK + ".new");
         try {
             lock = FileChannel.open(unnamed, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
             lock.tryLock();
             Files.move(unnamed, made.resolve(LOCK));
-            sweepBeside(made);
-        } catch (IOException noLocksOrNoListing) {
+        } catch (IOException noLocks) {
             // The folder can be used all the same.
         }
         return made;
     }
 
-    private void sweepBeside(Path own) throws IOException {
-        // Closing any channel of a file ends all locks that this process has on it.
-        String ofThisProcess = PREFIX + ProcessHandle.current().pid() + "-";
+    /** Deletes the folders that dead processes of this user have left. */
+    public static void sweep(Path parent) {
         try (DirectoryStream<Path> folders = Files.newDirectoryStream(parent, PREFIX + "*")) {
             for (Path folder : folders) {
-                if (!folder.getFileName().toString().startsWith(ofThisProcess) && isAbandoned(folder, own)) {
+                // Closing any channel of a file ends all locks that this process has on it.
+                if (!folder.getFileName().toString().startsWith(OF_THIS_PROCESS) && isAbandoned(folder)) {
                     delete(folder);
                 }
             }
+        } catch (IOException noListing) {
+            // They only take room.
         }
     }
 
-    private static boolean isAbandoned(Path folder, Path own) {
+    private static boolean isAbandoned(Path folder) {
         try {
-            if (!Files.getOwner(folder, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(own))) {
+            if (!isOurs(folder)) {
                 return false;
             }
             try (FileChannel other = FileChannel.open(folder.resolve(LOCK), StandardOpenOption.WRITE)) {
@@ -83,6 +94,16 @@ public final class ScratchFolder implements AutoCloseable {
             }
         } catch (IOException unknown) {
             return false;
+        }
+    }
+
+    /** Asks a new file who we are: a user in a container may have no name. */
+    private static boolean isOurs(Path folder) throws IOException {
+        Path probe = Files.createTempFile(folder.resolveSibling(""), "owner", null);
+        try {
+            return Files.getOwner(folder, LinkOption.NOFOLLOW_LINKS).equals(Files.getOwner(probe));
+        } finally {
+            Files.delete(probe);
         }
     }
 

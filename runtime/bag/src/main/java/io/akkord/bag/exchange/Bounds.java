@@ -2,7 +2,7 @@ package io.akkord.bag.exchange;
 
 import io.akkord.bag.flow.Direction;
 import io.akkord.bag.flow.Ending;
-import io.akkord.bag.flow.Scope;
+import io.akkord.bag.flow.StageScope;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -19,7 +19,7 @@ public record Bounds(List<Sample> firsts, Direction direction) {
     /** Makes about equal ranges of the samples of all partitions, which come in their order. */
     public record Choose(Direction direction, int ranges) implements Ending<List<Sample>, Bounds> {
         @Override
-        public Bounds finish(Iterator<List<Sample>> ofPartitions, Scope scope) {
+        public Bounds finish(Iterator<List<Sample>> ofPartitions, StageScope scope) {
             List<Sample> samples = new ArrayList<>();
             ofPartitions.forEachRemaining(samples::addAll);
             samples.sort(Comparator.comparing(Sample::key, direction));

@@ -5,13 +5,13 @@ import io.akkord.api.Operation1;
 import io.akkord.api.Operation2;
 import io.akkord.api.Parts;
 import io.akkord.api.Portable;
-import io.akkord.bag.flow.Cursor;
+import io.akkord.bag.flow.BagStep;
 import io.akkord.bag.flow.Ending;
-import io.akkord.bag.flow.Scope;
-import io.akkord.bag.flow.Step;
-import io.akkord.bag.run.Entry;
-import io.akkord.bag.run.Merge;
+import io.akkord.bag.flow.Feed;
+import io.akkord.bag.flow.StageScope;
 import io.akkord.bag.run.Run;
+import io.akkord.bag.run.RunEntry;
+import io.akkord.bag.run.RunMerge;
 import io.akkord.bag.value.Pair;
 import java.io.IOException;
 import java.util.Iterator;
@@ -20,48 +20,40 @@ import java.util.Iterator;
 public final class Combining {
     private Combining() {}
 
-    public record Send<T, A>(Portable<Operation1<? super T, ?>> key, Aggregate<T, A> aggregate, int partitions)
+    public record Send<T>(Portable<Operation1<? super T, ?>> key, Combiner<T, ?, ?> combiner, int partitions)
             implements Ending<T, Parts<Blob>> {
         @Override
-        public Parts<Blob> finish(Iterator<T> records, Scope scope) throws Exception {
+        public Parts<Blob> finish(Iterator<T> records, StageScope scope) throws Exception {
             Operation1<? super T, ?> keyOf = key.get();
-            CombiningTable<T, A> table = new CombiningTable<>(aggregate, scope);
+            CombiningTable<T, ?, ?> table = new CombiningTable<>(combiner, scope);
             while (records.hasNext()) {
                 T record = records.next();
                 table.add(keyOf.apply(record), record);
             }
-            Cursor<Entry> sorted = table.sorted();
-            Operation2<A, A, A> merge = aggregate.merger();
-            Cursor<Entry> combined = Cursor.map(
-                    sorted,
-                    first -> goesOn(first, sorted)
-                            ? first.withValue(scope.encode(merged(first, sorted, merge, scope)))
-                            : first);
-            return Run.toParts(combined, partitions, entry -> entry.partitionOf(partitions), scope);
+            return Run.toParts(table.sorted(), partitions, entry -> entry.partitionOf(partitions), scope);
         }
     }
 
-    public record Receive<K, A>(Aggregate<?, A> aggregate) implements Step<Blob, Pair<K, A>> {
+    public record Receive<K, A>(Combiner<?, ?, A> combiner) implements BagStep<Blob, Pair<K, A>> {
         @Override
-        public Iterator<Pair<K, A>> apply(Iterator<Blob> parts, Scope scope) throws IOException {
-            Cursor<Entry> sorted = Merge.ofBlobs(parts, Entry.BY_HASH, scope);
-            Operation2<A, A, A> merge = aggregate.merger();
-            return Cursor.map(
-                    sorted, first -> new Pair<>(scope.decode(first.givenKey()), merged(first, sorted, merge, scope)));
+        public Iterator<Pair<K, A>> apply(Iterator<Blob> parts, StageScope scope) throws IOException {
+            Feed<RunEntry> sorted = RunMerge.ofBlobs(parts, RunEntry.BY_HASH, scope);
+            Operation2<A, A, A> merge = combiner.merger();
+            return Feed.map(
+                    sorted,
+                    first -> new Pair<>(
+                            scope.decode(first.givenKey()),
+                            fold(first, scope.<A>decode(first.value()), merge, sorted, scope)));
         }
     }
 
-    private static boolean goesOn(Entry first, Cursor<Entry> rest) {
-        return rest.hasNext() && rest.peek().hasKeyOf(first);
-    }
-
-    /** Takes the other entries of a key from the rest. */
-    private static <A> A merged(Entry first, Cursor<Entry> rest, Operation2<A, A, A> merge, Scope scope)
+    /** Takes the further entries of a key from the rest. */
+    static <A, V> A fold(RunEntry key, A soFar, Operation2<A, V, A> add, Feed<RunEntry> rest, StageScope scope)
             throws Exception {
-        A value = scope.decode(first.value());
-        while (goesOn(first, rest)) {
-            value = merge.apply(value, scope.decode(rest.next().value()));
+        A result = soFar;
+        while (key.goesOnIn(rest)) {
+            result = add.apply(result, scope.decode(rest.next().value()));
         }
-        return value;
+        return result;
     }
 }

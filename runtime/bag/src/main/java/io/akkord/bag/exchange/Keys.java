@@ -1,7 +1,8 @@
 package io.akkord.bag.exchange;
 
-import io.akkord.bag.flow.Scope;
-import io.akkord.bag.run.Entry;
+import io.akkord.bag.flow.StageScope;
+import io.akkord.bag.run.RunEntry;
+import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -19,13 +20,14 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a key bytes that are equal exactly if the keys are, in every JVM. For most keys that is their encoding. Equal sets and maps may
- * differ in their order, so a key that holds one is put into a canonical form first. Arrays go by their content. A class with an
- * {@code equals} that cannot be known is refused.
+ * differ in their order, and arrays of equal content in their class or the bits of a NaN, so a key that holds one is put into a
+ * canonical form first. A class with an {@code equals} that cannot be known is refused.
  */
 final class Keys {
     private static final Set<Class<?>> SCALARS = Set.of(
@@ -46,7 +48,13 @@ final class Keys {
             BitSet.class,
             OptionalInt.class,
             OptionalLong.class,
-            OptionalDouble.class);
+            OptionalDouble.class,
+            boolean[].class,
+            char[].class,
+            byte[].class,
+            short[].class,
+            int[].class,
+            long[].class);
 
     /** What a key of a class consists of. */
     private static final ClassValue<Function<Object, List<?>>> COMPONENTS = new ClassValue<>() {
@@ -62,37 +70,40 @@ final class Keys {
         SET,
         MAP,
         ENTRY,
-        OTHER
+        OTHER,
+        ARRAY
     }
 
     private Keys() {}
 
     /** @param widens whether whole numbers are equal whatever their width, as the keys of two bags may differ in that */
-    static Entry entry(@Nullable Object key, byte[] value, boolean widens, Scope scope) {
+    static RunEntry entry(@Nullable Object key, byte[] value, boolean widens, StageScope scope) {
         byte[] given = scope.encode(key);
-        if (widens && (key instanceof Integer || key instanceof Short || key instanceof Byte)) {
-            return new Entry(scope.encode(((Number) key).longValue()), given, value);
-        }
-        return isPlain(key) ? new Entry(given, Entry.NOTHING, value) : new Entry(canonical(key, scope), given, value);
+        return key instanceof Long || isPlain(key, widens)
+                ? new RunEntry(given, RunEntry.NOTHING, value)
+                : new RunEntry(canonical(key, widens, scope), given, value);
     }
 
-    private static boolean isPlain(@Nullable Object key) {
-        if (isUnordered(key)) {
+    private static boolean isPlain(@Nullable Object key, boolean widens) {
+        if (isUnordered(key) || isLooseArray(key) || (widens && isWhole(key))) {
             return false;
         }
         for (Object component : components(key)) {
-            if (!isPlain(component)) {
+            if (!isPlain(component, widens)) {
                 return false;
             }
         }
         return true;
     }
 
-    private static byte[] canonical(@Nullable Object key, Scope scope) {
-        if (key == null || isPlain(key)) {
+    private static byte[] canonical(@Nullable Object key, boolean widens, StageScope scope) {
+        if (key == null || isPlain(key, widens)) {
             return scope.encode(key);
         }
-        Stream<byte[]> components = components(key).stream().map(component -> canonical(component, scope));
+        if (isWhole(key)) {
+            return scope.encode(((Number) key).longValue());
+        }
+        Stream<byte[]> components = components(key).stream().map(component -> canonical(component, widens, scope));
         Form form = formOf(key);
         return scope.encode(List.of(
                 form,
@@ -107,11 +118,22 @@ final class Keys {
         if (key instanceof Map) {
             return Form.MAP;
         }
+        if (isLooseArray(key)) {
+            return Form.ARRAY;
+        }
         return key instanceof Map.Entry ? Form.ENTRY : Form.OTHER;
     }
 
     private static boolean isUnordered(@Nullable Object key) {
         return key instanceof Set || key instanceof Map;
+    }
+
+    private static boolean isLooseArray(@Nullable Object key) {
+        return key instanceof Object[] || key instanceof double[] || key instanceof float[];
+    }
+
+    private static boolean isWhole(@Nullable Object key) {
+        return key instanceof Long || key instanceof Integer || key instanceof Short || key instanceof Byte;
     }
 
     private static List<?> components(@Nullable Object key) {
@@ -121,8 +143,7 @@ final class Keys {
     private static boolean isScalar(Class<?> type) {
         return SCALARS.contains(type)
                 || Enum.class.isAssignableFrom(type)
-                || type.getName().startsWith("java.time.")
-                || (type.isArray() && type.getComponentType().isPrimitive());
+                || type.getName().startsWith("java.time.");
     }
 
     private static Function<Object, List<?>> componentsOf(Class<?> type) {
@@ -130,7 +151,9 @@ final class Keys {
             return RecordKeys.componentsOf(type);
         }
         if (type.isArray()) {
-            return key -> Arrays.asList((Object[]) key);
+            return key -> IntStream.range(0, Array.getLength(key))
+                    .mapToObj(i -> Array.get(key, i))
+                    .toList();
         }
         if (List.class.isAssignableFrom(type)) {
             return key -> (List<?>) key;

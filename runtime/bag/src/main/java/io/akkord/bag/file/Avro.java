@@ -1,6 +1,6 @@
 package io.akkord.bag.file;
 
-import io.akkord.bag.flow.Scope;
+import io.akkord.bag.flow.StageScope;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import java.io.IOException;
@@ -14,7 +14,7 @@ public record Avro<T>(RecordType<T> type) implements Format<T> {
     }
 
     @Override
-    public Iterator<T> read(Storage storage, Split split, Scope scope) throws IOException {
+    public Iterator<T> read(Storage storage, FileSplit split, StageScope scope) throws IOException {
         try {
             return AvroRecords.of(storage, split, type, scope);
         } catch (NoClassDefFoundError e) {

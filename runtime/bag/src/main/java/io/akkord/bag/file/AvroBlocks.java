@@ -30,14 +30,14 @@ final class AvroBlocks implements Closeable {
     record Block(long records, byte[] bytes) {}
 
     private final Map<String, String> metadata = new HashMap<>();
-    private final Split split;
+    private final FileSplit split;
     private final int limit;
     private InputStream in = InputStream.nullInputStream();
     private byte[] sync = {};
     private long position;
 
     /** @param limit bytes of a block */
-    AvroBlocks(Split split, int limit) {
+    AvroBlocks(FileSplit split, int limit) {
         this.split = split;
         this.limit = limit;
     }
@@ -141,7 +141,7 @@ final class AvroBlocks implements Closeable {
 
     private int allowed(long length) throws IOException {
         if (length > limit) {
-            throw new IOException(Split.tooLarge("the block", limit));
+            throw new IOException(FileSplit.tooLarge("the block", limit));
         }
         return (int) length;
     }

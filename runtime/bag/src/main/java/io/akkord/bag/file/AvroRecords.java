@@ -1,8 +1,8 @@
 package io.akkord.bag.file;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.akkord.bag.flow.Cursor;
-import io.akkord.bag.flow.Scope;
+import io.akkord.bag.flow.Feed;
+import io.akkord.bag.flow.StageScope;
 import io.akkord.storage.Storage;
 import java.io.EOFException;
 import java.io.IOException;
@@ -11,10 +11,10 @@ import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
 
 /** The records of a split of an Avro file. They are bound as JSON is, and errors name the block and the record in it. */
-final class AvroRecords<T> extends Cursor<T> {
-    private final Split split;
+final class AvroRecords<T> extends Feed<T> {
+    private final FileSplit split;
     private final RecordType<T> type;
-    private final Scope scope;
+    private final StageScope scope;
     private final AvroBlocks blocks;
     private final Schema schema;
     private AvroTokens tokens = new AvroTokens(new byte[0]);
@@ -22,7 +22,7 @@ final class AvroRecords<T> extends Cursor<T> {
     private long records;
     private long taken;
 
-    private AvroRecords(Storage storage, Split split, RecordType<T> type, Scope scope) throws IOException {
+    private AvroRecords(Storage storage, FileSplit split, RecordType<T> type, StageScope scope) throws IOException {
         this.split = split;
         this.type = type;
         this.scope = scope;
@@ -34,7 +34,8 @@ final class AvroRecords<T> extends Cursor<T> {
         }
     }
 
-    static <T> Iterator<T> of(Storage storage, Split split, RecordType<T> type, Scope scope) throws IOException {
+    static <T> Iterator<T> of(Storage storage, FileSplit split, RecordType<T> type, StageScope scope)
+            throws IOException {
         return new AvroRecords<>(storage, split, type, scope);
     }
 

@@ -5,9 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import io.akkord.bag.flow.Cursor;
-import io.akkord.bag.flow.Scope;
+import io.akkord.bag.flow.Feed;
+import io.akkord.bag.flow.StageScope;
 import io.akkord.storage.Storage;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +16,10 @@ import org.jspecify.annotations.Nullable;
 /** JSON values one after the other, of which arrays stand for their elements. One record is in memory at a time. */
 public record JsonDocuments<T>(RecordType<T> type) implements Format<T> {
     @Override
-    public Iterator<T> read(Storage storage, Split split, Scope scope) throws IOException {
+    public Iterator<T> read(Storage storage, FileSplit split, StageScope scope) throws IOException {
         Text text = Text.open(storage, split, UTF_8, scope);
         JsonParser parser = type.reader().createParser(text.bytes());
-        return new Cursor<>() {
+        return new Feed<>() {
             @Override
             protected @Nullable T advance() throws IOException {
                 try {
@@ -27,6 +28,8 @@ public record JsonDocuments<T>(RecordType<T> type) implements Format<T> {
                     }
                 } catch (JsonProcessingException e) {
                     throw split.fault("line " + parser.currentLocation().getLineNr(), StrictJson.describe(e));
+                } catch (CharConversionException e) {
+                    throw split.fault("line " + parser.currentLocation().getLineNr(), e.getMessage() + Text.ADVICE);
                 }
                 parser.close();
                 scope.release(text);

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
-import io.akkord.bag.flow.Cursor;
-import io.akkord.bag.flow.Scope;
+import io.akkord.bag.flow.Feed;
+import io.akkord.bag.flow.StageScope;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import java.io.IOException;
@@ -21,9 +21,9 @@ public record JsonLines<T>(RecordType<T> type) implements Format<T> {
     }
 
     @Override
-    public Iterator<T> read(Storage storage, Split split, Scope scope) throws IOException {
+    public Iterator<T> read(Storage storage, FileSplit split, StageScope scope) throws IOException {
         LineReader lines = new LineReader(storage, split, UTF_8, scope);
-        return Cursor.map(Cursor.filter(lines, line -> !line.isBlank()), line -> parse(line, lines));
+        return Feed.map(Feed.filter(lines, line -> !line.isBlank()), line -> parse(line, lines));
     }
 
     private T parse(String line, LineReader lines) throws IOException {

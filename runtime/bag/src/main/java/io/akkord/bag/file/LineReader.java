@@ -1,8 +1,9 @@
 package io.akkord.bag.file;
 
-import io.akkord.bag.flow.Cursor;
-import io.akkord.bag.flow.Scope;
+import io.akkord.bag.flow.Feed;
+import io.akkord.bag.flow.StageScope;
 import io.akkord.storage.Storage;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
@@ -14,12 +15,13 @@ import org.jspecify.annotations.Nullable;
  * The lines that begin in a split. In the middle of a file it starts one byte early and drops all up to the first line end, which the
  * split before has read. The lines before the split are counted only for an error.
  */
-final class LineReader extends Cursor<String> {
+final class LineReader extends Feed<String> {
     private static final int BUFFER_BYTES = 1 << 16;
+    private static final byte NO_UTF_8 = (byte) 0xFF;
 
     private final Storage storage;
-    private final Split split;
-    private final Scope scope;
+    private final FileSplit split;
+    private final StageScope scope;
     private final Text text;
     private byte[] buffer = new byte[BUFFER_BYTES];
 
@@ -31,8 +33,9 @@ final class LineReader extends Cursor<String> {
     private int lineEnd;
     private int nextStart;
     private long lines;
+    private boolean isAtEnd;
 
-    LineReader(Storage storage, Split split, Charset charset, Scope scope) throws IOException {
+    LineReader(Storage storage, FileSplit split, Charset charset, StageScope scope) throws IOException {
         this.storage = storage;
         this.split = split;
         this.scope = scope;
@@ -62,8 +65,7 @@ final class LineReader extends Cursor<String> {
                 .newDecoder()
                 .decode(ByteBuffer.wrap(buffer, lineStart, lineEnd - lineStart), good, true)
                 .isError()) {
-            throw fault("character " + (good.position() + 1) + " is not " + text.stored()
-                    + "; save the file as UTF-8, or give lines() its charset, such as windows-1252");
+            throw fault("character " + (good.position() + 1) + " is not " + text.stored() + Text.ADVICE);
         }
     }
 
@@ -108,15 +110,29 @@ final class LineReader extends Cursor<String> {
         if (filled == buffer.length) {
             grow();
         }
-        int count = text.bytes().readNBytes(buffer, filled, buffer.length - filled);
-        filled += count;
-        return count > 0;
+        int before = filled;
+        while (filled < buffer.length && !isAtEnd) {
+            read();
+        }
+        return filled > before;
+    }
+
+    /** What cannot be transcoded ends the text with a byte that is no UTF-8, so that the error names the right line. */
+    private void read() throws IOException {
+        try {
+            int count = text.bytes().read(buffer, filled, buffer.length - filled);
+            isAtEnd = count < 0;
+            filled += Math.max(0, count);
+        } catch (CharConversionException e) {
+            isAtEnd = true;
+            buffer[filled++] = NO_UTF_8;
+        }
     }
 
     private void grow() throws IOException {
         int limit = scope.largestRecord();
         if (filled >= limit) {
-            throw fault(Split.tooLarge("the line", limit));
+            throw fault(FileSplit.tooLarge("the line", limit));
         }
         buffer = Arrays.copyOf(buffer, Math.min(limit, 2 * filled));
     }
@@ -129,7 +145,8 @@ final class LineReader extends Cursor<String> {
     private long linesBefore() throws IOException {
         long count = 0;
         if (split.from() > 0) {
-            LineReader before = new LineReader(storage, new Split(split.file(), 0, split.from()), text.stored(), scope);
+            LineReader before =
+                    new LineReader(storage, new FileSplit(split.file(), 0, split.from()), text.stored(), scope);
             while (before.nextLine()) {
                 count++;
             }

@@ -2,9 +2,9 @@ package io.akkord.bag.file;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.akkord.bag.flow.Cursor;
 import io.akkord.bag.flow.Ending;
-import io.akkord.bag.flow.Scope;
+import io.akkord.bag.flow.Feed;
+import io.akkord.bag.flow.StageScope;
 import io.akkord.storage.Compression;
 import io.akkord.storage.OutputFolder;
 import java.io.BufferedWriter;
@@ -27,11 +27,11 @@ public record LineWriter<T>(Syntax syntax, Compression compression, int firstPar
     }
 
     @Override
-    public List<OutputFolder.Part> finish(Iterator<T> records, Scope scope) throws IOException {
+    public List<OutputFolder.Part> finish(Iterator<T> records, StageScope scope) throws IOException {
         String name = nameOf(firstPartition + scope.partition());
         Iterator<String> lines = syntax == Syntax.TEXT
-                ? Cursor.map(records, LineWriter::textOf)
-                : Cursor.map(records, StrictJson.newMapper()::writeValueAsString);
+                ? Feed.map(records, LineWriter::textOf)
+                : Feed.map(records, StrictJson.newMapper()::writeValueAsString);
         return List.of(scope.broadcast(OutputFolder.class).write(name, file -> {
             try (Writer out =
                     new BufferedWriter(new OutputStreamWriter(compression.compress(file), UTF_8.newEncoder()))) {

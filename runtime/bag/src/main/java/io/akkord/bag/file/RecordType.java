@@ -27,6 +27,6 @@ public record RecordType<T>(Object[] none) {
 
     /** The value at which the parser stands, or its next. */
     T read(JsonParser parser) throws IOException {
-        return reader().readValue(new ExactNumbers(parser));
+        return reader().readValue(new ExactParser(parser));
     }
 }

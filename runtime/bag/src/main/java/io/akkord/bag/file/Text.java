@@ -1,21 +1,19 @@
 package io.akkord.bag.file;
 
-import static java.nio.charset.StandardCharsets.UTF_16BE;
-import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.akkord.bag.flow.Scope;
+import io.akkord.bag.flow.StageScope;
 import io.akkord.storage.Compression;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
+import io.akkord.storage.text.ByteOrderMark;
+import io.akkord.storage.text.Utf8Stream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
 import java.nio.charset.Charset;
 import java.util.Arrays;
-import java.util.List;
-import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -25,22 +23,20 @@ import java.util.stream.IntStream;
  * @param position in the file of the first byte
  */
 record Text(InputStream bytes, Charset stored, long position) implements Closeable {
+    static final String ADVICE =
+            "; save the file as UTF-8, or read it by lines() with its charset, such as windows-1252";
+
     private static final int HEAD_BYTES = 64;
 
-    /** The mark of UTF-32LE begins with that of UTF-16LE. */
-    private static final List<Charset> MARKED =
-            List.of(UTF_8, Charset.forName("UTF-32LE"), Charset.forName("UTF-32BE"), UTF_16LE, UTF_16BE);
-
     static boolean canCut(Storage storage, StoredFile file, Charset given) throws IOException {
-        return Compression.of(storage, file) == Compression.NONE
-                && hasPlainLineEnds(marked(storage.read(file, 0, HEAD_BYTES)).orElse(given));
+        return Compression.of(storage, file) == Compression.NONE && hasPlainLineEnds(charsetOf(storage, file, given));
     }
 
     /** From behind the byte order mark on; or, in the middle of a file, from the byte before the split. The scope closes it. */
-    static Text open(Storage storage, Split split, Charset given, Scope scope) throws IOException {
+    static Text open(Storage storage, FileSplit split, Charset given, StageScope scope) throws IOException {
         StoredFile file = split.file();
         if (split.from() > 0) {
-            Charset charset = marked(storage.read(file, 0, HEAD_BYTES)).orElse(given);
+            Charset charset = charsetOf(storage, file, given);
             return scope.closing(
                     new Text(storage.open(file, split.from() - 1, file.size()), charset, split.from() - 1));
         }
@@ -54,37 +50,29 @@ record Text(InputStream bytes, Charset stored, long position) implements Closeab
         }
     }
 
-    private static Text fromStart(PushbackInputStream in, Split split, Charset given) throws IOException {
+    private static Text fromStart(PushbackInputStream in, FileSplit split, Charset given) throws IOException {
         byte[] head = in.readNBytes(HEAD_BYTES);
-        Optional<Charset> marked = marked(head);
-        if (marked.isEmpty() && given.equals(UTF_8) && looksWide(head)) {
+        ByteOrderMark mark = ByteOrderMark.of(head).orElse(ByteOrderMark.none(given));
+        if (mark.equals(ByteOrderMark.none(UTF_8)) && looksWide(head)) {
             throw split.fault(
                     "line 1",
-                    "it has many zero bytes, as binary files and UTF-16 without a byte order mark do; save it as UTF-8, or give lines() its charset");
+                    "it has many zero bytes, as binary files and UTF-16 without a byte order mark do" + ADVICE);
         }
-        int skipped = marked.map(charset -> markOf(charset).length).orElse(0);
-        in.unread(head, skipped, head.length - skipped);
-        Charset charset = marked.orElse(given);
-        return new Text(hasPlainLineEnds(charset) ? in : new Transcoded(in, charset), charset, skipped);
+        in.unread(head, mark.bytes(), head.length - mark.bytes());
+        Charset charset = mark.charset();
+        InputStream bytes = hasPlainLineEnds(charset) ? in : new Utf8Stream(in, charset, "it is not " + charset);
+        return new Text(bytes, charset, mark.bytes());
     }
 
     /** The encoding of the bytes. */
     Charset charset() {
-        return bytes instanceof Transcoded ? UTF_8 : stored;
+        return bytes instanceof Utf8Stream ? UTF_8 : stored;
     }
 
-    private static Optional<Charset> marked(byte[] head) {
-        return MARKED.stream()
-                .filter(charset -> startsWith(head, markOf(charset)))
-                .findFirst();
-    }
-
-    private static boolean startsWith(byte[] head, byte[] mark) {
-        return Arrays.equals(head, 0, Math.min(head.length, mark.length), mark, 0, mark.length);
-    }
-
-    private static byte[] markOf(Charset charset) {
-        return "\uFEFF".getBytes(charset);
+    private static Charset charsetOf(Storage storage, StoredFile file, Charset given) throws IOException {
+        return ByteOrderMark.of(storage.read(file, 0, HEAD_BYTES))
+                .map(ByteOrderMark::charset)
+                .orElse(given);
     }
 
     private static boolean looksWide(byte[] head) {

@@ -1,6 +1,6 @@
 package io.akkord.bag.file;
 
-import io.akkord.bag.flow.Scope;
+import io.akkord.bag.flow.StageScope;
 import io.akkord.bag.value.FileBytes;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
@@ -11,10 +11,10 @@ import java.util.List;
 /** Each file is one record. */
 public record WholeFiles() implements Format<FileBytes> {
     @Override
-    public Iterator<FileBytes> read(Storage storage, Split split, Scope scope) throws IOException {
+    public Iterator<FileBytes> read(Storage storage, FileSplit split, StageScope scope) throws IOException {
         StoredFile file = split.file();
         if (file.size() > scope.largestRecord()) {
-            throw split.fault("", Split.tooLarge("the file", scope.largestRecord()));
+            throw split.fault("", FileSplit.tooLarge("the file", scope.largestRecord()));
         }
         return List.of(new FileBytes(file.url(), storage.read(file, 0, (int) file.size())))
                 .iterator();

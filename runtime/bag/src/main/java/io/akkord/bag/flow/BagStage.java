@@ -10,17 +10,17 @@ import java.util.List;
  *
  * @param steps the first takes the inputs as its records
  * @param broadcasts so many inputs at the front are the same for all partitions, and no records
- * @param spillBytes the most that {@link Scope#memory()} may be
+ * @param spillBytes the most that {@link StageScope#memory()} may be
  */
-public record BagStage<R>(List<Step<?, ?>> steps, Ending<?, R> ending, int broadcasts, long spillBytes)
+public record BagStage<R>(List<BagStep<?, ?>> steps, Ending<?, R> ending, int broadcasts, long spillBytes)
         implements Operation2<Integer, List<Object>, R> {
     @Override
     @SuppressWarnings("unchecked") // the plan has put together only what fits
     public R apply(Integer partition, List<Object> inputs) throws Exception {
-        try (Scope scope = new Scope(partition, inputs.subList(0, broadcasts), spillBytes)) {
+        try (StageScope scope = new StageScope(partition, inputs.subList(0, broadcasts), spillBytes)) {
             Iterator<?> records = inputs.listIterator(broadcasts);
-            for (Step<?, ?> step : steps) {
-                records = ((Step<Object, ?>) step).apply((Iterator<Object>) records, scope);
+            for (BagStep<?, ?> step : steps) {
+                records = ((BagStep<Object, ?>) step).apply((Iterator<Object>) records, scope);
             }
             return ((Ending<Object, R>) ending).finish((Iterator<Object>) records, scope);
         }

@@ -8,11 +8,11 @@ import java.util.Optional;
 
 /** Makes the result of a task of the records of its last step. */
 public interface Ending<T, R> {
-    R finish(Iterator<T> records, Scope scope) throws Exception;
+    R finish(Iterator<T> records, StageScope scope) throws Exception;
 
     record ToList<T>() implements Ending<T, List<T>> {
         @Override
-        public List<T> finish(Iterator<T> records, Scope scope) {
+        public List<T> finish(Iterator<T> records, StageScope scope) {
             List<T> list = new ArrayList<>();
             records.forEachRemaining(record -> list.add(scope.copy(record)));
             return list;
@@ -21,7 +21,7 @@ public interface Ending<T, R> {
 
     record Count<T>() implements Ending<T, Long> {
         @Override
-        public Long finish(Iterator<T> records, Scope scope) {
+        public Long finish(Iterator<T> records, StageScope scope) {
             long count = 0;
             for (; records.hasNext(); records.next()) {
                 count++;
@@ -32,7 +32,7 @@ public interface Ending<T, R> {
 
     record First<T>() implements Ending<T, Optional<T>> {
         @Override
-        public Optional<T> finish(Iterator<T> records, Scope scope) {
+        public Optional<T> finish(Iterator<T> records, StageScope scope) {
             return records.hasNext()
                     ? Optional.of(Objects.requireNonNull(
                             scope.copy(records.next()),

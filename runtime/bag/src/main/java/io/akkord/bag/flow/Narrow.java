@@ -25,42 +25,42 @@ public final class Narrow {
     }
 
     /** The elements of results, which other tasks may share. */
-    public record Elements<T>() implements Step<List<T>, T> {
+    public record Elements<T>() implements BagStep<List<T>, T> {
         @Override
-        public Iterator<T> apply(Iterator<List<T>> lists, Scope scope) {
-            return Cursor.map(Cursor.<List<T>, T>flatMap(lists, List::iterator), scope::copy);
+        public Iterator<T> apply(Iterator<List<T>> lists, StageScope scope) {
+            return Feed.map(Feed.<List<T>, T>flatMap(lists, List::iterator), scope::copy);
         }
     }
 
-    public record Map<A, B>(Portable<Operation1<? super A, ? extends B>> function) implements Step<A, B> {
+    public record Map<A, B>(Portable<Operation1<? super A, ? extends B>> function) implements BagStep<A, B> {
         @Override
-        public Iterator<B> apply(Iterator<A> records, Scope scope) {
-            return Cursor.map(records, function.get());
+        public Iterator<B> apply(Iterator<A> records, StageScope scope) {
+            return Feed.map(records, function.get());
         }
     }
 
-    public record Filter<T>(Portable<Operation1<? super T, Boolean>> test) implements Step<T, T> {
+    public record Filter<T>(Portable<Operation1<? super T, Boolean>> test) implements BagStep<T, T> {
         @Override
-        public Iterator<T> apply(Iterator<T> records, Scope scope) {
-            return Cursor.filter(records, test.get());
+        public Iterator<T> apply(Iterator<T> records, StageScope scope) {
+            return Feed.filter(records, test.get());
         }
     }
 
     public record FlatMap<A, B>(Portable<Operation1<? super A, ? extends Iterable<? extends B>>> function)
-            implements Step<A, B> {
+            implements BagStep<A, B> {
         @Override
-        public Iterator<B> apply(Iterator<A> records, Scope scope) {
+        public Iterator<B> apply(Iterator<A> records, StageScope scope) {
             Operation1<? super A, ? extends Iterable<? extends B>> expand = function.get();
-            return Cursor.flatMap(records, record -> Objects.requireNonNull(
+            return Feed.flatMap(records, record -> Objects.requireNonNull(
                             expand.apply(record),
                             "the function of a flatMap returned null; return List.of() for no records")
                     .iterator());
         }
     }
 
-    public record MapPartition<A, B>(Portable<Operation1<Stream<A>, Stream<B>>> function) implements Step<A, B> {
+    public record MapPartition<A, B>(Portable<Operation1<Stream<A>, Stream<B>>> function) implements BagStep<A, B> {
         @Override
-        public Iterator<B> apply(Iterator<A> records, Scope scope) throws Exception {
+        public Iterator<B> apply(Iterator<A> records, StageScope scope) throws Exception {
             Stream<B> made = function.get().apply(stream(records).map(scope::copy));
             Objects.requireNonNull(
                     made, "the function of mapPartitions returned null; return Stream.empty() for no records");
@@ -70,26 +70,26 @@ public final class Narrow {
     }
 
     /** @param firstPartition number in the whole bag of the first partition with this step */
-    public record Sample<T>(double fraction, long seed, int firstPartition) implements Step<T, T> {
+    public record Sample<T>(double fraction, long seed, int firstPartition) implements BagStep<T, T> {
         @Override
-        public Iterator<T> apply(Iterator<T> records, Scope scope) {
+        public Iterator<T> apply(Iterator<T> records, StageScope scope) {
             // Its algorithm is specified, so every JVM draws the same.
             Random draws = new Random(StableHash.draw(seed, (long) firstPartition + scope.partition()));
-            return Cursor.filter(records, record -> draws.nextDouble() < fraction);
+            return Feed.filter(records, record -> draws.nextDouble() < fraction);
         }
     }
 
-    public record Limit<T>(int count) implements Step<T, T> {
+    public record Limit<T>(int count) implements BagStep<T, T> {
         @Override
-        public Iterator<T> apply(Iterator<T> records, Scope scope) {
+        public Iterator<T> apply(Iterator<T> records, StageScope scope) {
             return stream(records).limit(count).iterator();
         }
     }
 
     /** Gives one record, or none of none. */
-    public record Reduce<T>(Portable<Operation2<T, T, T>> function) implements Step<T, T> {
+    public record Reduce<T>(Portable<Operation2<T, T, T>> function) implements BagStep<T, T> {
         @Override
-        public Iterator<T> apply(Iterator<T> records, Scope scope) throws Exception {
+        public Iterator<T> apply(Iterator<T> records, StageScope scope) throws Exception {
             if (!records.hasNext()) {
                 return records;
             }

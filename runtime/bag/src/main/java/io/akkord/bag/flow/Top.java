@@ -7,11 +7,11 @@ import java.util.Iterator;
 import java.util.PriorityQueue;
 
 /** The first records of a stable sort, by a heap whose head is the last of them so far. */
-public record Top<T>(int count, Portable<Operation1<? super T, ?>> key, Direction direction) implements Step<T, T> {
+public record Top<T>(int count, Portable<Operation1<? super T, ?>> key, Direction direction) implements BagStep<T, T> {
     private record Ranked<T>(Object key, long arrival, T record) {}
 
     @Override
-    public Iterator<T> apply(Iterator<T> records, Scope scope) throws Exception {
+    public Iterator<T> apply(Iterator<T> records, StageScope scope) throws Exception {
         Operation1<? super T, ?> keyOf = key.get();
         Comparator<Ranked<T>> order =
                 Comparator.<Ranked<T>, Object>comparing(Ranked::key, direction).thenComparingLong(Ranked::arrival);

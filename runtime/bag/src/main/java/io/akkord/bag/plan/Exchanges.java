@@ -5,11 +5,11 @@ import io.akkord.api.Operation1;
 import io.akkord.api.Parts;
 import io.akkord.api.Portable;
 import io.akkord.api.Task;
-import io.akkord.bag.exchange.Aggregate;
 import io.akkord.bag.exchange.Bounds;
+import io.akkord.bag.exchange.Combiner;
 import io.akkord.bag.exchange.Combining;
-import io.akkord.bag.exchange.Grouping;
-import io.akkord.bag.exchange.Sorting;
+import io.akkord.bag.exchange.KeyGrouping;
+import io.akkord.bag.exchange.RangeSort;
 import io.akkord.bag.flow.Direction;
 import io.akkord.bag.flow.Ending;
 import io.akkord.bag.value.CoGroup;
@@ -25,60 +25,61 @@ public final class Exchanges {
 
     private Exchanges() {}
 
-    public static <T, K, A> Layout<Pair<K, A>> combine(
-            Layout<T> input, Operation1<? super T, ? extends K> key, Aggregate<T, A> aggregate) {
+    public static <T, K, A> OpenStage<Pair<K, A>> combine(
+            OpenStage<T> input, Operation1<? super T, ? extends K> key, Combiner<T, ?, A> combiner) {
         int width = widthFor(input.size());
-        return exchange(input, new Combining.Send<>(Portable.of(key), aggregate, width), width)
-                .then(new Combining.Receive<>(aggregate));
+        return exchange(input, new Combining.Send<>(Portable.of(key), combiner, width), width)
+                .then(new Combining.Receive<>(combiner));
     }
 
-    public static <T, K> Layout<Pair<K, Collection<T>>> group(Layout<T> input, Operation1<? super T, ? extends K> key) {
+    public static <T, K> OpenStage<Pair<K, Collection<T>>> group(
+            OpenStage<T> input, Operation1<? super T, ? extends K> key) {
         int width = widthFor(input.size());
-        return exchange(input, new Grouping.Send<>(Portable.of(key), false, width), width)
-                .then(new Grouping.Receive<>());
+        return exchange(input, new KeyGrouping.Send<>(Portable.of(key), false, width), width)
+                .then(new KeyGrouping.Receive<>());
     }
 
-    public static <K, A, B> Layout<CoGroup<K, A, B>> cogroup(
-            Layout<A> left,
-            Layout<B> right,
+    public static <K, A, B> OpenStage<CoGroup<K, A, B>> cogroup(
+            OpenStage<A> left,
+            OpenStage<B> right,
             Operation1<? super A, ? extends K> leftKey,
             Operation1<? super B, ? extends K> rightKey) {
         int width = widthFor(Math.max(left.size(), right.size()));
-        List<Task<Parts<Blob>>> producers = Layout.concat(
-                left.end(new Grouping.Send<>(Portable.of(leftKey), true, width)),
-                right.end(new Grouping.Send<>(Portable.of(rightKey), true, width)));
+        List<Task<Parts<Blob>>> producers = OpenStage.concat(
+                left.end(new KeyGrouping.Send<>(Portable.of(leftKey), true, width)),
+                right.end(new KeyGrouping.Send<>(Portable.of(rightKey), true, width)));
         return readers(left.planner(), left.planner().kept(producers), width)
-                .then(new Grouping.ReceiveBoth<>(left.size()));
+                .then(new KeyGrouping.ReceiveBoth<>(left.size()));
     }
 
-    public static <T> Layout<T> spread(Layout<T> input, int width) {
-        return exchange(input, new Grouping.Spread<>(width), width).then(new Grouping.ReceiveSpread<>());
+    public static <T> OpenStage<T> spread(OpenStage<T> input, int width) {
+        return exchange(input, new KeyGrouping.Spread<>(width), width).then(new KeyGrouping.ReceiveSpread<>());
     }
 
-    public static <T> Layout<T> sort(Layout<T> input, Operation1<? super T, ?> key, Direction direction) {
-        Planner planner = input.planner();
+    public static <T> OpenStage<T> sort(OpenStage<T> input, Operation1<? super T, ?> key, Direction direction) {
+        BagPlanner planner = input.planner();
         int width = widthFor(input.size());
         List<Task<Parts<Object>>> sorted =
-                planner.kept(input.end(first -> new Sorting.Sort<>(Portable.of(key), direction, first), List.of()));
-        Layout<Blob> runs = planner.inputs(Planner.chunks(parts(sorted, Sorting.RUN), 1));
+                planner.kept(input.end(first -> new RangeSort.Sort<>(Portable.of(key), direction, first), List.of()));
+        OpenStage<Blob> runs = planner.inputs(BagPlanner.chunks(parts(sorted, RangeSort.RUN), 1));
         if (width > 1) {
-            Layout<List<Bounds.Sample>> samples = planner.inputs(List.of(parts(sorted, Sorting.SAMPLES)));
+            OpenStage<List<Bounds.Sample>> samples = planner.inputs(List.of(parts(sorted, RangeSort.SAMPLES)));
             Task<Bounds> bounds =
                     samples.end(new Bounds.Choose(direction, width)).get(0);
-            runs = readers(planner, runs.end(first -> new Sorting.Send(width), List.of(bounds)), width);
+            runs = readers(planner, runs.end(first -> new RangeSort.Send(width), List.of(bounds)), width);
         }
-        return runs.then(new Sorting.Receive<>(direction));
+        return runs.then(new RangeSort.Receive<>(direction));
     }
 
     private static int widthFor(int producers) {
         return Math.min(producers, MOST_PARTITIONS);
     }
 
-    private static <T> Layout<Blob> exchange(Layout<T> input, Ending<T, Parts<Blob>> send, int width) {
+    private static <T> OpenStage<Blob> exchange(OpenStage<T> input, Ending<T, Parts<Blob>> send, int width) {
         return readers(input.planner(), input.planner().kept(input.end(send)), width);
     }
 
-    private static Layout<Blob> readers(Planner planner, List<Task<Parts<Blob>>> producers, int width) {
+    private static OpenStage<Blob> readers(BagPlanner planner, List<Task<Parts<Blob>>> producers, int width) {
         return planner.inputs(IntStream.range(0, width)
                 .<List<Task<Blob>>>mapToObj(index -> parts(producers, index))
                 .toList());

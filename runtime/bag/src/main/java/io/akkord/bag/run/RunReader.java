@@ -1,38 +1,40 @@
 package io.akkord.bag.run;
 
-import io.akkord.bag.flow.Cursor;
-import io.akkord.bag.flow.Scope;
+import io.akkord.api.Blob;
+import io.akkord.bag.flow.Feed;
+import io.akkord.bag.flow.StageScope;
 import java.io.EOFException;
+import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 
 /** Reads what {@link RunWriter} wrote. */
-final class RunReader extends Cursor<Entry> {
-    private final ByteBuffer buffer =
-            ByteBuffer.allocate(RunWriter.BUFFER_BYTES).limit(0);
-    private final Callable<InputStream> source;
-    private final Scope scope;
+final class RunReader extends Feed<RunEntry> {
+    private final ByteBuffer buffer;
+    private final Blob blob;
+    private final StageScope scope;
     private @Nullable InputStream in;
-    private Entry last = RunWriter.BEFORE_FIRST;
+    private RunEntry last = RunWriter.BEFORE_FIRST;
 
-    RunReader(Callable<InputStream> source, Scope scope) {
-        this.source = source;
+    RunReader(Blob blob, StageScope scope) {
+        this.buffer = ByteBuffer.allocate((int) Math.min(blob.size(), RunWriter.BUFFER_BYTES))
+                .limit(0);
+        this.blob = blob;
         this.scope = scope;
     }
 
     @Override
-    protected @Nullable Entry advance() throws Exception {
+    protected @Nullable RunEntry advance() throws IOException {
         if (!fill()) {
             return end();
         }
-        last = new Entry(field(last.key), field(last.spelling), field(last.value));
+        last = new RunEntry(field(last.key), field(last.spelling), field(last.value));
         return last;
     }
 
-    private byte[] field(byte[] before) throws Exception {
+    private byte[] field(byte[] before) throws IOException {
         int at = number();
         int more = number();
         byte[] bytes = at == before.length && more == 0 ? before : Arrays.copyOf(before, at + more);
@@ -44,7 +46,7 @@ final class RunReader extends Cursor<Entry> {
         return bytes;
     }
 
-    private int number() throws Exception {
+    private int number() throws IOException {
         int value = 0;
         for (int shift = 0; ; shift += 7) {
             byte next = filled().get();
@@ -55,23 +57,23 @@ final class RunReader extends Cursor<Entry> {
         }
     }
 
-    private ByteBuffer filled() throws Exception {
+    private ByteBuffer filled() throws IOException {
         if (!fill()) {
             throw new EOFException("a run of an exchange ends within a record");
         }
         return buffer;
     }
 
-    private boolean fill() throws Exception {
+    private boolean fill() throws IOException {
         if (buffer.hasRemaining()) {
             return true;
         }
         if (in == null) {
-            in = source.call();
+            in = scope.open(blob);
         }
         int count = in.readNBytes(buffer.array(), 0, buffer.capacity());
         if (count == 0) {
-            scope.release(in);
+            in.close();
         }
         return buffer.position(0).limit(count).hasRemaining();
     }

@@ -12,7 +12,7 @@ import java.util.Iterator;
  */
 final class RunWriter {
     static final int BUFFER_BYTES = 1 << 15;
-    static final Entry BEFORE_FIRST = new Entry(Entry.NOTHING, Entry.NOTHING, Entry.NOTHING);
+    static final RunEntry BEFORE_FIRST = new RunEntry(RunEntry.NOTHING, RunEntry.NOTHING, RunEntry.NOTHING);
 
     private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
     private final OutputStream out;
@@ -21,11 +21,11 @@ final class RunWriter {
         this.out = out;
     }
 
-    static void write(Iterator<Entry> entries, OutputStream out) throws IOException {
+    static void write(Iterator<RunEntry> entries, OutputStream out) throws IOException {
         RunWriter writer = new RunWriter(out);
-        Entry last = BEFORE_FIRST;
+        RunEntry last = BEFORE_FIRST;
         while (entries.hasNext()) {
-            Entry entry = entries.next();
+            RunEntry entry = entries.next();
             writer.field(entry.key, last.key);
             writer.field(entry.spelling, last.spelling);
             writer.field(entry.value, last.value);

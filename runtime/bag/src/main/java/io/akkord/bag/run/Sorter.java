@@ -1,26 +1,26 @@
 package io.akkord.bag.run;
 
-import io.akkord.bag.flow.Cursor;
-import io.akkord.bag.flow.Scope;
+import io.akkord.bag.flow.Feed;
+import io.akkord.bag.flow.StageScope;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** A stable external merge sort within {@link Scope#memory()}. */
+/** A stable external merge sort within {@link StageScope#memory()}. */
 public final class Sorter {
-    private final Comparator<Entry> order;
-    private final Scope scope;
-    private final List<Entry> held = new ArrayList<>();
+    private final Comparator<RunEntry> order;
+    private final StageScope scope;
+    private final List<RunEntry> held = new ArrayList<>();
     private final List<Run> runs = new ArrayList<>();
     private long weight;
 
-    public Sorter(Comparator<Entry> order, Scope scope) {
+    public Sorter(Comparator<RunEntry> order, StageScope scope) {
         this.order = order;
         this.scope = scope;
     }
 
-    public void add(Entry entry) throws IOException {
+    public void add(RunEntry entry) throws IOException {
         held.add(entry);
         weight += entry.weight();
         if (weight > scope.memory()) {
@@ -32,9 +32,9 @@ public final class Sorter {
     }
 
     /** All that was added; to be called once. */
-    public Cursor<Entry> sorted() throws IOException {
+    public Feed<RunEntry> sorted() throws IOException {
         held.sort(order);
         runs.add(Run.of(held));
-        return Merge.of(runs, order, scope);
+        return RunMerge.of(runs, order, scope);
     }
 }

@@ -1,6 +1,7 @@
 package io.akkord.execution.value;
 
 import io.akkord.api.Blob;
+import io.akkord.api.scratch.ScratchException;
 import io.akkord.execution.value.type.ClassFinder;
 import io.akkord.execution.value.type.UndecodableException;
 import java.io.ByteArrayInputStream;
@@ -276,6 +277,9 @@ final class ValueReader {
         rest -= length - inWindow;
         try {
             return Blob.read(all, length);
+        } catch (ScratchException e) {
+            // As a broken stream it would have a good result made again, without end.
+            throw new UndecodableException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

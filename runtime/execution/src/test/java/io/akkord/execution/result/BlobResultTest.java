@@ -8,12 +8,15 @@ import io.akkord.api.Parts;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.scratch.Holds;
 import io.akkord.api.scratch.Provisions;
+import io.akkord.api.scratch.ScratchFolder;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.value.Measure;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.encoded.EncodedSource;
 import io.akkord.execution.value.encoded.ReceivedPart;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -143,6 +146,38 @@ class BlobResultTest {
     }
 
     @Test
+    void aDiskThatDoesNotTakeAPartFailsItsReaderAndLeavesTheStreamAtTheNext() throws IOException {
+        try (ResultStore store = new ResultStore(CODEC, 1, directory)) {
+            endTaskWith(store, Parts.of(List.of(List.of(blob(LARGE), blob(LARGE)))));
+            InputStream in = sent(store, 0).opener().open();
+            ScratchFolder.delete(provisions.scratch());
+            store.parts().put("g", 1, 0, ReceivedPart.read(in, in.available(), CODEC));
+
+            assertThat(in).isEmpty();
+            assertThatThrownBy(() -> store.parts().get("g", 1, 0, true)).hasMessageContaining("akkord.storage.spill");
+        }
+    }
+
+    @Test
+    void aBlobIsWrittenInAnyPiecesOrLeavesNoFile() throws IOException {
+        for (int size : new int[] {0, Blob.SMALL_BYTES, Blob.SMALL_BYTES + 1, LARGE}) {
+            byte[] bytes = bytes(size);
+            Blob written = Blob.write(out -> {
+                for (int at = 0; at < size; at += 1000) {
+                    out.write(bytes, at, Math.min(1000, size - at));
+                }
+            });
+            assertThat(written).isEqualTo(Blob.of(bytes));
+            assertThat(written.file().isPresent()).isEqualTo(size > Blob.SMALL_BYTES);
+        }
+        task.close();
+
+        assertThatThrownBy(() -> Blob.read(new ByteArrayInputStream(bytes(LARGE)), LARGE + 1))
+                .isInstanceOf(EOFException.class);
+        assertThat(files()).isEmpty();
+    }
+
+    @Test
     void aDamagedBlobIsNotSentAndItsResultIsMissing() throws IOException {
         try (ResultStore store = new ResultStore(CODEC, 1, directory)) {
             endTaskWith(store, Parts.of(List.of(blob(LARGE))));
@@ -157,8 +192,9 @@ class BlobResultTest {
     }
 
     @Test
-    void theScratchFolderOfADeadProcessIsDeletedByTheNextAndItsOwnAtItsEnd() throws IOException {
-        Path dead = Files.createDirectory(directory.resolve("akkord-scratch-0-1"));
+    void theScratchFolderOfADeadProcessWithTheSameIdIsDeletedByTheNextAndItsOwnAtItsEnd() throws IOException {
+        Path dead = Files.createDirectory(
+                directory.resolve("akkord-scratch-" + ProcessHandle.current().pid() + "-1-1"));
         Files.createFile(dead.resolve("lock"));
         Path own = provisions.scratch();
         assertThat(dead).doesNotExist();

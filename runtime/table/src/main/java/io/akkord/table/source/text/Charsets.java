@@ -1,11 +1,11 @@
 package io.akkord.table.source.text;
 
+import io.akkord.storage.text.ByteOrderMark;
 import io.akkord.table.schema.TableException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /** Tells from the first bytes of a file how its text is encoded. */
@@ -14,24 +14,9 @@ final class Charsets {
 
     private Charsets() {}
 
-    /** @param bytes of its byte order mark */
-    record Marked(Charset charset, int bytes) {}
-
-    static Marked of(byte[] head, String given, String file) {
-        String start = HexFormat.of().formatHex(head, 0, Math.min(4, head.length));
-        if (start.startsWith("efbbbf")) {
-            return new Marked(StandardCharsets.UTF_8, 3);
-        }
-        if (start.equals("fffe0000") || start.equals("0000feff")) {
-            return new Marked(Charset.forName(head[0] == 0 ? "UTF-32BE" : "UTF-32LE"), 4);
-        }
-        if (start.startsWith("fffe")) {
-            return new Marked(StandardCharsets.UTF_16LE, 2);
-        }
-        if (start.startsWith("feff")) {
-            return new Marked(StandardCharsets.UTF_16BE, 2);
-        }
-        return new Marked(given.isEmpty() ? guess(head, file) : Charset.forName(given), 0);
+    static ByteOrderMark of(byte[] head, String given, String file) {
+        return ByteOrderMark.of(head)
+                .orElseGet(() -> ByteOrderMark.none(given.isEmpty() ? guess(head, file) : Charset.forName(given)));
     }
 
     private static Charset guess(byte[] head, String file) {

@@ -3,6 +3,8 @@ package io.akkord.table.source.text;
 import io.akkord.storage.Compression;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
+import io.akkord.storage.text.ByteOrderMark;
+import io.akkord.storage.text.Utf8Stream;
 import io.akkord.table.source.file.FileSet;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -18,7 +20,7 @@ public final class TextFile {
     private final StoredFile stored;
     private final Compression compression;
     private final byte[] head;
-    private final Charsets.Marked encoding;
+    private final ByteOrderMark encoding;
 
     /** @param encoding empty if it is to be guessed */
     public TextFile(StoredFile stored, String encoding) throws IOException {
@@ -52,7 +54,9 @@ public final class TextFile {
         boolean isInHead = head.length < HEAD_BYTES && to - from == stored.size();
         InputStream in = isInHead ? new ByteArrayInputStream(head) : plain(from, to);
         in.skipNBytes(from == 0 ? encoding.bytes() : 0);
-        return charset().equals(StandardCharsets.UTF_8) ? in : new Utf8Stream(in, charset(), FileSet.shown(stored));
+        String refusal = FileSet.shown(stored) + " has bytes that are not " + charset()
+                + "; say what it is by the option encoding";
+        return charset().equals(StandardCharsets.UTF_8) ? in : new Utf8Stream(in, charset(), refusal);
     }
 
     /** The stored bytes from an offset on, to look for the start of a row. */

@@ -2,8 +2,8 @@ package io.akkord.bag.plan;
 
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.bag.file.FileSplit;
 import io.akkord.bag.file.Format;
-import io.akkord.bag.file.Split;
 import io.akkord.bag.flow.BagStage;
 import io.akkord.bag.flow.Narrow;
 import java.util.ArrayList;
@@ -11,14 +11,14 @@ import java.util.IdentityHashMap;
 import java.util.List;
 
 /** Makes the tasks of one action. */
-public final class Planner {
-    private final IdentityHashMap<Plan<?>, Layout<?>> known = new IdentityHashMap<>();
+public final class BagPlanner {
+    private final IdentityHashMap<BagPlan<?>, OpenStage<?>> known = new IdentityHashMap<>();
     private final Session session;
     private final long spillBytes;
     private final boolean checkpoints;
 
     /** @param checkpoints whether what is exchanged outlives the workers */
-    public Planner(Session session, long spillBytes, boolean checkpoints) {
+    public BagPlanner(Session session, long spillBytes, boolean checkpoints) {
         this.session = session;
         this.spillBytes = spillBytes;
         this.checkpoints = checkpoints;
@@ -26,8 +26,8 @@ public final class Planner {
 
     /** A bag that is used twice has the same files and the same tasks both times. */
     @SuppressWarnings("unchecked") // each plan is kept with its own layout
-    public <T> Layout<T> layOut(Plan<T> plan) {
-        Layout<T> layout = (Layout<T>) known.get(plan);
+    public <T> OpenStage<T> layOut(BagPlan<T> plan) {
+        OpenStage<T> layout = (OpenStage<T>) known.get(plan);
         if (layout == null) {
             layout = plan.layOut(this);
             known.put(plan, layout);
@@ -36,8 +36,8 @@ public final class Planner {
     }
 
     /** Has a worker list files, and waits for that. */
-    public <T> Layout<T> files(String pattern, Format<T> format, long partitionBytes) {
-        List<List<Split>> partitions = session.compute(Task.call(Split::list, pattern, format, partitionBytes));
+    public <T> OpenStage<T> files(String pattern, Format<T> format, long partitionBytes) {
+        List<List<FileSplit>> partitions = session.compute(Task.call(FileSplit::list, pattern, format, partitionBytes));
         return inputs(partitions.stream()
                         .map(splits -> splits.stream().map(Task::literal).toList())
                         .toList())
@@ -45,13 +45,13 @@ public final class Planner {
     }
 
     /** Partitions whose records are the results of tasks; an empty one if there is none. */
-    public <T> Layout<T> inputs(List<List<Task<T>>> partitions) {
-        return new Layout<>(
-                this, List.of(new Layout.Branch(List.of(), partitions.isEmpty() ? List.of(List.of()) : partitions)));
+    public <T> OpenStage<T> inputs(List<List<Task<T>>> partitions) {
+        return new OpenStage<>(
+                this, List.of(new OpenStage.Branch(List.of(), partitions.isEmpty() ? List.of(List.of()) : partitions)));
     }
 
     /** The elements of lists, of which so many make a partition. */
-    public <T> Layout<T> lists(List<Task<List<T>>> lists, int perPartition) {
+    public <T> OpenStage<T> lists(List<Task<List<T>>> lists, int perPartition) {
         return inputs(chunks(lists, perPartition)).then(new Narrow.Elements<>());
     }
 

@@ -2,30 +2,30 @@ package io.akkord.bag.plan;
 
 import io.akkord.api.Task;
 import io.akkord.bag.flow.BagStage;
+import io.akkord.bag.flow.BagStep;
 import io.akkord.bag.flow.Ending;
-import io.akkord.bag.flow.Step;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /** Partitions whose stage has not ended yet: for each its inputs, and the steps so far. Immutable. */
-public final class Layout<T> {
+public final class OpenStage<T> {
     /** Results that one task sums up. */
     public static final int FAN_IN = 32;
 
     /** Neighbouring partitions with the same steps; a union has several. */
-    record Branch(List<Step<?, ?>> steps, List<? extends List<? extends Task<?>>> partitions) {}
+    record Branch(List<BagStep<?, ?>> steps, List<? extends List<? extends Task<?>>> partitions) {}
 
-    private final Planner planner;
+    private final BagPlanner planner;
     private final List<Branch> branches;
 
-    Layout(Planner planner, List<Branch> branches) {
+    OpenStage(BagPlanner planner, List<Branch> branches) {
         this.planner = planner;
         this.branches = branches;
     }
 
-    Planner planner() {
+    BagPlanner planner() {
         return planner;
     }
 
@@ -33,23 +33,23 @@ public final class Layout<T> {
         return branches.stream().mapToInt(branch -> branch.partitions().size()).sum();
     }
 
-    public Layout<T> union(Layout<? extends T> other) {
-        return new Layout<>(planner, concat(branches, other.branches));
+    public OpenStage<T> union(OpenStage<? extends T> other) {
+        return new OpenStage<>(planner, concat(branches, other.branches));
     }
 
-    public <R> Layout<R> then(Step<T, R> step) {
+    public <R> OpenStage<R> then(BagStep<T, R> step) {
         return thenNumbered(first -> step);
     }
 
     /** @param step is given the number of the first partition of a branch */
-    public <R> Layout<R> thenNumbered(IntFunction<Step<T, R>> step) {
+    public <R> OpenStage<R> thenNumbered(IntFunction<BagStep<T, R>> step) {
         List<Branch> longer = new ArrayList<>();
         int first = 0;
         for (Branch branch : branches) {
             longer.add(new Branch(concat(branch.steps(), List.of(step.apply(first))), branch.partitions()));
             first += branch.partitions().size();
         }
-        return new Layout<>(planner, longer);
+        return new OpenStage<>(planner, longer);
     }
 
     /** A task for each partition. */
@@ -73,12 +73,12 @@ public final class Layout<T> {
     }
 
     /** Joins so many neighbouring partitions, by way of lists. */
-    public Layout<T> coalesce(int neighbours) {
+    public OpenStage<T> coalesce(int neighbours) {
         return size() == 1 ? this : planner.lists(planner.kept(end(new Ending.ToList<>())), neighbours);
     }
 
     /** Applies a step that leaves few records to each partition, and by a tree to what is left, until that is one partition. */
-    public Layout<T> summarize(Step<T, T> step) {
+    public OpenStage<T> summarize(BagStep<T, T> step) {
         return size() == 1 ? then(step) : then(step).coalesce(FAN_IN).summarize(step);
     }
 

@@ -1,18 +1,22 @@
 package io.akkord.bag.flow;
 
+import io.akkord.api.Blob;
 import io.akkord.api.TaskCodec;
 import io.akkord.api.TaskEnvironment;
+import io.akkord.api.scratch.Holds;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
+import java.io.InputStream;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.Set;
+import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** What the steps of one task share: the codec, a budget of memory, a file to spill to, and what is to be closed at the end. */
-public final class Scope implements Closeable {
+/** What the steps of one task share: the codec, a budget of memory, what they have spilled, and what is to be closed at the end. */
+public final class StageScope implements Closeable {
     /** A task holds at most two groups, a table of keys and a sorter. */
     private static final int BUFFERS = 4;
 
@@ -21,13 +25,17 @@ public final class Scope implements Closeable {
     private final TaskCodec codec = TaskCodec.current();
     private final TaskEnvironment environment = TaskEnvironment.current();
     private final Deque<Closeable> resources = new ArrayDeque<>();
+    private final Holds spills = new Holds();
+
+    /** Weakly: a function may drop any number of iterators over a group halfway, and the JDK closes the files of those. */
+    private final Set<InputStream> streams = Collections.newSetFromMap(new WeakHashMap<>());
+
     private final long heap = Runtime.getRuntime().maxMemory() / 2;
     private final int partition;
     private final List<Object> broadcasts;
     private final long memory;
-    private @Nullable ScratchFile scratch;
 
-    Scope(int partition, List<Object> broadcasts, long spillBytes) {
+    StageScope(int partition, List<Object> broadcasts, long spillBytes) {
         this.partition = partition;
         this.broadcasts = broadcasts;
         this.memory = Math.min(spillBytes, shareOf(Math.min(heap, environment.workingMemory())));
@@ -71,16 +79,20 @@ public final class Scope implements Closeable {
         return (T) codec.copy(value);
     }
 
-    public ScratchFile scratch() throws IOException {
-        if (scratch == null) {
-            scratch = closing(new ScratchFile(newFile()));
+    /** A blob that ends with this task, in any session, and is told to the user as spilled. */
+    public Blob spill(Blob.Writing writing) throws IOException {
+        try (TaskEnvironment.Binding bound = environment.bind(spills)) {
+            Blob blob = Blob.write(writing);
+            environment.spilled(blob.size());
+            return blob;
         }
-        return scratch;
     }
 
-    /** An empty file, which the caller deletes. */
-    public Path newFile() throws IOException {
-        return Files.createTempFile(environment.scratch(), "bag-", ".run");
+    /** A stream that is closed when the task ends, if not before. */
+    public synchronized InputStream open(Blob blob) throws IOException {
+        InputStream stream = blob.open();
+        streams.add(stream);
+        return stream;
     }
 
     /** Has something closed when the task ends, however it does. */
@@ -97,9 +109,19 @@ public final class Scope implements Closeable {
 
     @Override
     public void close() throws IOException {
+        try (spills) {
+            closeResources();
+        } finally {
+            for (InputStream stream : streams) {
+                stream.close();
+            }
+        }
+    }
+
+    private void closeResources() throws IOException {
         if (!resources.isEmpty()) {
             try (Closeable oldest = resources.removeLast()) {
-                close();
+                closeResources();
             }
         }
     }

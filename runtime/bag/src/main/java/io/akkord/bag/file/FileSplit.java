@@ -14,7 +14,7 @@ import java.util.stream.LongStream;
  *
  * @param to {@link Long#MAX_VALUE} for the last range, as a compressed file has more bytes than its size
  */
-public record Split(StoredFile file, long from, long to) {
+public record FileSplit(StoredFile file, long from, long to) {
     /** Opening a file has its cost too. */
     private static final int MOST_FILES = 256;
 
@@ -22,13 +22,13 @@ public record Split(StoredFile file, long from, long to) {
     private static final int EXPANSION = 4;
 
     /** The splits of each partition, in the order of the files: large files are cut into equal ranges, small neighbours joined. */
-    public static List<List<Split>> list(String pattern, Format<?> format, long partitionBytes) throws IOException {
+    public static List<List<FileSplit>> list(String pattern, Format<?> format, long partitionBytes) throws IOException {
         Storage storage = Storage.guarded();
-        List<List<Split>> partitions = new ArrayList<>();
+        List<List<FileSplit>> partitions = new ArrayList<>();
         long room = -1;
         for (StoredFile file : storage.list(pattern)) {
             boolean cuts = file.size() > partitionBytes && format.canCut(storage, file);
-            for (Split split : cut(file, cuts ? (file.size() - 1) / partitionBytes + 1 : 1)) {
+            for (FileSplit split : cut(file, cuts ? (file.size() - 1) / partitionBytes + 1 : 1)) {
                 long weight = Math.max(split.plainBytes(), partitionBytes / MOST_FILES);
                 if (weight > room) {
                     partitions.add(new ArrayList<>());
@@ -41,10 +41,10 @@ public record Split(StoredFile file, long from, long to) {
         return partitions;
     }
 
-    private static List<Split> cut(StoredFile file, long count) {
+    private static List<FileSplit> cut(StoredFile file, long count) {
         long length = (file.size() - 1) / count + 1;
         return LongStream.range(0, count)
-                .mapToObj(i -> new Split(file, i * length, i == count - 1 ? Long.MAX_VALUE : (i + 1) * length))
+                .mapToObj(i -> new FileSplit(file, i * length, i == count - 1 ? Long.MAX_VALUE : (i + 1) * length))
                 .toList();
     }
 

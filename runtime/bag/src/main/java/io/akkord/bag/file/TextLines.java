@@ -1,6 +1,6 @@
 package io.akkord.bag.file;
 
-import io.akkord.bag.flow.Scope;
+import io.akkord.bag.flow.StageScope;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import java.io.IOException;
@@ -8,14 +8,14 @@ import java.nio.charset.Charset;
 import java.util.Iterator;
 
 /** Each line is one record. */
-public record Lines(String charset) implements Format<String> {
+public record TextLines(String charset) implements Format<String> {
     @Override
     public boolean canCut(Storage storage, StoredFile file) throws IOException {
         return Text.canCut(storage, file, Charset.forName(charset));
     }
 
     @Override
-    public Iterator<String> read(Storage storage, Split split, Scope scope) throws IOException {
+    public Iterator<String> read(Storage storage, FileSplit split, StageScope scope) throws IOException {
         return new LineReader(storage, split, Charset.forName(charset), scope);
     }
 }

@@ -8,8 +8,8 @@ import java.io.IOException;
 import java.math.BigDecimal;
 
 /** Refuses what Jackson lets pass: 200 as a byte, a whole number that a double would round, and one that would become infinite. */
-final class ExactNumbers extends JsonParserDelegate {
-    ExactNumbers(JsonParser parser) {
+final class ExactParser extends JsonParserDelegate {
+    ExactParser(JsonParser parser) {
         super(parser);
     }
 

@@ -1,8 +1,8 @@
 package io.akkord.bag.run;
 
 import io.akkord.api.Blob;
-import io.akkord.bag.flow.Cursor;
-import io.akkord.bag.flow.Scope;
+import io.akkord.bag.flow.Feed;
+import io.akkord.bag.flow.StageScope;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,15 +12,15 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
 /** Merges sorted runs by a heap. Of equal entries those of the earlier run come first, so the order does not depend on what spilled. */
-public final class Merge extends Cursor<Entry> {
+public final class RunMerge extends Feed<RunEntry> {
     /** More runs are merged in several passes, which bounds open files and buffers. */
     private static final int FAN_IN = 64;
 
-    private record Head(Cursor<Entry> entries, int run) {}
+    private record Head(Feed<RunEntry> entries, int run) {}
 
     private final PriorityQueue<Head> heads;
 
-    private Merge(List<Run> runs, Comparator<Entry> order) {
+    private RunMerge(List<Run> runs, Comparator<RunEntry> order) {
         heads = new PriorityQueue<>((a, b) -> {
             int byEntry = order.compare(a.entries.peek(), b.entries.peek());
             return byEntry != 0 ? byEntry : Integer.compare(a.run, b.run);
@@ -30,19 +30,20 @@ public final class Merge extends Cursor<Entry> {
         }
     }
 
-    public static Cursor<Entry> ofBlobs(Iterator<Blob> blobs, Comparator<Entry> order, Scope scope) throws IOException {
+    public static Feed<RunEntry> ofBlobs(Iterator<Blob> blobs, Comparator<RunEntry> order, StageScope scope)
+            throws IOException {
         List<Run> runs = new ArrayList<>();
         blobs.forEachRemaining(blob -> runs.add(Run.of(blob, scope)));
         return of(runs, order, scope);
     }
 
-    static Cursor<Entry> of(List<Run> runs, Comparator<Entry> order, Scope scope) throws IOException {
+    static Feed<RunEntry> of(List<Run> runs, Comparator<RunEntry> order, StageScope scope) throws IOException {
         if (runs.size() <= FAN_IN) {
-            return runs.size() == 1 ? runs.get(0).read() : new Merge(runs, order);
+            return runs.size() == 1 ? runs.get(0).read() : new RunMerge(runs, order);
         }
         List<Run> fewer = new ArrayList<>();
         for (int from = 0; from < runs.size(); from += FAN_IN) {
-            fewer.add(Run.spill(new Merge(runs.subList(from, Math.min(runs.size(), from + FAN_IN)), order), scope));
+            fewer.add(Run.spill(new RunMerge(runs.subList(from, Math.min(runs.size(), from + FAN_IN)), order), scope));
         }
         return of(fewer, order, scope);
     }
@@ -54,12 +55,12 @@ public final class Merge extends Cursor<Entry> {
     }
 
     @Override
-    protected @Nullable Entry advance() {
+    protected @Nullable RunEntry advance() {
         Head least = heads.poll();
         if (least == null) {
             return end();
         }
-        Entry entry = least.entries.next();
+        RunEntry entry = least.entries.next();
         offer(least);
         return entry;
     }

@@ -1,8 +1,9 @@
-package io.akkord.bag.file;
+package io.akkord.storage.text;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.akkord.storage.store.BlockStream;
+import java.io.CharConversionException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -11,27 +12,33 @@ import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 
-/** Text as UTF-8. At bytes that are no text it ends with one that is no UTF-8, so that its reader fails in the right line. */
-final class Transcoded extends BlockStream {
+/** Text of another encoding as UTF-8. Bytes that are no text are a {@link CharConversionException} once all before them is read. */
+public final class Utf8Stream extends BlockStream {
     private static final int BUFFER = 1 << 14;
-    private static final byte NO_UTF_8 = (byte) 0xFF;
 
     private final InputStream in;
     private final CharsetDecoder decoder;
+    private final String refusal;
     private final byte[] window = new byte[BUFFER];
     private final ByteBuffer stored = ByteBuffer.wrap(window);
     private final CharBuffer chars = CharBuffer.allocate(BUFFER);
-    private final ByteBuffer ready = ByteBuffer.allocate(3 * BUFFER + 1).limit(0);
+    private final ByteBuffer ready = ByteBuffer.allocate(3 * BUFFER).limit(0);
+    private boolean isBad;
     private boolean ended;
 
-    Transcoded(InputStream in, Charset charset) {
+    /** @param refusal the message of that exception */
+    public Utf8Stream(InputStream in, Charset charset, String refusal) {
         this.in = in;
         this.decoder = charset.newDecoder();
+        this.refusal = refusal;
     }
 
     @Override
     protected int readSome(byte[] into, int offset, int length) throws IOException {
         while (!ready.hasRemaining()) {
+            if (isBad) {
+                throw new CharConversionException(refusal);
+            }
             if (ended) {
                 return -1;
             }
@@ -48,9 +55,9 @@ final class Transcoded extends BlockStream {
         CoderResult decoded = decoder.decode(stored.position(0).limit(filled), chars.clear(), isLast);
         stored.compact();
         CoderResult encoded = UTF_8.newEncoder().encode(chars.flip(), ready.clear(), true);
-        boolean isBad = decoded.isError() || encoded.isError();
-        (isBad ? ready.put(NO_UTF_8) : ready).flip();
-        ended = isBad || (isLast && decoded.isUnderflow());
+        ready.flip();
+        isBad = decoded.isError() || encoded.isError();
+        ended = isLast && decoded.isUnderflow();
     }
 
     @Override

@@ -2,18 +2,19 @@ package io.akkord.bag.run;
 
 import io.akkord.api.StableHash;
 import io.akkord.bag.flow.Direction;
-import io.akkord.bag.flow.Scope;
+import io.akkord.bag.flow.Feed;
+import io.akkord.bag.flow.StageScope;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /** An encoded record with its key. So its size is known, nobody can change it, and merging decodes no record. */
-public final class Entry {
+public final class RunEntry {
     public static final byte[] NOTHING = {};
 
     /** Brings equal keys together, and the partitions of {@link StableHash#spread} into their order. */
-    public static final Comparator<Entry> BY_HASH =
+    public static final Comparator<RunEntry> BY_HASH =
             (a, b) -> a.hash == b.hash ? Arrays.compare(a.key, b.key) : Long.compareUnsigned(a.hash, b.hash);
 
     /** Headers of this object, its arrays and a decoded key, and its place in a list. */
@@ -26,7 +27,7 @@ public final class Entry {
     private @Nullable Object sortKey;
 
     /** @param spelling the key as the user gave it, if equal keys have several encodings; else {@link #NOTHING} */
-    public Entry(byte[] key, byte[] spelling, byte[] value) {
+    public RunEntry(byte[] key, byte[] spelling, byte[] value) {
         this.key = key;
         this.spelling = spelling;
         this.value = value;
@@ -35,16 +36,25 @@ public final class Entry {
         this.hash = StableHash.mix(checksum.getValue());
     }
 
-    public static Comparator<Entry> byKey(Direction direction, Scope scope) {
+    public static Comparator<RunEntry> byKey(Direction direction, StageScope scope) {
         return (a, b) -> direction.compare(a.sortKey(scope), b.sortKey(scope));
     }
 
     /** Decoded once, and not to be changed. */
-    public Object sortKey(Scope scope) {
+    public Object sortKey(StageScope scope) {
         if (sortKey == null) {
             sortKey = scope.decode(key);
         }
         return sortKey;
+    }
+
+    /** Whether the next entry {@link #BY_HASH} is that of the one feed, or the other has none. */
+    public static boolean isFirst(Feed<RunEntry> one, Feed<RunEntry> other) {
+        return !other.hasNext() || (one.hasNext() && BY_HASH.compare(one.peek(), other.peek()) <= 0);
+    }
+
+    public byte[] key() {
+        return key;
     }
 
     public byte[] givenKey() {
@@ -55,12 +65,17 @@ public final class Entry {
         return value;
     }
 
-    public Entry withValue(byte[] other) {
-        return new Entry(key, spelling, other);
+    public RunEntry withValue(byte[] other) {
+        return new RunEntry(key, spelling, other);
     }
 
-    public boolean hasKeyOf(Entry other) {
+    public boolean hasKeyOf(RunEntry other) {
         return Arrays.equals(key, other.key);
+    }
+
+    /** Whether the next of these entries has this key. */
+    public boolean goesOnIn(Feed<RunEntry> rest) {
+        return rest.hasNext() && hasKeyOf(rest.peek());
     }
 
     public int partitionOf(int partitions) {

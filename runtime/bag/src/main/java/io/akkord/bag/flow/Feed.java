@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * An iterator that is written as one method. What that throws passes as it is, checked or not: a user's exception is the cause of the
  * task's failure, with nothing around it.
  */
-public abstract class Cursor<T> implements Iterator<T> {
+public abstract class Feed<T> implements Iterator<T> {
     private @Nullable T ahead;
     private boolean hasAhead;
     private boolean ended;
@@ -33,7 +33,7 @@ public abstract class Cursor<T> implements Iterator<T> {
                 }
                 ahead = advance();
             } catch (Exception e) {
-                throw Cursor.<RuntimeException>unchecked(e);
+                throw Feed.<RuntimeException>unchecked(e);
             }
             hasAhead = !ended;
         }
@@ -56,12 +56,12 @@ public abstract class Cursor<T> implements Iterator<T> {
         return record;
     }
 
-    public static <T> Cursor<T> of(Iterator<T> records) {
+    public static <T> Feed<T> of(Iterator<T> records) {
         return map(records, record -> record);
     }
 
-    public static <A, B> Cursor<B> map(Iterator<A> records, Operation1<? super A, ? extends B> function) {
-        return new Cursor<>() {
+    public static <A, B> Feed<B> map(Iterator<A> records, Operation1<? super A, ? extends B> function) {
+        return new Feed<>() {
             @Override
             protected @Nullable B advance() throws Exception {
                 return records.hasNext() ? function.apply(records.next()) : end();
@@ -69,8 +69,8 @@ public abstract class Cursor<T> implements Iterator<T> {
         };
     }
 
-    public static <T> Cursor<T> filter(Iterator<T> records, Operation1<? super T, Boolean> test) {
-        return new Cursor<>() {
+    public static <T> Feed<T> filter(Iterator<T> records, Operation1<? super T, Boolean> test) {
+        return new Feed<>() {
             @Override
             protected @Nullable T advance() throws Exception {
                 while (records.hasNext()) {
@@ -84,8 +84,8 @@ public abstract class Cursor<T> implements Iterator<T> {
         };
     }
 
-    public static <A, B> Cursor<B> flatMap(Iterator<A> records, Operation1<A, Iterator<? extends B>> function) {
-        return new Cursor<>() {
+    public static <A, B> Feed<B> flatMap(Iterator<A> records, Operation1<A, Iterator<? extends B>> function) {
+        return new Feed<>() {
             private Iterator<? extends B> inner = Collections.emptyIterator();
 
             @Override
@@ -102,9 +102,9 @@ public abstract class Cursor<T> implements Iterator<T> {
     }
 
     /** The records before the first that fails a test, which stays the next of this cursor. */
-    public final Cursor<T> takeWhile(Predicate<T> test) {
-        Cursor<T> all = this;
-        return new Cursor<>() {
+    public final Feed<T> takeWhile(Predicate<T> test) {
+        Feed<T> all = this;
+        return new Feed<>() {
             @Override
             protected @Nullable T advance() {
                 return all.hasNext() && test.test(all.peek()) ? all.next() : end();

@@ -1,8 +1,8 @@
 package io.akkord.bag.exchange;
 
-import io.akkord.bag.flow.Cursor;
-import io.akkord.bag.flow.Scope;
-import io.akkord.bag.flow.Step;
+import io.akkord.bag.flow.BagStep;
+import io.akkord.bag.flow.Feed;
+import io.akkord.bag.flow.StageScope;
 import io.akkord.bag.value.CoGroup;
 import io.akkord.bag.value.Pair;
 import java.util.Collection;
@@ -15,16 +15,16 @@ import java.util.Optional;
  * Pairs each left record of a key with each right one; each pair has objects of its own. A side that may be missing is an {@link
  * Optional}.
  */
-public record Join<K, A, B, L, R>(boolean leftMayMiss, boolean rightMayMiss)
-        implements Step<CoGroup<K, A, B>, Pair<L, R>> {
+public record Pairing<K, A, B, L, R>(boolean leftMayMiss, boolean rightMayMiss)
+        implements BagStep<CoGroup<K, A, B>, Pair<L, R>> {
     @Override
-    public Iterator<Pair<L, R>> apply(Iterator<CoGroup<K, A, B>> groups, Scope scope) {
-        return Cursor.flatMap(
+    public Iterator<Pair<L, R>> apply(Iterator<CoGroup<K, A, B>> groups, StageScope scope) {
+        return Feed.flatMap(
                 groups,
-                group -> Cursor.flatMap(
-                        Join.<L>side(group.left(), leftMayMiss),
-                        left -> Cursor.map(
-                                Join.<R>side(group.right(), rightMayMiss),
+                group -> Feed.flatMap(
+                        Pairing.<L>side(group.left(), leftMayMiss),
+                        left -> Feed.map(
+                                Pairing.<R>side(group.right(), rightMayMiss),
                                 right -> new Pair<>(scope.copy(left), right))));
     }
 
@@ -36,7 +36,7 @@ public record Join<K, A, B, L, R>(boolean leftMayMiss, boolean rightMayMiss)
         return (Iterator<S>)
                 (records.isEmpty()
                         ? List.of(Optional.empty()).iterator()
-                        : Cursor.map(records.iterator(), Join::present));
+                        : Feed.map(records.iterator(), Pairing::present));
     }
 
     private static Optional<Object> present(Object record) {

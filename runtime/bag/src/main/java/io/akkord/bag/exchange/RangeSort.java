@@ -5,14 +5,14 @@ import io.akkord.api.Operation1;
 import io.akkord.api.Parts;
 import io.akkord.api.Portable;
 import io.akkord.api.StableHash;
-import io.akkord.bag.flow.Cursor;
+import io.akkord.bag.flow.BagStep;
 import io.akkord.bag.flow.Direction;
 import io.akkord.bag.flow.Ending;
-import io.akkord.bag.flow.Scope;
-import io.akkord.bag.flow.Step;
-import io.akkord.bag.run.Entry;
-import io.akkord.bag.run.Merge;
+import io.akkord.bag.flow.Feed;
+import io.akkord.bag.flow.StageScope;
 import io.akkord.bag.run.Run;
+import io.akkord.bag.run.RunEntry;
+import io.akkord.bag.run.RunMerge;
 import io.akkord.bag.run.Sorter;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -23,7 +23,7 @@ import java.util.List;
  * Sorting by regular sampling: each partition is sorted and gives keys at even distances, these give the {@link Bounds}, each sorted
  * partition is cut at them, and the pieces of each range are merged. It is stable, and what comes before it runs once.
  */
-public final class Sorting {
+public final class RangeSort {
     /** The parts of a {@link Sort}. */
     public static final int RUN = 0;
 
@@ -31,21 +31,21 @@ public final class Sorting {
 
     private static final int SAMPLES_PER_PARTITION = 64;
 
-    private Sorting() {}
+    private RangeSort() {}
 
     public record Sort<T>(Portable<Operation1<? super T, ?>> key, Direction direction, int firstPartition)
             implements Ending<T, Parts<Object>> {
         @Override
-        public Parts<Object> finish(Iterator<T> records, Scope scope) throws Exception {
+        public Parts<Object> finish(Iterator<T> records, StageScope scope) throws Exception {
             Operation1<? super T, ?> keyOf = key.get();
-            Sorter sorter = new Sorter(Entry.byKey(direction, scope), scope);
+            Sorter sorter = new Sorter(RunEntry.byKey(direction, scope), scope);
             long count = 0;
             for (; records.hasNext(); count++) {
                 T record = records.next();
-                sorter.add(new Entry(scope.encode(keyOf.apply(record)), Entry.NOTHING, scope.encode(record)));
+                sorter.add(new RunEntry(scope.encode(keyOf.apply(record)), RunEntry.NOTHING, scope.encode(record)));
             }
             Sampler sampler = new Sampler(firstPartition + scope.partition(), count / SAMPLES_PER_PARTITION + 1, scope);
-            Blob run = Run.toBlob(Cursor.map(sorter.sorted(), sampler::see), scope);
+            Blob run = Run.toBlob(Feed.map(sorter.sorted(), sampler::see));
             return Parts.of(List.of(run, List.copyOf(sampler.samples)));
         }
     }
@@ -53,7 +53,7 @@ public final class Sorting {
     /** Its one record is a sorted partition, and the bounds are broadcast. */
     public record Send(int partitions) implements Ending<Blob, Parts<Blob>> {
         @Override
-        public Parts<Blob> finish(Iterator<Blob> run, Scope scope) throws IOException {
+        public Parts<Blob> finish(Iterator<Blob> run, StageScope scope) throws IOException {
             Bounds bounds = scope.broadcast(Bounds.class);
             return Run.toParts(
                     Run.of(run.next(), scope).read(),
@@ -63,11 +63,12 @@ public final class Sorting {
         }
     }
 
-    public record Receive<T>(Direction direction) implements Step<Blob, T> {
+    public record Receive<T>(Direction direction) implements BagStep<Blob, T> {
         @Override
-        public Iterator<T> apply(Iterator<Blob> parts, Scope scope) throws IOException {
-            return Cursor.map(
-                    Merge.ofBlobs(parts, Entry.byKey(direction, scope), scope), entry -> scope.decode(entry.value()));
+        public Iterator<T> apply(Iterator<Blob> parts, StageScope scope) throws IOException {
+            return Feed.map(
+                    RunMerge.ofBlobs(parts, RunEntry.byKey(direction, scope), scope),
+                    entry -> scope.decode(entry.value()));
         }
     }
 
@@ -76,17 +77,17 @@ public final class Sorting {
         private final List<Bounds.Sample> samples = new ArrayList<>();
         private final int partition;
         private final long stride;
-        private final Scope scope;
+        private final StageScope scope;
         private long position;
 
-        private Sampler(int partition, long stride, Scope scope) {
+        private Sampler(int partition, long stride, StageScope scope) {
             this.partition = partition;
             this.stride = stride;
             this.scope = scope;
             this.position = Math.floorMod(StableHash.mix(partition), stride);
         }
 
-        private Entry see(Entry entry) {
+        private RunEntry see(RunEntry entry) {
             if (position++ % stride == 0) {
                 samples.add(new Bounds.Sample(entry.sortKey(scope), partition, stride));
             }
