@@ -15,6 +15,7 @@ import io.akkord.samples.bench.SubmitBenchCommand;
 import io.akkord.samples.bench.TransferCommand;
 import io.akkord.samples.bench.TreeCommand;
 import io.akkord.samples.bench.array.ArrayBenchCommand;
+import io.akkord.samples.bench.bag.BagBenchCommand;
 import io.akkord.samples.bench.compare.CompareCommand;
 import io.akkord.samples.bench.guard.GuardCommand;
 import io.akkord.samples.bench.table.TableBenchCommand;
@@ -37,6 +38,7 @@ final class BenchCommand implements Runnable {
                 .add("merge", () -> new MergeCommand(terminal))
                 .add("array", () -> new ArrayBenchCommand(terminal))
                 .add("tables", () -> new TableBenchCommand(terminal))
+                .add("bag", () -> new BagBenchCommand(terminal))
                 .add("tree", () -> new TreeCommand(terminal))
                 .add("rsds", () -> new RsdsCommand(terminal))
                 .add("taskbench", () -> new TaskBenchCommand(terminal))

@@ -1,6 +1,7 @@
 package io.akkord.samples.bench.table;
 
 import io.akkord.cluster.node.FileTrees;
+import io.akkord.samples.bench.compare.DataBench;
 import io.akkord.samples.support.PlainDuckDb;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
@@ -19,8 +20,7 @@ import java.util.stream.Stream;
  *
  * @param sorted the folder that sorted rows are written to
  */
-record TableBench(Tables tables, Path data, Path sorted, int warm, int runs) {
-    private static final double NANOS_A_SECOND = 1e9;
+record TableBench(Tables tables, Path data, Path sorted, DataBench bench) {
     private static final int SHORT_RUNS_FOR_ONE = 20;
 
     /** @param runs seconds of each */
@@ -28,7 +28,7 @@ record TableBench(Tables tables, Path data, Path sorted, int warm, int runs) {
 
     Outcome measure(TableCase what) throws SQLException, IOException {
         List<Double> values = new ArrayList<>();
-        List<Double> seconds = time(1, () -> {
+        List<Double> seconds = bench.time(1, () -> {
             if (what.sorts()) {
                 query(what).write().overwrite().parquet(sorted.toString());
             } else {
@@ -55,7 +55,7 @@ record TableBench(Tables tables, Path data, Path sorted, int warm, int runs) {
     /** All rows of a CSV file that has ten. */
     Outcome tenRows(String name) {
         List<Long> sums = new ArrayList<>();
-        List<Double> seconds = time(
+        List<Double> seconds = bench.time(
                 SHORT_RUNS_FOR_ONE,
                 () -> sums.add(read("csv", "ten").rows().stream()
                         .mapToLong(row -> row.getLong("id"))
@@ -79,16 +79,6 @@ record TableBench(Tables tables, Path data, Path sorted, int warm, int runs) {
     private Table read(String format, String folder) {
         String url = data.resolve(folder).toString();
         return format.equals("csv") ? tables.csv(url) : tables.parquet(url);
-    }
-
-    private List<Double> time(int times, Runnable work) {
-        List<Double> seconds = new ArrayList<>();
-        while (seconds.size() < times * (warm + runs)) {
-            long start = System.nanoTime();
-            work.run();
-            seconds.add((System.nanoTime() - start) / NANOS_A_SECOND);
-        }
-        return seconds.subList(times * warm, seconds.size());
     }
 
     private static double number(PlainDuckDb plain, String sql) throws SQLException {

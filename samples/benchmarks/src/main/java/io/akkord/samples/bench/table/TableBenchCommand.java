@@ -5,9 +5,9 @@ import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.samples.bench.Medians;
+import io.akkord.samples.bench.compare.DataBench;
 import io.akkord.samples.bench.compare.DataPeers;
 import io.akkord.samples.bench.table.TableBench.Outcome;
-import io.akkord.samples.support.GeneratedFiles;
 import io.akkord.samples.support.Load;
 import io.akkord.samples.support.Options;
 import io.akkord.samples.support.Place;
@@ -16,10 +16,8 @@ import io.akkord.samples.support.RunOptions;
 import io.akkord.table.Tables;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -45,20 +43,8 @@ public final class TableBenchCommand implements Callable<Integer> {
     @Option(names = "--rows", description = "Rows of the large table. Default: ${DEFAULT-VALUE}.")
     private long rows = 10_000_000;
 
-    @Option(names = "--runs", description = "Measured runs of each. Default: ${DEFAULT-VALUE}.")
-    private int runs = 3;
-
-    @Option(names = "--warm", description = "Unmeasured runs before. Default: ${DEFAULT-VALUE}.")
-    private int warm = 1;
-
-    @Option(names = "--workers", description = "Worker processes; 0 to run in this JVM. Default: ${DEFAULT-VALUE}.")
-    private int workers;
-
-    @Option(
-            names = "--data",
-            paramLabel = "DIR",
-            description = "Where the tables are generated and kept. Default: in .akkord/data.")
-    private @Nullable Path data;
+    @Mixin
+    private DataBench bench = new DataBench();
 
     @Mixin
     private DataPeers peers = new DataPeers();
@@ -74,21 +60,20 @@ public final class TableBenchCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         check();
         RunDirectory directory = run.directory("tables");
-        Path files = TableCase.files(GeneratedFiles.folder(data, "tables-" + rows), rows)
-                .make(directory, terminal);
+        Path files = TableCase.files(bench.folder("tables-" + rows), rows).make(directory, terminal);
         List<TableCase> cases =
                 TableCase.all().stream().filter(each -> isChosen(each.name())).toList();
-        DataPeers.Figures theirs =
-                peers.measure(files, cases.stream().map(TableCase::name).toList(), warm, runs, directory);
+        DataPeers.Figures theirs = peers.measure(
+                files, cases.stream().map(TableCase::name).toList(), bench.warm(), bench.runs(), directory);
         boolean right = true;
-        try (Place place = workers == 0 ? Place.here(directory.path()) : Place.onProcesses(directory.path(), workers)) {
-            TableBench bench = new TableBench(
-                    Tables.in(place.session()), files, directory.path().resolve("sorted"), warm, runs);
+        try (Place place = bench.place(directory)) {
+            TableBench tables = new TableBench(
+                    Tables.in(place.session()), files, directory.path().resolve("sorted"), bench);
             for (TableCase what : cases) {
-                right &= report(bench.measure(what), theirs);
+                right &= report(tables.measure(what), theirs);
             }
             if (isChosen(TEN_ROWS)) {
-                right &= report(bench.tenRows(TEN_ROWS), theirs);
+                right &= report(tables.tenRows(TEN_ROWS), theirs);
             }
         }
         return right ? ExitCode.OK : ExitCode.FAILED;
@@ -96,9 +81,7 @@ public final class TableBenchCommand implements Callable<Integer> {
 
     private void check() {
         Options.requireAtLeast("--rows", rows, 100);
-        Options.requireAtLeast("--runs", runs, 1);
-        Options.requireAtLeast("--warm", warm, 0);
-        Options.requireAtLeast("--workers", workers, 0);
+        bench.check();
         List<String> names = Stream.concat(TableCase.all().stream().map(TableCase::name), Stream.of(TEN_ROWS))
                 .toList();
         for (String word : only) {
@@ -114,8 +97,7 @@ public final class TableBenchCommand implements Callable<Integer> {
 
     private boolean report(Outcome outcome, DataPeers.Figures theirs) {
         double seconds = Medians.of(outcome.runs());
-        terminal.say(String.format(
-                Locale.ROOT, "%-17s %7.3f s, %s", outcome.name(), seconds, outcome.right() ? "right" : "WRONG"));
+        terminal.say(DataBench.line(outcome.name(), seconds, outcome.right()));
         run.print(
                 terminal,
                 Json.object()
@@ -126,7 +108,7 @@ public final class TableBenchCommand implements Callable<Integer> {
                         .put("peers", theirs.compare(outcome.name(), seconds, outcome.value(), terminal))
                         .put("runs", outcome.runs())
                         .put("rows", rows)
-                        .put("workers", workers)
+                        .put("workers", bench.workers())
                         .put("load", Load.average()));
         return outcome.right();
     }

@@ -1,0 +1,78 @@
+package io.akkord.samples.bench.compare;
+
+import io.akkord.samples.support.GeneratedFiles;
+import io.akkord.samples.support.Options;
+import io.akkord.samples.support.Place;
+import io.akkord.samples.support.RunDirectory;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** Options of the benchmarks on generated files: where these are, where the work runs, and how often. */
+public final class DataBench {
+    private static final double NANOS_A_SECOND = 1e9;
+
+    @Option(names = "--runs", description = "Measured runs of each. Default: ${DEFAULT-VALUE}.")
+    private int runs = 3;
+
+    @Option(names = "--warm", description = "Unmeasured runs before. Default: ${DEFAULT-VALUE}.")
+    private int warm = 1;
+
+    @Option(names = "--workers", description = "Worker processes; 0 to run in this JVM. Default: ${DEFAULT-VALUE}.")
+    private int workers;
+
+    @Option(
+            names = "--data",
+            paramLabel = "DIR",
+            description = "Where the files are generated and kept. Default: in .akkord/data.")
+    private @Nullable Path data;
+
+    public void check() {
+        Options.requireAtLeast("--runs", runs, 1);
+        Options.requireAtLeast("--warm", warm, 0);
+        Options.requireAtLeast("--workers", workers, 0);
+    }
+
+    public int runs() {
+        return runs;
+    }
+
+    public int warm() {
+        return warm;
+    }
+
+    public int workers() {
+        return workers;
+    }
+
+    /** @param name of the folder, unless one was given */
+    public Path folder(String name) {
+        return GeneratedFiles.folder(data, name);
+    }
+
+    public Place place(RunDirectory run) {
+        return workers == 0 ? Place.here(run.path()) : Place.onProcesses(run.path(), workers);
+    }
+
+    /**
+     * Seconds of each measured run.
+     *
+     * @param times as many runs as were asked for, for work that is short
+     */
+    public List<Double> time(int times, Runnable work) {
+        List<Double> seconds = new ArrayList<>();
+        while (seconds.size() < times * (warm + runs)) {
+            long start = System.nanoTime();
+            work.run();
+            seconds.add((System.nanoTime() - start) / NANOS_A_SECOND);
+        }
+        return seconds.subList(times * warm, seconds.size());
+    }
+
+    public static String line(String name, double seconds, boolean right) {
+        return String.format(Locale.ROOT, "%-17s %7.3f s, %s", name, seconds, right ? "right" : "WRONG");
+    }
+}

@@ -1,0 +1,2 @@
+/** Examples of bags. For benchmarks, from any thread. */
+package io.akkord.samples.bags;
