@@ -30,6 +30,7 @@
     <module>cluster-config/client</module>
     <module>cluster-config/all</module>
     <module>cluster-config/spring</module>
+    <module>cluster-config/sql</module>
     <module>samples/examples</module>
     <module>samples/benchmarks</module>
     <module>samples/chaos</module>
@@ -61,6 +62,7 @@
     <!-- Set by the profiles of platforms below. -->
     <postgresql-server.platform>linux-amd64</postgresql-server.platform>
     <picocli.version>4.7.7</picocli.version>
+    <jline.version>4.6.0</jline.version>
     <opencv.version>4.13.0-1.5.13</opencv.version>
     <openblas.version>0.3.31-1.5.13</openblas.version>
     <javacpp.version>1.5.13</javacpp.version>
@@ -136,6 +138,11 @@
       <dependency>
         <groupId>io.akkord</groupId>
         <artifactId>akkord-logging</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.akkord</groupId>
+        <artifactId>akkord-sql</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -308,6 +315,16 @@
         <groupId>info.picocli</groupId>
         <artifactId>picocli</artifactId>
         <version>${picocli.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jline</groupId>
+        <artifactId>jline-reader</artifactId>
+        <version>${jline.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.jline</groupId>
+        <artifactId>jline-terminal-jni</artifactId>
+        <version>${jline.version}</version>
       </dependency>
 
       <dependency>

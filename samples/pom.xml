@@ -26,6 +26,11 @@
       <groupId>io.akkord</groupId>
       <artifactId>akkord-chaos</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-sql</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <!-- What the launcher and its nodes log with. -->
     <dependency>
       <groupId>io.akkord</groupId>

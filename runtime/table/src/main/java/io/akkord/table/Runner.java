@@ -30,6 +30,9 @@ record Runner(Session session, long partitionBytes, long resultBytes, Consumer<S
     /** Of a statement that the user has not written so. */
     private static final Pattern EXCERPT = Pattern.compile("\\s*\\nLINE \\d+:.*", Pattern.DOTALL);
 
+    /** What a plan puts behind the name of a column. */
+    private static final Pattern COLUMN_NUMBER = Pattern.compile("(?<=source column .{1,200})#\\d+$");
+
     private static final String NANOSECONDS =
             "\nAn Instant with nanoseconds is a TIMESTAMPTZ_NS, of which the engine knows little; use truncatedTo(ChronoUnit.MICROS)";
 
@@ -75,10 +78,10 @@ record Runner(Session session, long partitionBytes, long resultBytes, Consumer<S
     private static String messageOf(Throwable cause) {
         String message = String.valueOf(cause.getMessage());
         if (cause instanceof SQLException) {
-            return (message.startsWith("Parser")
-                            ? message
-                            : EXCERPT.matcher(message).replaceAll(""))
-                    + (message.contains("TIMESTAMPTZ_NS") ? NANOSECONDS : "");
+            String own = message.startsWith("Parser")
+                    ? message
+                    : EXCERPT.matcher(message).replaceAll("");
+            return COLUMN_NUMBER.matcher(own).replaceAll("") + (message.contains("TIMESTAMPTZ_NS") ? NANOSECONDS : "");
         } else if (cause instanceof QuarantinedException) {
             return "a task of the query has failed: " + message;
         }

@@ -6,6 +6,8 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.node.FileTrees;
+import io.akkord.table.Tables;
+import io.akkord.table.engine.Sql;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,6 +34,10 @@ final class WarmUpCommand implements Callable<Integer> {
                     .result()
                     .toCompletableFuture()
                     .join();
+            Path rows = Files.writeString(directory.resolve("rows.csv"), "key,amount\na,1.5\n");
+            Tables.in(session)
+                    .sql("select key, sum(amount) from " + Sql.text(rows) + " group by key")
+                    .toText(1);
         } finally {
             FileTrees.delete(directory);
         }

@@ -14,13 +14,13 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
 
 /** Files that nobody else may read, from their first moment on. */
-final class OwnerOnly {
+public final class OwnerOnly {
 
     private static final Set<OpenOption> NEW = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
 
     private OwnerOnly() {}
 
-    static void directory(Path path) throws IOException {
+    public static void directory(Path path) throws IOException {
         Files.createDirectories(path, attributes(path, "rwx------"));
     }
 
@@ -28,7 +28,7 @@ final class OwnerOnly {
         return Channels.newOutputStream(Files.newByteChannel(path, NEW, attributes(path, "rw-------")));
     }
 
-    static void write(Path path, String text) throws IOException {
+    public static void write(Path path, String text) throws IOException {
         try (OutputStream file = file(path)) {
             file.write(text.getBytes(StandardCharsets.UTF_8));
         }

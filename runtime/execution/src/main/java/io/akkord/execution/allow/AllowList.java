@@ -122,6 +122,10 @@ public final class AllowList {
     }
 
     private static String packageAdvice(String className) {
+        String library = className.replaceFirst("^(io\\.akkord\\.\\w+)\\..*", "$1.**");
+        if (BUILT_ON.containsKey(library)) {
+            return " or, for the whole library, \"" + library + "\"";
+        }
         int dot = className.lastIndexOf('.');
         return dot < 0 ? "" : " or \"" + className.substring(0, dot) + ".*\"";
     }

@@ -66,7 +66,8 @@ public final class ClusterOptions {
         return cluster.stream().map(HostPort::parse).toList();
     }
 
-    Config config() {
+    /** The settings given here, over those of files. */
+    public Config config() {
         ConfigOptions options = new ConfigOptions().setAll(settings);
         certs.forEach(options::certificates);
         secret.forEach(options::secret);

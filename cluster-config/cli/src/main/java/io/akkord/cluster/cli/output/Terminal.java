@@ -1,6 +1,7 @@
 package io.akkord.cluster.cli.output;
 
 import java.io.FileDescriptor;
+import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -53,6 +54,26 @@ public final class Terminal {
      */
     public void data(Object line) {
         data.println(line);
+        requireData();
+    }
+
+    /** For data as bytes; its methods throw as {@link #data} does, and closing it does nothing. */
+    public OutputStream dataStream() {
+        return new OutputStream() {
+            @Override
+            public void write(int value) {
+                write(new byte[] {(byte) value}, 0, 1);
+            }
+
+            @Override
+            public void write(byte[] bytes, int offset, int length) {
+                data.write(bytes, offset, length);
+                requireData();
+            }
+        };
+    }
+
+    private void requireData() {
         if (hasLostData()) {
             throw new OutputLostException();
         }

@@ -1,0 +1,95 @@
+package io.akkord.cluster.sql;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
+import io.akkord.api.Session;
+import io.akkord.api.scratch.ScratchFolder;
+import io.akkord.cluster.cli.command.ClusterOptions;
+import io.akkord.cluster.cli.command.Connector;
+import io.akkord.cluster.node.AkkordNode;
+import io.akkord.cluster.node.ClusterAccess;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The session of one command, of which nothing stays. When the process is told to end, the command's thread is interrupted and waited
+ * for: so it cancels its graph and takes back its half-written file, while the session is still there.
+ */
+final class CommandSession implements AutoCloseable {
+
+    private static final String DIRECTORY = "akkord.directory";
+
+    /** A thread that writes to a full pipe takes no notice of an interrupt. */
+    private static final int PATIENCE_SECONDS = 3;
+
+    private final ScratchFolder folder = new ScratchFolder(Path.of(System.getProperty("java.io.tmpdir")));
+    private final Thread command = Thread.currentThread();
+    private final Thread hook = new Thread(this::endWithTheProcess, "akkord-sql-end");
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private volatile Runnable end = () -> {};
+    private volatile boolean isEnding;
+
+    CommandSession() {
+        Runtime.getRuntime().addShutdownHook(hook);
+    }
+
+    /** On the cluster, if one is named; else in this JVM, with a journal in a temporary folder. */
+    Session open(ClusterOptions options, Connector connector) {
+        Config config = options.config().withValue("akka.jvm-shutdown-hooks", ConfigValueFactory.fromAnyRef(false));
+        if (!options.addresses().isEmpty()) {
+            ClusterAccess cluster = connector.connect(config, options.addresses());
+            end = cluster::close;
+            return cluster.session();
+        }
+        AkkordNode node = AkkordNode.startLocal(
+                options.properties().containsKey(DIRECTORY)
+                        ? config
+                        : config.withValue(
+                                DIRECTORY,
+                                ConfigValueFactory.fromAnyRef(
+                                        folder.path().resolve("node").toString())));
+        end = node::close;
+        return node.akkord();
+    }
+
+    /** Whether the process has been told to end, so that what fails now needs no message. */
+    boolean isEnding() {
+        return isEnding;
+    }
+
+    private void endWithTheProcess() {
+        isEnding = true;
+        command.interrupt();
+        try {
+            if (!closed.await(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
+                close();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public synchronized void close() throws IOException {
+        if (closed.getCount() == 0) {
+            return;
+        }
+        // An interrupt has done its work by now, and would keep the node from ending in order.
+        Thread.interrupted();
+        try (folder) {
+            end.run();
+        } finally {
+            closed.countDown();
+        }
+        try {
+            Runtime.getRuntime().removeShutdownHook(hook);
+        } catch (IllegalStateException runsAlready) {
+            // It finds all done.
+        }
+    }
+}

@@ -1,0 +1,47 @@
+package io.akkord.cluster.sql;
+
+import io.akkord.cluster.cli.output.Terminal;
+import io.akkord.storage.Storage;
+import io.akkord.table.Table;
+import io.akkord.table.schema.OutputFormat;
+import io.akkord.table.schema.TableException;
+import io.akkord.table.value.Printable;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Writes rows to standard output or a file, and remarks to standard error.
+ *
+ * @param format of standard output; none for a table of at most so many rows
+ */
+record ResultWriter(Terminal terminal, Optional<OutputFormat> format, int rows, boolean overwrites) {
+
+    void print(Table table) throws IOException {
+        if (format.isEmpty()) {
+            terminal.data(table.toText(rows));
+            return;
+        }
+        OutputStream data = terminal.dataStream();
+        try (OutputStream out = StandardDevices.isOutputATerminal() ? new PrintableStream(data) : data) {
+            table.write().to(format.get(), out);
+        }
+    }
+
+    void print(String text) {
+        terminal.data(Printable.lines(text.stripTrailing()));
+    }
+
+    void write(Table table, String file) throws IOException {
+        if (!overwrites && Storage.unguarded().find(file).isPresent()) {
+            throw new TableException(file + " exists; take another name, or give --overwrite");
+        }
+        long written = (overwrites ? table.write().overwrite() : table.write()).file(file);
+        remark(String.format(Locale.ROOT, "wrote %,d %s to %s", written, written == 1 ? "row" : "rows", file));
+    }
+
+    void remark(String line) {
+        terminal.say(Printable.line(line));
+    }
+}

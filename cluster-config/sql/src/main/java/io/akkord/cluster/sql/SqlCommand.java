@@ -1,0 +1,126 @@
+package io.akkord.cluster.sql;
+
+import io.akkord.api.AkkordException;
+import io.akkord.api.SettingsException;
+import io.akkord.cluster.cli.command.ClusterOptions;
+import io.akkord.cluster.cli.command.CommandContext;
+import io.akkord.cluster.cli.output.ExitCode;
+import io.akkord.table.SqlScript;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "sql",
+        resourceBundle = "io.akkord.cluster.sql.options",
+        description = {
+            "Run SQL on files: akkord sql \"select city, sum(price) from 'sales/*.csv' group by city\"",
+            "Without SQL or --file, statements come from standard input; on a terminal, from a prompt."
+        })
+final class SqlCommand implements Callable<Integer> {
+
+    private final CommandContext context;
+
+    @Mixin
+    private final ClusterOptions cluster = new ClusterOptions();
+
+    @Mixin
+    private final ResultOptions results = new ResultOptions();
+
+    @Parameters(arity = "0..1", paramLabel = "SQL", description = "A query, or statements with semicolons between.")
+    private @Nullable String sql;
+
+    @Option(
+            names = {"-f", "--file"},
+            paramLabel = "FILE",
+            description = "Run the statements of a file.")
+    private @Nullable Path file;
+
+    @Option(
+            names = "--value",
+            paramLabel = "TEXT",
+            description = "Stands where the SQL has {0}, and never becomes SQL; given again, {1}, and so on.")
+    private List<String> values = new ArrayList<>();
+
+    SqlCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        ResultWriter writer = results.writer(context.terminal(), cluster.json());
+        if (sql == null && file == null && StandardDevices.isInputATerminal()) {
+            results.requireNoFile();
+            return run(writer, interpreter -> Prompt.open(interpreter, context.terminal()));
+        }
+        List<String> statements = results.applyTo(statements(script()));
+        return run(writer, interpreter -> statements.forEach(interpreter::run));
+    }
+
+    private int run(ResultWriter writer, Consumer<Interpreter> work) throws IOException {
+        try (CommandSession session = new CommandSession()) {
+            try {
+                work.accept(new Interpreter(session.open(cluster, context.connector()), values, writer));
+                return ExitCode.OK;
+            } catch (AkkordException failed) {
+                if (session.isEnding()) {
+                    return ExitCode.INTERRUPTED;
+                }
+                throw failed;
+            }
+        }
+    }
+
+    private List<String> statements(String script) {
+        List<String> statements = SqlScript.statements(script);
+        if (statements.isEmpty()) {
+            throw new SettingsException("there is no statement; give one, as in: akkord sql \"from 'sales.csv'\"");
+        }
+        List<Integer> used = SqlScript.placeholders(script);
+        Interpreter.requireValues(used, values);
+        for (int i = 0; i < values.size(); i++) {
+            if (!used.contains(i)) {
+                throw new SettingsException(
+                        "--value " + values.get(i) + " is not used; write {" + i + "}, without quotes around it");
+            }
+        }
+        return statements;
+    }
+
+    private String script() throws IOException {
+        if (sql != null && file != null) {
+            throw new SettingsException("there is SQL and --file " + file + "; give one of them");
+        } else if (sql != null) {
+            return sql;
+        } else if (file == null || file.toString().equals("-")) {
+            return decoded(System.in.readAllBytes(), "standard input");
+        } else if (Files.isDirectory(file) || !Files.isReadable(file)) {
+            throw new SettingsException("--file " + file + " cannot be read; name a file with SQL");
+        }
+        return decoded(Files.readAllBytes(file), file.toString());
+    }
+
+    private static String decoded(byte[] script, String source) {
+        try {
+            String text = StandardCharsets.UTF_8
+                    .newDecoder()
+                    .decode(ByteBuffer.wrap(script))
+                    .toString();
+            return text.replaceFirst("^\\uFEFF", "");
+        } catch (CharacterCodingException e) {
+            throw new SettingsException(source + " is not UTF-8; save it in that encoding");
+        }
+    }
+}

@@ -1,0 +1,20 @@
+package io.akkord.cluster.sql;
+
+import io.akkord.cluster.cli.command.CommandContext;
+import io.akkord.cluster.cli.command.CommandContribution;
+import io.akkord.cluster.cli.output.Terminal;
+import io.akkord.cluster.node.ClusterClient;
+
+/** Adds {@code akkord sql}. */
+public final class SqlContribution implements CommandContribution {
+
+    @Override
+    public String name() {
+        return "sql";
+    }
+
+    @Override
+    public Object command() {
+        return new SqlCommand(new CommandContext(Terminal.system(), ClusterClient::connect));
+    }
+}

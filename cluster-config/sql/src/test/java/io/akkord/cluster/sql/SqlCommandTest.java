@@ -1,0 +1,193 @@
+package io.akkord.cluster.sql;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.akkord.api.SettingsException;
+import io.akkord.cluster.cli.Main;
+import io.akkord.cluster.cli.command.CommandContext;
+import io.akkord.cluster.cli.output.ExitCode;
+import io.akkord.cluster.node.ClusterClient;
+import io.akkord.cluster.process.JvmFlags;
+import io.akkord.cluster.process.NodeProcess;
+import io.akkord.cluster.terminal.TestTerminal;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The command as a process of its own, wherever that matters. */
+@Timeout(300)
+class SqlCommandTest {
+
+    private static final String BY_CITY = "select city, sum(price) from 'sales/*.csv' group by city order by city";
+
+    private final List<Process> processes = new ArrayList<>();
+
+    @TempDir
+    private Path work;
+
+    @TempDir
+    private Path temporary;
+
+    @TempDir
+    private Path logs;
+
+    @BeforeEach
+    void writeSales() throws IOException {
+        Path sales = Files.createDirectory(work.resolve("sales"));
+        Files.writeString(sales.resolve("a.csv"), "city,price\nK\u00f6ln,3\nParis,20\n");
+        Files.writeString(sales.resolve("b.csv"), "city,price\nK\u00f6ln,100\n");
+    }
+
+    @AfterEach
+    void endProcesses() {
+        processes.forEach(Process::destroyForcibly);
+    }
+
+    private Process start(String... arguments) throws IOException {
+        List<String> command = new ArrayList<>(JvmFlags.QUICK.flags());
+        command.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-Djava.io.tmpdir=" + temporary));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName(), "sql"));
+        command.addAll(List.of(arguments));
+        Process process = new ProcessBuilder(command)
+                .directory(work.toFile())
+                .redirectError(logs.resolve("err").toFile())
+                .start();
+        processes.add(process);
+        return process;
+    }
+
+    private static BufferedReader output(Process process) {
+        return process.inputReader(StandardCharsets.UTF_8);
+    }
+
+    /** Without what newer JVMs say of libraries. */
+    private List<String> messages() throws IOException {
+        return Files.readAllLines(logs.resolve("err")).stream()
+                .filter(line -> !line.matches("WARNING: .*|"))
+                .toList();
+    }
+
+    private void assertNothingIsLeft() {
+        assertThat(work.toFile().list()).containsExactly("sales");
+        assertThat(temporary).isEmptyDirectory();
+    }
+
+    private static TestTerminal inThisJvm(String... arguments) {
+        TestTerminal terminal = new TestTerminal();
+        terminal.run(screen -> new SqlCommand(new CommandContext(screen, ClusterClient::connect)), arguments);
+        return terminal;
+    }
+
+    @Test
+    void aQueryPrintsATableTellsItsGuessesAndLeavesNothing() throws Exception {
+        Process process = start(BY_CITY);
+
+        assertThat(output(process).lines())
+                .containsExactly(
+                        "city   sum(price)",
+                        "-----  ----------",
+                        "K\u00f6ln          103",
+                        "Paris          20",
+                        "(2 rows)");
+        assertThat(process.waitFor()).isZero();
+        assertThat(messages()).isNotEmpty().allMatch(line -> line.startsWith("guessed: "));
+        assertNothingIsLeft();
+    }
+
+    @Test
+    void aReaderThatWantsNoMoreEndsAScriptQuietly() throws Exception {
+        Process process = start("--json");
+        try (OutputStream script = process.getOutputStream()) {
+            script.write(
+                    "\ufeff-- all\nfrom range(1000000) t(n);\nselect error('never');".getBytes(StandardCharsets.UTF_8));
+        }
+
+        try (BufferedReader rows = output(process)) {
+            assertThat(rows.readLine()).isEqualTo("{\"n\":0}");
+        }
+
+        assertThat(process.waitFor()).isEqualTo(ExitCode.NO_RESOURCES);
+        assertThat(messages()).isEmpty();
+        assertNothingIsLeft();
+    }
+
+    @Test
+    void aCommandThatIsToldToEndLeavesNoHalfFile() throws Exception {
+        Process process =
+                start("--csv", "--out=sum.csv", "select 1 as first; select sum(hash(range)) from range(1e15::bigint)");
+        assertThat(output(process).readLine()).isEqualTo("first");
+
+        process.toHandle().destroy();
+
+        assertThat(process.waitFor()).isNotZero();
+        assertThat(messages()).isEmpty();
+        assertNothingIsLeft();
+    }
+
+    @Test
+    void aFileMayReplaceItsOwnSource() throws IOException {
+        Path file = work.resolve("sales/a.csv");
+        Path script = Files.writeString(work.resolve("cheap.sql"), "from '" + file + "' where price < {0};");
+
+        TestTerminal terminal = inThisJvm("-f", script.toString(), "--value=10", "--out=" + file, "--overwrite");
+
+        assertThat(Files.readString(file)).isEqualTo("city,price\nK\u00f6ln,3\n");
+        assertThat(terminal.data()).isEmpty();
+        assertThat(terminal.messages()).contains("wrote 1 row to " + file);
+    }
+
+    @Test
+    void wrongUsageIsRefusedBeforeAnythingRuns() {
+        Stream.of(
+                        List.of("give one of them", "select 1", "--csv", "--json"),
+                        List.of("give one of them", "select 1", "--file=a.sql"),
+                        List.of("a.sql cannot be read", "--file=a.sql"),
+                        List.of("no statement", "/* select 1 */;"),
+                        List.of("say LIMIT", "select 1", "--csv", "--rows=3"),
+                        List.of("0 or more", "select 1", "--rows=-1"),
+                        List.of("tells no format", "select 1", "--out=a.xlsx"),
+                        List.of("leave out --csv", "select 1", "--out=a.parquet", "--csv"),
+                        List.of("no query", "select 1; drop view v", "--out=a.csv"),
+                        List.of("{1} has no value", "select {0}; select {1}", "--value=a"),
+                        List.of("without quotes", "select '{0}'", "--value=a"))
+                .forEach(wrong -> assertThatThrownBy(
+                                () -> inThisJvm(wrong.stream().skip(1).toArray(String[]::new)))
+                        .hasCauseInstanceOf(SettingsException.class)
+                        .hasMessageContaining(wrong.get(0)));
+    }
+
+    @Test
+    void aClusterReadsWhatItsWorkersAllowAndNothingElse() throws Exception {
+        Path other = Files.writeString(work.resolve("other.csv"), "word\nunread\n");
+        List<String> arguments = List.of(
+                "--role=coordinator,worker",
+                "--port=0",
+                "--directory=" + logs.resolve("node"),
+                "--allow=io.akkord.table.**",
+                "--allow-files=" + work.resolve("sales"));
+        try (NodeProcess node = NodeProcess.start("node", logs.resolve("node.log"), JvmFlags.QUICK, arguments)
+                .awaitReady()) {
+            String cluster = "--cluster=" + node.address();
+            Process process = start(cluster, "--csv", BY_CITY + "; from 'other.csv'; select 'never'");
+
+            assertThat(output(process).lines()).containsExactly("city,sum(price)", "K\u00f6ln,103", "Paris,20");
+            assertThat(process.waitFor()).isEqualTo(ExitCode.FAILED);
+            assertThat(messages()).last().asString().startsWith("error: ").contains("other.csv", "akkord.files.allow");
+            assertThatThrownBy(() -> inThisJvm(cluster, "from read_text('" + other + "')"))
+                    .hasMessageNotContaining("unread");
+        }
+    }
+}
