@@ -69,6 +69,8 @@ record JdbcColumn(int index, Column column, Optional<CellType> cell) {
                                     ColumnNames.quoted(row.getString(index)),
                                     column.type()),
                     e);
+        } catch (SQLException e) {
+            throw new SQLException("column " + ColumnNames.quoted(column.name()) + ": " + e.getMessage(), e);
         }
     }
 
