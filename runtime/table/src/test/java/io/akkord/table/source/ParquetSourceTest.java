@@ -14,6 +14,7 @@ import io.akkord.table.format.ParquetOptions;
 import io.akkord.table.source.parquet.ParquetSource;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.List;
@@ -108,6 +109,17 @@ class ParquetSourceTest {
         assertThatThrownBy(() -> facts(source)).hasMessageContainingAll("a.parquet", "Brotli");
         Files.write(file, Arrays.copyOf(Files.readAllBytes(file), 100));
         assertThatThrownBy(() -> facts(source)).hasMessageContainingAll("a.parquet", "cut off");
+    }
+
+    @Test
+    void aFileThatLacksBytesInItsMiddleIsRefusedFromTheFooter() throws Exception {
+        Path file = write("a.parquet", "SELECT hash(i) FROM range(5000) t(i)", "COMPRESSION uncompressed");
+        byte[] bytes = Files.readAllBytes(file);
+        Files.write(file, Arrays.copyOf(bytes, 1000));
+        Files.write(file, Arrays.copyOfRange(bytes, 1008, bytes.length), StandardOpenOption.APPEND);
+
+        assertThatThrownBy(() -> facts(new ParquetSource(file.toString())))
+                .hasMessageContaining("a.parquet is damaged");
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.akkord.table.source.parquet;
 
-import io.akkord.storage.StoredFile;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.source.thrift.Struct;
 import java.nio.ByteBuffer;
@@ -41,8 +40,8 @@ record ColumnChunk(Range data, Range bloomFilter, long plainBytes, long distinct
     private static final long MAX_FILTER_BYTES = 129L << 20;
 
     record Range(long from, long to) {
-        boolean isWithin(StoredFile file) {
-            return from >= 0 && from <= to && to <= file.size();
+        boolean isBefore(long offset) {
+            return from >= 0 && from <= to && to <= offset;
         }
     }
 

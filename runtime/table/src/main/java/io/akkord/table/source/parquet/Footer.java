@@ -46,7 +46,11 @@ record Footer(ByteBuffer tail, ByteBuffer schema, List<Integer> columnOfLeaf, Li
             ByteBuffer tail = tail(storage, file);
             Struct metadata = new Struct(tail.duplicate());
             List<Integer> leaves = leaves(metadata.structs(SCHEMA).iterator());
-            return new Footer(tail, metadata.encoded(SCHEMA), leaves, rowGroups(metadata, leaves.size(), file));
+            return new Footer(
+                    tail,
+                    metadata.encoded(SCHEMA),
+                    leaves,
+                    rowGroups(metadata, leaves.size(), file.size() - tail.remaining()));
         } catch (IllegalArgumentException | BufferUnderflowException | NoSuchElementException e) {
             throw new TableException(
                     FileSet.shown(file) + " is damaged: its footer does not describe it; copy or write it again", e);
@@ -114,7 +118,7 @@ record Footer(ByteBuffer tail, ByteBuffer schema, List<Integer> columnOfLeaf, Li
         }
     }
 
-    private static List<RowGroup> rowGroups(Struct metadata, int leaves, StoredFile file) {
+    private static List<RowGroup> rowGroups(Struct metadata, int leaves, long footerStart) {
         List<RowGroup> groups = new ArrayList<>();
         long firstRow = 0;
         for (Iterator<Struct> all = metadata.structs(ROW_GROUPS).iterator(); all.hasNext(); ) {
@@ -126,7 +130,7 @@ record Footer(ByteBuffer tail, ByteBuffer schema, List<Integer> columnOfLeaf, Li
                     .toList();
             if (rows < 0
                     || chunks.size() != leaves
-                    || !chunks.stream().allMatch(chunk -> chunk.data().isWithin(file))) {
+                    || !chunks.stream().allMatch(chunk -> chunk.data().isBefore(footerStart))) {
                 throw new IllegalArgumentException("row group " + groups.size() + " is not in the file");
             }
             if (rows > 0) {
