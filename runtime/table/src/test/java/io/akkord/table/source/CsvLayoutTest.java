@@ -91,6 +91,7 @@ class CsvLayoutTest extends WithFiles {
         assertGuessed(csv(CSV), "no row names", "header");
         assertRead(csv("land,2023,2024\nx,1,2\n"), "land VARCHAR, 2023 BIGINT, 2024 BIGINT", "x|1|2");
         assertRead(csv("land,2024-01,2024-02\nx,1,2\n"), "land VARCHAR, 2024-01 BIGINT, 2024-02 BIGINT", "x|1|2");
+        assertGuessed(csv("x,2023,2024\ny,,\nz,2020,2021\n"), "no row names");
         assertRead(csv(",0,1\n0,5,6\n"), "column0 BIGINT, 0 BIGINT, 1 BIGINT", "0|5|6");
     }
 

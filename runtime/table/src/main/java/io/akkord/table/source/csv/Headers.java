@@ -4,6 +4,7 @@ import io.akkord.table.source.cell.Cells;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Tells titles, names and values apart. In doubt a row belongs to the table: one that does not fit is then named, not lost. */
 final class Headers {
@@ -69,9 +70,8 @@ final class Headers {
     private static boolean arePeriodsAboveOthers(List<Head.Row> table) {
         return valueColumns(table).count() > 1
                 && valueColumns(table)
-                        .allMatch(column -> PERIOD.matcher(table.get(0).cell(column))
-                                        .matches()
-                                && !PERIOD.matcher(table.get(1).cell(column)).matches());
+                        .allMatch(column -> isPeriod(table.get(0).cell(column))
+                                && valuesBelowFirstRow(table, column).limit(1).noneMatch(Headers::isPeriod));
     }
 
     /** As in {@code ,0,1,2}, which pandas writes above a matrix. */
@@ -84,13 +84,18 @@ final class Headers {
     /** The columns that below the first row have mostly numbers or dates. */
     private static IntStream valueColumns(List<Head.Row> table) {
         return IntStream.range(0, table.get(0).width())
-                .filter(column -> table.stream()
-                                .skip(1)
-                                .map(row -> row.cell(column))
-                                .filter(cell -> !isMissing(cell))
+                .filter(column -> valuesBelowFirstRow(table, column)
                                 .mapToInt(cell -> Cells.looksLikeValue(cell) ? 1 : -1)
                                 .sum()
                         > 0);
+    }
+
+    private static Stream<String> valuesBelowFirstRow(List<Head.Row> table, int column) {
+        return table.stream().skip(1).map(row -> row.cell(column)).filter(cell -> !isMissing(cell));
+    }
+
+    private static boolean isPeriod(String cell) {
+        return PERIOD.matcher(cell).matches();
     }
 
     private static boolean isMissing(String cell) {
