@@ -1,22 +1,15 @@
 package io.akkord.table;
 
-import io.akkord.api.AkkordException;
-import io.akkord.api.QuarantinedException;
-import io.akkord.api.RemoteException;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
 import io.akkord.table.query.Query;
 import io.akkord.table.query.Relation;
 import io.akkord.table.schema.TableException;
-import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.FileSystemException;
-import java.sql.SQLException;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /**
  * Plans and runs the graphs of an action, and says what went wrong in them.
@@ -26,15 +19,6 @@ import java.util.regex.Pattern;
 record Runner(Session session, long partitionBytes, long resultBytes, Consumer<String> guesses, Optional<String> name) {
     /** Leaves room for the steps. */
     static final int LONGEST_NAME = 80;
-
-    /** Of a statement that the user has not written so. */
-    private static final Pattern EXCERPT = Pattern.compile("\\s*\\nLINE \\d+:.*", Pattern.DOTALL);
-
-    /** What a plan puts behind the name of a column. */
-    private static final Pattern COLUMN_NUMBER = Pattern.compile("(?<=source column .{1,200})#\\d+$");
-
-    private static final String NANOSECONDS =
-            "\nAn Instant with nanoseconds is a TIMESTAMPTZ_NS, of which the engine knows little; use truncatedTo(ChronoUnit.MICROS)";
 
     Runner named(Optional<String> other) {
         return new Runner(session, partitionBytes, resultBytes, guesses, other);
@@ -71,23 +55,7 @@ record Runner(Session session, long partitionBytes, long resultBytes, Consumer<S
                 cause = cause.getCause();
             }
             Throwable deeper = cause instanceof TableException ? cause.getCause() : null;
-            throw new TableException(messageOf(cause), deeper == null ? cause : deeper);
+            throw new TableException(FailureText.of(cause), deeper == null ? cause : deeper);
         }
-    }
-
-    private static String messageOf(Throwable cause) {
-        String message = String.valueOf(cause.getMessage());
-        if (cause instanceof SQLException) {
-            String own = message.startsWith("Parser")
-                    ? message
-                    : EXCERPT.matcher(message).replaceAll("");
-            return COLUMN_NUMBER.matcher(own).replaceAll("") + (message.contains("TIMESTAMPTZ_NS") ? NANOSECONDS : "");
-        } else if (cause instanceof QuarantinedException) {
-            return "a task of the query has failed: " + message;
-        }
-        boolean isOnlyAName = cause instanceof FileSystemException && !message.contains(": ");
-        boolean isForUsers =
-                cause instanceof AkkordException || cause instanceof IOException || cause instanceof RemoteException;
-        return isForUsers && !isOnlyAName ? message : cause.toString();
     }
 }

@@ -60,6 +60,15 @@ class TableMethodsTest extends WithTables {
     }
 
     @Test
+    void tablesThatAQueryDoesNotMentionAreNotLookedAt() {
+        Map<String, Table> named = Map.of("People", people, "gone", tables.csv("no/such/file.csv"));
+
+        assertThat(lines(tables.sql("select name as gone_by from people where id = {0}", named, 2)))
+                .containsExactly("Bo");
+        assertRefused(() -> tables.sql("from \"gone\"", named).rows(), "no/such/file.csv");
+    }
+
+    @Test
     void columnsKeepTheirPlaces() {
         Table changed = people.with("ID", "id * {0}", 10)
                 .with("more", col("id").plus(1))

@@ -9,6 +9,7 @@ import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.value.Printable;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,8 @@ final class Interpreter {
 
     /** Stands for all its rows. */
     private static final Pattern TABLE = statement(NAME + "|" + TEXT + "|read_\\w+\\s*\\(.*");
+
+    private static final Pattern FRACTION = Pattern.compile("[-+]?\\d{0,19}\\.\\d{1,19}");
 
     /** A row of {@code show tables}. */
     public record View(String name) {}
@@ -145,7 +148,12 @@ final class Interpreter {
         return tables.sql(
                 SqlScript.replace(text, number -> "{" + used.indexOf(number) + "}"),
                 views,
-                used.stream().map(values::get).toArray());
+                used.stream().map(values::get).map(Interpreter::typed).toArray());
+    }
+
+    /** The engine converts a text to the type of what it is compared with, and would round 9.5 beside whole numbers. */
+    private static Object typed(String value) {
+        return FRACTION.matcher(value).matches() ? new BigDecimal(value) : value;
     }
 
     private void tell(String guess) {

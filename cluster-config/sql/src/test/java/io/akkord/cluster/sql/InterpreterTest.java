@@ -30,6 +30,8 @@ class InterpreterTest extends WithInterpreter {
                         "select {2} as v; select price from './sales.csv' where price > {1} and city = {0}",
                         "Berlin", "5", "'; --"))
                 .containsExactly("v", "'; --", "price", "100");
+        assertThat(run("select price, {0}::text as v from './sales.csv' where price >= {0} limit {1}", "3.10", "1"))
+                .containsExactly("price,v", "20,3.10");
     }
 
     @Test

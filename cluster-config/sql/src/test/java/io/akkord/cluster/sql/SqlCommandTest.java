@@ -186,8 +186,8 @@ class SqlCommandTest {
             assertThat(output(process).lines()).containsExactly("city,sum(price)", "K\u00f6ln,103", "Paris,20");
             assertThat(process.waitFor()).isEqualTo(ExitCode.FAILED);
             assertThat(messages()).last().asString().startsWith("error: ").contains("other.csv", "akkord.files.allow");
-            assertThatThrownBy(() -> inThisJvm(cluster, "from read_text('" + other + "')"))
-                    .hasMessageNotContaining("unread");
+            assertThatThrownBy(() -> inThisJvm(cluster, "from sniff_csv('" + other + "')"))
+                    .hasMessageContainingAll("other.csv", "akkord.files.allow");
         }
     }
 }

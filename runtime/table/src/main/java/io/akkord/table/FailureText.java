@@ -1,0 +1,58 @@
+package io.akkord.table;
+
+import io.akkord.api.AkkordException;
+import io.akkord.api.QuarantinedException;
+import io.akkord.api.RemoteException;
+import java.io.IOException;
+import java.nio.file.FileSystemException;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** What a user is told of a failed task. The engine speaks of statements that the user has not written, and advises what cannot be done here. */
+final class FailureText {
+    private record Rewrite(Pattern engines, String ours) {
+        Rewrite(String engines, String ours) {
+            this(Pattern.compile(engines, Pattern.DOTALL), ours);
+        }
+    }
+
+    private static final List<Rewrite> REWRITES = List.of(
+            new Rewrite("^(?!Parser)(.*?)\\s*\\nLINE \\d+:.*", "$1"),
+            new Rewrite("(when casting from source column .*)#\\d+$", "$1"),
+            new Rewrite(
+                    "(exists in the \\w+ extension)\\..*",
+                    "$1; workers load no extension, so use a Java function or a bag"),
+            new Rewrite(", or SET \\w+=.*", "."),
+            new Rewrite(
+                    "^Permission Error: Cannot access \\w+ (\".*\") - file system operations are disabled.*",
+                    "this function cannot read $1; name files after FROM, or in read_csv, read_json or read_parquet"),
+            new Rewrite(
+                    "^Invalid Input Error: Parameter count mismatch.*",
+                    "the query has ? or \\$1 for a value; write {0}, {1} and so on"),
+            new Rewrite(
+                    "^Catalog Error: Table Function with name getvariable .*",
+                    "a value cannot stand for a table; write the name of a file into the query, or give a Table"),
+            new Rewrite(
+                    "^.*TIMESTAMPTZ_NS.*",
+                    "$0\nAn Instant with nanoseconds is a TIMESTAMPTZ_NS, of which the engine knows little; use"
+                            + " truncatedTo(ChronoUnit.MICROS)"));
+
+    private FailureText() {}
+
+    static String of(Throwable cause) {
+        String message = String.valueOf(cause.getMessage());
+        if (cause instanceof SQLException) {
+            for (Rewrite rewrite : REWRITES) {
+                message = rewrite.engines().matcher(message).replaceFirst(rewrite.ours());
+            }
+            return message;
+        } else if (cause instanceof QuarantinedException) {
+            return "a task of the query has failed: " + message;
+        }
+        boolean isOnlyAName = cause instanceof FileSystemException && !message.contains(": ");
+        boolean isForUsers =
+                cause instanceof AkkordException || cause instanceof IOException || cause instanceof RemoteException;
+        return isForUsers && !isOnlyAName ? message : cause.toString();
+    }
+}
