@@ -14,11 +14,13 @@ record GuideProgram(Page page) {
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```java\n(.*?)^```$");
     private static final Pattern TABLE = Pattern.compile("(?m)^\\|[^|]*\\| Akkord \\|.*\n((?:\\|.*\n)+)");
 
+    private static final Pattern IMPORT = Pattern.compile("(?m)^(import .*;)$");
     private static final Pattern PRINTED = Pattern.compile("// prints (.*)");
 
     private static final String FRAME =
             """
             package %s;
+            %s
             import io.akkord.*; import io.akkord.api.*;
             import java.io.*; import java.nio.file.*; import java.time.*; import java.util.*; import java.util.stream.*;
             public class Guide {
@@ -40,6 +42,7 @@ record GuideProgram(Page page) {
 
     String source() {
         Map<Boolean, String> code = Page.found(BLOCK, page.text())
+                .map(block -> IMPORT.matcher(block).replaceAll("").strip())
                 .flatMap(block -> Stream.of(block.split("\n\n(?=\\S)")))
                 .collect(Collectors.partitioningBy(
                         paragraph -> paragraph.matches("(?s)(static|record) .*"), Collectors.joining("\n")));
@@ -48,7 +51,8 @@ record GuideProgram(Page page) {
                 .flatMap(row -> Page.found(Page.SPAN, row.split("\\|")[2]))
                 .map(expression -> "cell(akkord, () -> " + expression + ");")
                 .collect(Collectors.joining("\n"));
-        return FRAME.formatted(packageName(), code.get(true), code.get(false), cells);
+        String imports = Page.found(IMPORT, page.text()).collect(Collectors.joining("\n"));
+        return FRAME.formatted(packageName(), imports, code.get(true), code.get(false), cells);
     }
 
     /** The lines that the page says it prints. */

@@ -31,6 +31,7 @@ class GuidesTest {
                     "values",
                     "waiting",
                     "sharing",
+                    "tables",
                     "testing")
             .map(name -> new GuideProgram(Page.read(Path.of("../docs/" + name + ".md"))))
             .toList();

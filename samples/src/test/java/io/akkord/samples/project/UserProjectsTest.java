@@ -28,11 +28,16 @@ final class UserProjectsTest {
     @TempDir
     private Path directory;
 
+    /** All that the node's tables may reach. */
+    @TempDir
+    private static Path files;
+
     private static NodeProcess node;
 
     @BeforeAll
     static void start(@TempDir Path home) {
-        List<String> arguments = List.of("--role=coordinator,worker", "--port=0", "--directory=" + home);
+        List<String> arguments =
+                List.of("--role=coordinator,worker", "--port=0", "--directory=" + home, "--allow-files=" + files);
         node = NodeProcess.start("node", home.resolve("node.log"), JvmFlags.QUICK, arguments)
                 .awaitReady();
     }
@@ -67,6 +72,33 @@ final class UserProjectsTest {
                 .as(run.err())
                 .startsWith("500000\nWord[text=hello]\nas planned\nAkkord.local() starts a node");
         assertThat(run.err().lines()).allMatch(line -> line.startsWith(NO_LOGGING));
+    }
+
+    @Test
+    void tablesNeedOneMoreDependency() throws Exception {
+        Run run = UserProject.resolve("tables", directory).run();
+
+        assertThat(run.out()).as(run.err()).isEqualTo("[Total[city=Bonn, price=3.5]]\n");
+        assertThat(run.err().lines()).allMatch(line -> line.startsWith(NO_LOGGING) || line.matches("WARNING: .*|"));
+    }
+
+    @Test
+    void aClientWithoutDuckdbQueriesWithItsOwnRecordsAndFunctions() throws Exception {
+        UserProject project = UserProject.resolve("tables-client", directory);
+        assertThat(project.libraries()).noneMatch(library -> library.contains("duckdb"));
+
+        Run run = project.run(node.address().toString(), files.toString());
+
+        assertThat(run.out().lines())
+                .as(run.err())
+                .containsExactly(
+                        "[Total[city=BONN, gross=7.0], Total[city=ULM, gross=8.0]]",
+                        "[Sale[city=Bonn, price=1.5, size=SMALL], Sale[city=Bonn, price=2.0, size=LARGE]]",
+                        "3 3 2",
+                        "NumberFormatException",
+                        "Binder Error: Referenced column \"prize\" not found in FROM clause!",
+                        "Candidate bindings: \"price\", \"size\"",
+                        "refused: true");
     }
 
     @Test
