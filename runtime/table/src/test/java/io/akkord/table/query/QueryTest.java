@@ -76,6 +76,9 @@ class QueryTest {
     void onlyWhatCouldComeOutDifferentlyIsKeptDurably() throws Exception {
         assertThat(isImpure("select k, i + 1 from large")).isFalse();
         assertThat(isImpure("from large limit 3")).isFalse();
+        assertThat(isImpure("select k, sum(i), avg(i) from large group by k")).isFalse();
+        assertThat(isImpure("select k, sum(i / 3) from large group by k")).isTrue();
+        assertThat(isImpure("select k, stddev(i) from large group by k")).isTrue();
         assertThat(isImpure("select k, random() from large")).isTrue();
         assertThat(isImpure("select k, first(i) from large group by k")).isTrue();
     }

@@ -92,3 +92,27 @@ select null, [], row(n_name, 1), n_name::enum('PERU', 'it''s') from nation where
 select length(n_name || ('a' || chr(0) || 'b')) from nation -- one task
 select count(*) from (select ['ÿ', '¿x', 'ÿz', '😀', 'Ā'][1 + n_regionkey] s from nation order by 1 limit 20) where s like 'ÿ%' or s like '😀%'
 select (n_nationkey * (0.1::double + 0.2))::varchar, (1 / 3)::float, (5e-324 * n_nationkey)::varchar, '\x00\xff'::blob, -0.0::double || n_name from nation
+select count(*) from (select distinct [[0.0::double, -0.0::double, 'nan', '-nan', null][1 + n_regionkey]] from nation)
+select count(*) from nation a join nation b on {'k': a.n_regionkey, 'n': null::int} = {'k': b.n_regionkey::int, 'n': null::int}
+select count(*) from nation a join nation b on (a.n_regionkey, a.n_name) < (b.n_regionkey, b.n_name)
+select n_name from nation where (n_regionkey, nullif(n_nationkey % 3, 0)) not in (select r_regionkey, nullif(r_regionkey, 2) from region) order by 1
+select n_name, (n_regionkey, n_nationkey) in (select r_regionkey, nullif(r_regionkey, 1) from region) from nation order by 1
+select n_name, ntile(4) over w, percent_rank() over w, nth_value(n_name, 2) over w from nation window w as (partition by n_regionkey % 2 order by n_name) order by 1
+select n_name, sum(n_nationkey) over (order by n_regionkey groups 1 preceding exclude current row), count(distinct n_regionkey) over () from nation order by 1
+select n_name, lead(nullif(n_regionkey, 1) ignore nulls) over (order by n_name), list(n_name order by n_comment) over (partition by n_regionkey) from nation order by 1
+select sum(distinct n_regionkey) filter (n_nationkey > 9), count(*) filter (n_regionkey = 1), count(distinct n_regionkey) from nation
+select count(distinct n_regionkey), avg(n_nationkey), max(n_name) from nation where n_nationkey < 0
+select n_regionkey % 2, count(distinct (n_regionkey, n_name[1])), histogram(n_regionkey), mode(n_regionkey // 9) from nation group by 1 order by 1
+select min(distinct n_regionkey), sum(distinct n_regionkey), sum(n_regionkey) from nation group by cube (n_nationkey % 2) order by all
+select n_name from nation order by n_regionkey desc, n_name limit (select count(*) from region) offset 1 + 1 -- one task
+select n_name from nation order by [n_regionkey, nullif(n_nationkey % 2, 0)] desc, {'s': n_name}
+select x from (select [1.5::double, 'nan', '-inf', null, 'inf'] l, l[1 + n_regionkey] x from nation) order by x desc nulls last
+select unnest([n_nationkey, 7]), unnest([n_name]), unnest({'a': n_regionkey}) from nation
+select try(n_name::int), try_cast(n_nationkey * 20 as tinyint), if(n_regionkey = 0, 0, 10 // n_regionkey) from nation
+select n_nationkey from nation join region on n_regionkey = r_regionkey or n_nationkey = r_regionkey order by 1
+select a.n_name, b.n_name from nation a full join nation b on a.n_nationkey between b.n_nationkey + 20 and b.n_nationkey + 21 order by all
+select n_regionkey::varchar::json j, count(*) from nation group by 1 order by 1
+select timezone('Europe/Berlin', o_orderdate::timestamp) t, time_bucket(interval 7 day, o_orderdate) from orders order by o_orderkey limit 5
+select n_name from nation where exists (from region where r_regionkey = n_regionkey and exists (from supplier where s_nationkey = n_nationkey and s_suppkey > r_regionkey)) order by 1
+select distinct n_regionkey from nation order by n_regionkey desc limit 2
+select count(*) from (select n_regionkey from nation limit 7) a, (select r_name from region offset 3) b

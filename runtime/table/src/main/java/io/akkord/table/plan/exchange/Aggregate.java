@@ -43,6 +43,9 @@ public record Aggregate(
             "covar_samp",
             "approx_count_distinct");
 
+    /** Exact for all but floating-point numbers. */
+    private static final Set<String> ADDING = Set.of("sum", "avg", "mean");
+
     private static final Set<String> QUANTILES = Set.of("median", "quantile", "quantile_cont", "quantile_disc", "mad");
 
     boolean isGrouping() {
@@ -71,6 +74,17 @@ public record Aggregate(
         return !hasParts() && !QUANTILES.contains(function);
     }
 
+    /** Whether its last digits depend on the order in which its rows are added. */
+    boolean rounds(Supplier<List<String>> argumentTypes) {
+        return ADDING.contains(function)
+                ? Set.of("DOUBLE", "FLOAT").containsAll(argumentTypes.get())
+                : (BY_STATE.contains(function) && !isCount());
+    }
+
+    private boolean isCount() {
+        return COUNTS.contains(function) || function.equals("approx_count_distinct");
+    }
+
     /** What is kept of a part of a group. */
     Expression partial() {
         return BY_STATE.contains(function)
@@ -85,8 +99,7 @@ public record Aggregate(
             merged = "finalize(combine_aggr(to_aggregate_state(%s, %s, [%s])))"
                     .formatted(partial.sql(), Sql.text(function), Sql.list(argumentTypes.get(), Sql::text));
         }
-        boolean counts = COUNTS.contains(function) || function.equals("approx_count_distinct");
         return new Expression(
-                counts ? Sql.cast("coalesce(" + merged + ", 0)", "BIGINT") : merged, List.of(partial), false);
+                isCount() ? Sql.cast("coalesce(" + merged + ", 0)", "BIGINT") : merged, List.of(partial), false);
     }
 }

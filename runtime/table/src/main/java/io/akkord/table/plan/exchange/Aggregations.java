@@ -19,8 +19,18 @@ public final class Aggregations {
         this.stages = stages;
     }
 
-    /** The keys, and the results of the calls. */
+    /**
+     * The keys, and the results of the calls. A sum whose last digits were others in a second run could send its row to another
+     * task than in the first, which would lose or double it.
+     */
     public Fragment aggregate(Fragment input, Grouping grouping, List<Aggregate> calls) {
+        Fragment groups = grouped(input, grouping, calls);
+        return calls.stream().anyMatch(call -> call.rounds(() -> stages.types(input, call.arguments())))
+                ? groups.byPartition(Determinism.NONE)
+                : groups;
+    }
+
+    private Fragment grouped(Fragment input, Grouping grouping, List<Aggregate> calls) {
         if (input.spread().keepsTogether(grouping.common())) {
             return whole(input, grouping, calls);
         }
