@@ -7,6 +7,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** A piece of a table that one task reads: a record, as it travels. It gives the same rows in the same order each time, or fails. */
 public interface Partition {
@@ -17,6 +18,15 @@ public interface Partition {
      * @param needed numbers of the columns that will be looked at; the others may be null
      */
     String open(Workspace workspace, List<Column> columns, Set<Integer> needed) throws SQLException, IOException;
+
+    /**
+     * The same without the files that are not wanted.
+     *
+     * @param wanted is asked with what the path of a file gives the last columns, in SQL
+     */
+    default Partition keeping(Predicate<List<String>> wanted, List<Column> columns) {
+        return this;
+    }
 
     /** After a statement that read this partition, among others, has failed: what is wrong with it, if anything. */
     default Optional<TableException> diagnose(Workspace workspace, List<Column> columns, SQLException failure)

@@ -84,9 +84,9 @@ public final class Planner {
             Definition definition = definitions.get(index);
             if (definition instanceof Definition.Listed listed) {
                 Source.Listing listing = listings.get(listed.listing());
-                addSource(index, listing.facts(), listing.partitions().size());
+                addSource(index, listing.facts(), listing.partitions().size(), listing.pathColumns());
             } else if (definition instanceof Definition.Computed computed) {
-                addSource(index, computed.facts(), computed.partitions());
+                addSource(index, computed.facts(), computed.partitions(), 0);
             } else if (definition instanceof Definition.EachPartition each) {
                 stored.put(index, eachPartition(each));
             }
@@ -101,10 +101,13 @@ public final class Planner {
         return new Plan(stages.all(), result.facts(), List.copyOf(remarks), workspace.text("SELECT version()"));
     }
 
-    private void addSource(int index, TableFacts facts, int partitions) {
+    private void addSource(int index, TableFacts facts, int partitions, int pathColumns) {
         stored.put(
                 index,
-                new StoredTable(new Origin(false, index, partitions, facts.columns()), facts, Determinism.SAME_ORDER));
+                new StoredTable(
+                        new Origin(false, index, partitions, facts.columns(), pathColumns),
+                        facts,
+                        Determinism.SAME_ORDER));
     }
 
     private StoredTable eachPartition(Definition.EachPartition each) throws SQLException {

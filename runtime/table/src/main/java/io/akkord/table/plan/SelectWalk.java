@@ -66,8 +66,17 @@ final class SelectWalk {
     private Fragment filter(Fragment input, String clause) {
         JsonNode condition = select.path(clause);
         return condition.isObject()
-                ? input.where(scope.expression(condition), Selectivity.of(condition, scope))
+                ? skipFiles(input, condition).where(scope.expression(condition), Selectivity.of(condition, scope))
                 : input;
+    }
+
+    private Fragment skipFiles(Fragment input, JsonNode condition) {
+        List<Field> known = input.pathFields();
+        return known.isEmpty()
+                ? input
+                : input.skippingFiles(scope.expressions(Trees.conjuncts(condition)).stream()
+                        .filter(term -> !term.isVolatile() && known.containsAll(term.fields()))
+                        .toList());
     }
 
     /** With a seed, each partition would give the rows at the same places. */

@@ -57,7 +57,10 @@ record PlanText(Plan plan, Map<Integer, Relation.Computed> leaves) {
         String name = origin.isStage()
                 ? "stage " + (origin.index() + 1)
                 : Objects.requireNonNull(leaves.get(origin.index())).facts().label();
-        return "-- " + input.name() + " is " + share + " of " + name + "\n";
+        String files = input.pathConditions().isEmpty()
+                ? ""
+                : ", only files with " + String.join(" AND ", input.pathConditions());
+        return "-- " + input.name() + " is " + share + " of " + name + files + "\n";
     }
 
     private static String count(long number, String thing) {

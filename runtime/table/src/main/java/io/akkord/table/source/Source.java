@@ -13,6 +13,9 @@ public interface Source {
      */
     Task<Listing> list(long partitionBytes);
 
-    /** @param partitions at least one, in the order of the rows */
-    record Listing(TableFacts facts, List<Partition> partitions) {}
+    /**
+     * @param partitions at least one, in the order of the rows
+     * @param pathColumns so many of the last columns have their values from the paths of files
+     */
+    record Listing(TableFacts facts, List<Partition> partitions, int pathColumns) {}
 }

@@ -7,8 +7,16 @@ import java.util.List;
  * A table in the query of a stage. For tasks that are not among its readers it is empty: so each side of a union has tasks of its own.
  *
  * @param picks its columns
+ * @param pathConditions that the query has on columns from paths; a file that fails one is not read
  */
-public record Input(String name, Origin origin, List<Pick> picks, Share share, int firstReader, int readers) {
+public record Input(
+        String name,
+        Origin origin,
+        List<Pick> picks,
+        List<String> pathConditions,
+        Share share,
+        int firstReader,
+        int readers) {
     /** What the n-th reader gets. */
     public enum Share {
         /** The n-th partition. */
@@ -32,12 +40,32 @@ public record Input(String name, Origin origin, List<Pick> picks, Share share, i
 
     /** The same, read whole by each of so many tasks. */
     public Input wholeFor(int tasks) {
-        return new Input(name, origin, picks, Share.ALL, 0, tasks);
+        return new Input(name, origin, picks, pathConditions, Share.ALL, 0, tasks);
     }
 
     /** The same, with so many other tasks before its readers. */
     public Input behind(int tasks) {
-        return new Input(name, origin, picks, share, firstReader + tasks, readers);
+        return new Input(name, origin, picks, pathConditions, share, firstReader + tasks, readers);
+    }
+
+    /** What the query calls those of its columns whose values are from paths. */
+    public List<String> pathNames() {
+        return picks.stream()
+                .filter(pick -> pick.column() >= origin.ownColumns())
+                .map(Pick::name)
+                .toList();
+    }
+
+    public Input withPathConditions(List<String> conditions) {
+        return new Input(name, origin, picks, conditions, share, firstReader, readers);
+    }
+
+    /** A query that has a row if a file with these values in its path meets the conditions. */
+    String meeting(List<String> pathValues) {
+        String row = "SELECT " + "NULL, ".repeat(origin.ownColumns()) + String.join(", ", pathValues);
+        return Sql.with(
+                List.of(define(row)),
+                "SELECT true FROM " + Sql.name(name) + " WHERE (" + String.join(") AND (", pathConditions) + ")");
     }
 
     /** Its entry in a WITH clause, given a query with the columns of the origin. */

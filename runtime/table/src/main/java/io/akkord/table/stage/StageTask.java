@@ -12,9 +12,12 @@ import io.akkord.table.schema.TableException;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -28,6 +31,28 @@ public record StageTask<R>(Stage stage, List<Binding> bindings, String engine, S
     private record Given(Input input, List<Partition> pieces) {
         List<Column> columns() {
             return input.origin().columns();
+        }
+
+        Given withoutUnwantedFiles(Workspace workspace) {
+            if (input.pathConditions().isEmpty()) {
+                return this;
+            }
+            Map<List<String>, Boolean> known = new HashMap<>();
+            Predicate<List<String>> wanted = path -> known.computeIfAbsent(path, values -> mayMeet(values, workspace));
+            return new Given(
+                    input,
+                    pieces.stream()
+                            .map(piece -> piece.keeping(wanted, columns()))
+                            .toList());
+        }
+
+        /** Whether a condition that fails here fails the query is for the query to find: another one may guard it. */
+        private boolean mayMeet(List<String> pathValues, Workspace workspace) {
+            try {
+                return !workspace.query(input.meeting(pathValues), row -> true).isEmpty();
+            } catch (SQLException | TableException undecided) {
+                return true;
+            }
         }
 
         String open(Workspace workspace) throws SQLException, IOException {
@@ -50,9 +75,11 @@ public record StageTask<R>(Stage stage, List<Binding> bindings, String engine, S
 
     @Override
     public R apply(List<Partition> pieces, Integer task) throws SQLException, IOException {
-        List<Given> inputs = divide(pieces, task);
         try (Workspace workspace = Workspace.open()) {
             prepare(workspace, task);
+            List<Given> inputs = divide(pieces, task).stream()
+                    .map(given -> given.withoutUnwantedFiles(workspace))
+                    .toList();
             try {
                 List<String> tables = new ArrayList<>();
                 for (Given given : inputs) {

@@ -78,7 +78,7 @@ class RandomFilesTest extends WithFiles {
         Source.Listing listing = Sources.list(csv("size,n\n" + "12\",1\n".repeat(100)), 200);
 
         for (Partition partition : listing.partitions()) {
-            assertThat(Sources.rows(new Source.Listing(listing.facts(), List.of(partition))))
+            assertThat(Sources.rows(new Source.Listing(listing.facts(), List.of(partition), 0)))
                     .hasSizeBetween(20, 30);
         }
     }

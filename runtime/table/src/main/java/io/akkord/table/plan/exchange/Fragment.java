@@ -69,6 +69,20 @@ public record Fragment(
                 .evaluating(List.of(condition));
     }
 
+    /** Its fields whose values are from the paths of files, if it is nothing but the rows of those. */
+    public List<Field> pathFields() {
+        List<String> names = inputs.size() == 1 && inputs.get(0).name().equals(from)
+                ? inputs.get(0).pathNames()
+                : List.of();
+        return fields.stream().filter(field -> names.contains(field.name())).toList();
+    }
+
+    /** The same, where files are left out that fail one of these conditions on {@link #pathFields}. */
+    public Fragment skippingFiles(List<Expression> conditions) {
+        return withInputs(input -> input.withPathConditions(
+                conditions.stream().map(Expression::sql).toList()));
+    }
+
     /** The same with a clause such as ORDER BY. */
     Fragment followedBy(String clause) {
         return reading("(FROM " + from + "\n" + clause + ")");

@@ -169,7 +169,7 @@ public final class Stages {
                         new TableFacts.Statistics((long) Math.min(field.distinct(), fragment.rows()), field.bytes()))
                 .toList();
         return new StoredTable(
-                new Origin(true, all.size() - 1, fragment.partitions(), kept),
+                new Origin(true, all.size() - 1, fragment.partitions(), kept, 0),
                 new TableFacts("the result of a query", kept, estimate.rows(), statistics, buckets == 0, List.of()),
                 mayVary ? Determinism.SAME_ORDER : fragment.determinism());
     }
@@ -180,7 +180,7 @@ public final class Stages {
                 .map(i -> new Input.Pick(columns.get(i), named.get(i).name()))
                 .toList();
         Input.Share share = buckets == 0 ? Input.Share.PARTITION : Input.Share.BUCKET;
-        Input input = new Input("input" + ++inputs, table.origin(), picks, share, 0, readers);
+        Input input = new Input("input" + ++inputs, table.origin(), picks, List.of(), share, 0, readers);
         double rows = (double) Math.max(1, table.facts().rows());
         double reread = table.facts().isCheapToRead()
                 ? rows * named.stream().mapToInt(Field::bytes).sum()

@@ -1,8 +1,10 @@
 package io.akkord.table.source.file;
 
 import io.akkord.storage.StoredFile;
+import io.akkord.table.engine.Partition;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
+import io.akkord.table.source.Source;
 import io.akkord.table.source.TableFacts;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -64,15 +66,16 @@ public final class PathColumns {
                         .toList());
     }
 
-    /** The facts of the files' own columns, with these after them. */
-    public TableFacts addedTo(TableFacts own) {
-        return new TableFacts(
+    /** @param own the facts of the files' own columns, after which these stand */
+    public Source.Listing listing(TableFacts own, List<Partition> partitions) {
+        TableFacts all = new TableFacts(
                 own.label(),
                 Stream.concat(own.columns().stream(), columns.stream()).toList(),
                 own.rows(),
                 Stream.concat(own.statistics().stream(), statistics.stream()).toList(),
                 own.isCheapToRead(),
                 own.guesses());
+        return new Source.Listing(all, partitions, columns.size());
     }
 
     private void add(String name) {

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -52,6 +53,13 @@ public record ParquetPartition(List<Run> runs) implements Partition {
             }
         }
         return scans.isEmpty() ? Sql.empty(columns) : "FROM (" + String.join(" UNION ALL ", scans) + ")";
+    }
+
+    @Override
+    public Partition keeping(Predicate<List<String>> wanted, List<Column> columns) {
+        return new ParquetPartition(runs.stream()
+                .filter(run -> wanted.test(run.piece().constants(columns)))
+                .toList());
     }
 
     @Override

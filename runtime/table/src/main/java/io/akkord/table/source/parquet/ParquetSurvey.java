@@ -89,7 +89,7 @@ final class ParquetSurvey {
                 summaries.stream().map(summary -> summary.statistics(rows)).toList(),
                 LocalParquet.inPlace(Storage.guarded(), files.get(0)).isPresent(),
                 List.of());
-        return new Source.Listing(paths.addedTo(facts), partitions);
+        return paths.listing(facts, partitions);
     }
 
     private List<Column> columns() {

@@ -67,8 +67,8 @@ public final class TextListing {
         }
         List<String> guesses = Stream.concat(encodingGuesses.values().stream(), own.guesses().stream())
                 .toList();
-        return new Source.Listing(
-                paths.addedTo(new TableFacts(own.label(), own.columns(), own.rows(), own.statistics(), false, guesses)),
+        return paths.listing(
+                new TableFacts(own.label(), own.columns(), own.rows(), own.statistics(), false, guesses),
                 Packing.packFiles(pieces, piece -> plainBytes(piece.file(), piece.to() - piece.from()), partitionBytes)
                         .stream()
                         .<Partition>map(group -> new TextPartition(guess.format(), settings.encoding(), group))

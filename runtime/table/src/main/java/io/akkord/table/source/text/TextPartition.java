@@ -9,6 +9,7 @@ import io.akkord.table.source.staging.StagedRows;
 import java.io.IOException;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +32,16 @@ public record TextPartition(RowFormat format, String encoding, List<Piece> piece
             }
             return staged.finish();
         }
+    }
+
+    @Override
+    public Partition keeping(Predicate<List<String>> wanted, List<Column> columns) {
+        return new TextPartition(
+                format,
+                encoding,
+                pieces.stream()
+                        .filter(piece -> wanted.test(piece.constants(columns)))
+                        .toList());
     }
 
     private long rowsBefore(Piece piece, TextFile file, Workspace workspace, List<Column> columns) throws IOException {
