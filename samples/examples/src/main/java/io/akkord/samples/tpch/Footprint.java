@@ -16,6 +16,9 @@ import java.nio.file.Path;
  * @param spilled by operations that lacked working memory
  */
 public record Footprint(long peakResident, long written, long spilled) {
+    /** Workers are asked by their addresses, and one that hears nothing from a busy coordinator would take a new one. */
+    static final String KEEP_ADDRESSES = "akkord.worker.orphan-after=5 minutes";
+
     /** Asks each worker, by a task. */
     static Footprint of(ProcessCluster cluster, Session session) {
         return cluster.workers().stream()

@@ -110,6 +110,7 @@ public final class LargeJoinCommand implements Callable<Integer> {
                 .withFlags(JvmFlags.QUICK.with("-Xmx" + HEAP_MEGABYTES + "m"))
                 .withAllow(Place.ALLOWED)
                 .withSetting(Place.ALL_FILES)
+                .withSetting(Footprint.KEEP_ADDRESSES)
                 .withSetting("akkord.worker.working-memory=" + working + " MiB");
     }
 }

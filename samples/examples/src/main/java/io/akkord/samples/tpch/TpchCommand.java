@@ -126,7 +126,8 @@ public final class TpchCommand implements Callable<Integer> {
         return ProcessCluster.Plan.of(directory.path(), workers)
                 .withFlags(flags)
                 .withAllow(Place.ALLOWED)
-                .withSetting(Place.ALL_FILES);
+                .withSetting(Place.ALL_FILES)
+                .withSetting(Footprint.KEEP_ADDRESSES);
     }
 
     private List<Answer> expected(Path files) throws Exception {
