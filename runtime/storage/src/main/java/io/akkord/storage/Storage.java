@@ -13,8 +13,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Files by URL or plain path. For any thread; all calls block.
@@ -23,6 +25,8 @@ import java.util.Optional;
  * URL an {@link IllegalArgumentException}. Every message names the file.
  */
 public final class Storage {
+    private static final Pattern URL = Pattern.compile("(?i)[a-z][a-z0-9+-]+://|file:/");
+
     private final Guard guard;
 
     /** Writes the bytes of a file, once. It may close the stream. If it throws, no file appears. */
@@ -49,6 +53,11 @@ public final class Storage {
         return allowing(TaskEnvironment.current().allowedFiles());
     }
 
+    /** For tasks of arrays and images: {@link #guarded}, but {@link #unguarded} for a local file. */
+    public static Storage guardedUnlessLocal(String url) {
+        return Location.of(url).isLocal() ? unguarded() : guarded();
+    }
+
     /** Reaches all that this process may. */
     public static Storage unguarded() {
         return allowing(List.of("*"));
@@ -64,9 +73,9 @@ public final class Storage {
         return Location.of(url).url();
     }
 
-    /** The path that a URL means, if it is of this machine's file system. Touches no file. */
-    public static Optional<Path> pathOf(String url) {
-        return Optional.of(Location.of(url)).filter(Location::isLocal).map(Location::toPath);
+    /** Whether a text is written as a URL; else it is a path. */
+    public static boolean isUrl(String text) {
+        return URL.matcher(text).lookingAt();
     }
 
     /** The URL of something in a folder. */
@@ -94,6 +103,20 @@ public final class Storage {
                 .map(child -> child.location().name())
                 .sorted()
                 .toList();
+    }
+
+    /** The files in a folder, hidden ones too, and with a depth above 1 those in its folders; in no order. */
+    public List<StoredFile> files(String folder, int depth) throws IOException {
+        Location location = locate(folder);
+        List<StoredFile> files = new ArrayList<>();
+        for (Entry child : store(location).children(location)) {
+            if (!child.isFolder()) {
+                files.add(StoredFile.of(child));
+            } else if (depth > 1) {
+                files.addAll(files(child.location().url(), depth - 1));
+            }
+        }
+        return files;
     }
 
     /** The file with exactly this URL. */
