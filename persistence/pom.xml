@@ -22,6 +22,10 @@
       <groupId>io.akkord</groupId>
       <artifactId>akkord-core</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-storage</artifactId>
+    </dependency>
     <!-- Before Akka, whose older one would reach programs that have Akkord as a library. -->
     <dependency>
       <groupId>org.scala-lang</groupId>

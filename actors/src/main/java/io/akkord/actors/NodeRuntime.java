@@ -12,6 +12,7 @@ import io.akkord.actors.catalogue.CatalogueKeeper;
 import io.akkord.actors.catalogue.CatalogueSettling;
 import io.akkord.actors.client.ClusterSession;
 import io.akkord.actors.client.GatewaySession;
+import io.akkord.actors.errand.StoreChores;
 import io.akkord.actors.gateway.CodeReceiver;
 import io.akkord.actors.gateway.Doorman;
 import io.akkord.actors.gateway.Gateway;
@@ -51,7 +52,6 @@ import io.akkord.execution.value.encoded.EncodedValue;
 import io.akkord.persistence.checkpoint.CheckpointStore;
 import io.akkord.persistence.leveldb.LevelDbJournal;
 import io.akkord.persistence.store.JournalBackend;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -113,8 +113,8 @@ public final class NodeRuntime implements AutoCloseable {
                         new UnreadableJournals(),
                         new SupersededLives(),
                         leftovers,
-                        SpaceGauge.of(
-                                written(settings.storage()), settings.storage().limits())));
+                        space(settings.storage()),
+                        new StoreChores(new CheckpointStore(settings.storage().checkpoints()), system)));
         ActorRef<GatewayCommand> gateway = startGateway(directory);
 
         before.ifPresent(earlier -> earlier.session.moveTo(system, gateway));
@@ -127,11 +127,11 @@ public final class NodeRuntime implements AutoCloseable {
         host.ifPresent(this::startWorker);
     }
 
-    /** Where coordinators write on this machine. */
-    private static List<Path> written(NodeSettings.Storage storage) {
+    /** Of where coordinators write on this machine. */
+    private static SpaceGauge space(NodeSettings.Storage storage) {
         return storage.backend().isShared()
-                ? List.of(storage.checkpoints())
-                : List.of(storage.journal(), storage.snapshots(), storage.checkpoints());
+                ? storage.spaceBeside()
+                : storage.spaceBeside(storage.journal(), storage.snapshots());
     }
 
     /**

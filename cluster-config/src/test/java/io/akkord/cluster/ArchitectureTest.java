@@ -43,6 +43,7 @@ class ArchitectureTest {
     private static final String CORE = "io.akkord.core..";
     private static final String EXECUTION = "io.akkord.execution..";
     private static final String SIMULATION = "io.akkord.simulation..";
+    private static final String STORAGE = "io.akkord.storage..";
     private static final String PERSISTENCE = "io.akkord.persistence..";
     private static final String ACTORS = "io.akkord.actors..";
     private static final String CLUSTER = "io.akkord.cluster..";
@@ -57,7 +58,7 @@ class ArchitectureTest {
             CORE, new String[] {API, CORE},
             EXECUTION, new String[] {API, CORE, EXECUTION},
             SIMULATION, new String[] {API, CORE, SIMULATION},
-            PERSISTENCE, new String[] {API, CORE, PERSISTENCE},
+            PERSISTENCE, new String[] {API, CORE, STORAGE, PERSISTENCE},
             ACTORS, new String[] {API, CORE, EXECUTION, PERSISTENCE, ACTORS},
             CLUSTER, new String[] {API, CORE, EXECUTION, SIMULATION, PERSISTENCE, ACTORS, CLUSTER, ENTRY});
 

@@ -20,7 +20,7 @@ import scala.Option;
  */
 public final class HistoryEraser extends AbstractPersistentActor {
 
-    private static final String BLOCKING = "akka.actor.default-blocking-io-dispatcher";
+    public static final String BLOCKING = "akka.actor.default-blocking-io-dispatcher";
 
     /**
      * What goes.
@@ -41,10 +41,19 @@ public final class HistoryEraser extends AbstractPersistentActor {
 
     /** Begins; {@code whoAsks} is told whether it succeeded. Doing it again does no harm. */
     public static void begin(akka.actor.typed.javadsl.ActorContext<?> context, Order order, ActorRef<Boolean> whoAsks) {
+        begin(context, order, whoAsks, BLOCKING);
+    }
+
+    /** As above, on another dispatcher that may block. */
+    public static void begin(
+            akka.actor.typed.javadsl.ActorContext<?> context,
+            Order order,
+            ActorRef<Boolean> whoAsks,
+            String dispatcher) {
         Adapter.actorOf(
                 context,
                 Props.create(HistoryEraser.class, () -> new HistoryEraser(order, whoAsks))
-                        .withDispatcher(BLOCKING));
+                        .withDispatcher(dispatcher));
     }
 
     @Override

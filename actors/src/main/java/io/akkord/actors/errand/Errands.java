@@ -32,19 +32,26 @@ public final class Errands {
     private final ActorContext<?> context;
     private final GraphScheduler scheduler;
     private final SupervisorPort supervisor;
+    private final StoreChores chores;
     private final GivenValues values;
     private final SignalIntake signals;
     private long lastNanos = AwakeClock.nanoTime();
     private final List<ActorRef<Object>> taking = new ArrayList<>();
 
-    public Errands(ActorContext<?> context, GraphScheduler scheduler, SupervisorPort supervisor, GivenValues values) {
+    public Errands(
+            ActorContext<?> context,
+            GraphScheduler scheduler,
+            SupervisorPort supervisor,
+            StoreChores chores,
+            GraphId id) {
         this.context = context;
         this.scheduler = scheduler;
         this.supervisor = supervisor;
-        this.values = values;
+        this.chores = chores;
+        this.values = new GivenValues(chores.store(), id);
         this.signals = new SignalIntake(scheduler, supervisor, values, work -> context.getSystem()
                 .dispatchers()
-                .lookup(DispatcherSelector.blocking())
+                .lookup(DispatcherSelector.fromConfig(chores.dispatcher()))
                 .execute(work));
     }
 
@@ -127,7 +134,8 @@ public final class Errands {
 
     private ActorRef<Object> begin(Errand errand, GraphId other) {
         return context.spawnAnonymous(
-                errand.behavior(command -> supervisor.tell(other, command)), DispatcherSelector.blocking());
+                errand.behavior(command -> supervisor.tell(other, command)),
+                DispatcherSelector.fromConfig(chores.dispatcher()));
     }
 
     public void eachSecond() {
@@ -138,6 +146,6 @@ public final class Errands {
     public void end() {
         taking.forEach(context::stop);
         taking.clear();
-        scheduler.waits().stored().forEach(values::release);
+        scheduler.waits().stored().forEach(number -> chores.tidy(values.graph(), () -> values.release(number)));
     }
 }

@@ -12,11 +12,14 @@ import io.akkord.api.TaskCancelledException;
 import io.akkord.core.await.Given;
 import io.akkord.core.await.WaitRules;
 import io.akkord.core.message.Failure;
+import io.akkord.persistence.checkpoint.BucketAwayException;
 import io.akkord.persistence.checkpoint.CheckpointException;
 import io.akkord.persistence.checkpoint.GivenValues;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Takes a result of another graph when that has it: a small one as it is, a large one by a hold on its file. */
 final class ResultTaking extends Errand {
@@ -27,6 +30,8 @@ final class ResultTaking extends Errand {
 
         void failed(Failure failure);
     }
+
+    private static final Logger LOG = LoggerFactory.getLogger(ResultTaking.class);
 
     private final Awaited.Result wanted;
     private final GivenValues values;
@@ -63,6 +68,8 @@ final class ResultTaking extends Errand {
                 ended = known.status();
                 ask.accept(this::question);
             }
+        } else if (reply instanceof ClientReply.ResultStored stored) {
+            return hold(stored);
         } else if (!(reply instanceof ClientReply.Damaged)) {
             end(reply);
             return true;
@@ -73,8 +80,6 @@ final class ResultTaking extends Errand {
     private void end(ClientReply reply) {
         if (reply instanceof ClientReply.ResultInline inline) {
             outcome.taken(Given.of(inline.value()));
-        } else if (reply instanceof ClientReply.ResultStored stored) {
-            hold(stored);
         } else if (reply instanceof ClientReply.ResultFailed failed) {
             outcome.failed(failed.failure());
         } else if (reply instanceof ClientReply.ResultCancelled cancelled) {
@@ -87,7 +92,8 @@ final class ResultTaking extends Errand {
         }
     }
 
-    private void hold(ClientReply.ResultStored stored) {
+    /** False while a bucket is away: the errand asks again. */
+    private boolean hold(ClientReply.ResultStored stored) {
         try {
             values.hold(number, wanted.graph(), stored.task(), stored.digest())
                     .ifPresentOrElse(
@@ -96,9 +102,13 @@ final class ResultTaking extends Errand {
                                     GraphNotFoundException.class,
                                     WaitRules.named(wanted)
                                             + " was deleted just now, or its file is damaged; compute it anew"));
+        } catch (BucketAwayException e) {
+            LOG.warn("graph {} waits: {}", values.graph(), e.getMessage());
+            return false;
         } catch (CheckpointException e) {
             fail(AkkordException.class, String.valueOf(e.getMessage()));
         }
+        return true;
     }
 
     private void explain(String missing, GraphStatus status) {

@@ -83,7 +83,7 @@ final class SignalIntake {
             Optional<String> refusal = error == null
                     ? decide(signal, given)
                     : Optional.of("the value cannot be stored: " + Results.causeOf(error));
-            refusal.ifPresent(why -> values.release(number));
+            refusal.ifPresent(why -> disk.execute(() -> values.release(number)));
             Objects.requireNonNull(storing.remove(signal.id())).forEach(client -> supervisor.answer(refusal, client));
         }));
     }

@@ -4,30 +4,36 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import io.akkord.actors.line.Lines;
+import io.akkord.actors.node.BucketCode;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.SpaceGauge;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GatewayCommand;
 import io.akkord.core.space.SpaceLevel;
 import io.akkord.execution.code.CodeStore;
+import io.akkord.execution.code.SharedCode;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;
 
-/** Stores the code that clients send. It waits for the disk, so that the gateway does not. */
+/** Stores the code that clients send. It waits for the disk or the bucket, so that the gateway does not. */
 public final class CodeReceiver {
 
     private final boolean allowed;
-    private final CodeStore store;
+    private final SharedCode store;
     private final SpaceGauge space;
     private final Lines lines;
 
     private CodeReceiver(NodeSettings settings, Lines lines) {
         this.lines = lines;
         this.allowed = settings.code().stores();
-        this.store = CodeStore.among(settings.storage().checkpoints());
+        this.store = BucketCode.orDirectory(settings, false);
         this.space = SpaceGauge.of(
-                List.of(settings.storage().checkpoints()), settings.storage().limits());
+                List.of(settings.storage()
+                        .checkpoints()
+                        .directory()
+                        .orElse(settings.code().kept())),
+                settings.storage().limits());
     }
 
     /** The behavior, for a dispatcher that may block. */

@@ -9,11 +9,13 @@ import io.akkord.persistence.chain.KnownEnds;
 import io.akkord.persistence.chain.MarkFile;
 import io.akkord.persistence.schema.EventSchema;
 import io.akkord.persistence.store.JournalBackend;
+import io.akkord.persistence.store.StorePlace;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Everything that a node's actors need to know, read and checked at start. Defaults and allowed ranges stand in
@@ -138,7 +140,7 @@ public record NodeSettings(
      * @param backend what keeps the journal and the snapshots of coordinators
      * @param journal directory of a LevelDB journal
      * @param snapshots directory of the snapshots beside it
-     * @param checkpoints directory that all nodes share
+     * @param checkpoints directory or bucket that all nodes share
      * @param spill directory of one worker
      * @param executing directory of this machine with the files that say what its workers execute
      * @param limits what to do when their disks fill
@@ -148,11 +150,18 @@ public record NodeSettings(
             JournalBackend backend,
             Path journal,
             Path snapshots,
-            Path checkpoints,
+            StorePlace checkpoints,
             Path spill,
             Path executing,
             SpaceLimits limits,
             long bytesPerSecond) {
+
+        /** The space of the disks of these directories, and of the checkpoints unless they are in a bucket. */
+        public SpaceGauge spaceBeside(Path... directories) {
+            List<Path> all = Stream.concat(Stream.of(directories), checkpoints.directory().stream())
+                    .toList();
+            return all.isEmpty() ? SpaceGauge.unlimited() : SpaceGauge.of(all, limits);
+        }
 
         /**
          * The journal of one entity; for {@code Behaviors.setup}.

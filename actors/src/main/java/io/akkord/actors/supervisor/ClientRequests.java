@@ -10,8 +10,6 @@ import io.akkord.api.GraphId;
 import io.akkord.core.space.SpaceLevel;
 import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.SubmissionReply;
-import io.akkord.persistence.checkpoint.CheckpointException;
-import io.akkord.persistence.checkpoint.CheckpointStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +28,6 @@ final class ClientRequests {
     private final JournalExplanations explanations;
     private final Runnable askDecide;
     private final Lines lines;
-    private final CheckpointStore checkpoints;
     private final Clients clients = new Clients(AwakeClock.nanoTime());
     private final List<Runnable> afterRecord = new ArrayList<>();
 
@@ -42,11 +39,9 @@ final class ClientRequests {
             SpaceGauge space,
             JournalExplanations explanations,
             Runnable askDecide,
-            Lines lines,
-            CheckpointStore checkpoints) {
+            Lines lines) {
         this.id = id;
         this.lines = lines;
-        this.checkpoints = checkpoints;
         this.scheduler = scheduler;
         this.results = results;
         this.entry = entry;
@@ -119,26 +114,14 @@ final class ClientRequests {
         return true;
     }
 
-    private static boolean isOfSubmission(GraphCommand command) {
+    static boolean isOfSubmission(GraphCommand command) {
         return command instanceof GraphCommand.SubmitGraph
                 || (command instanceof GraphCommand.SubmitPart part && part.sequence() == 0);
     }
 
-    /**
-     * What another graph of this id has left, whose journal is gone or another cluster's, would pass for results of this one.
-     * False if it cannot be set aside, and the submission is refused.
-     */
-    private boolean setOthersAside(GraphCommand command) {
-        if (!isOfSubmission(command) || scheduler.isBegun()) {
-            return true;
-        }
-        try {
-            checkpoints.setAside(id);
-            return true;
-        } catch (CheckpointException e) {
-            RefusingReplies.answer(id.value(), command, new ClientReply.Refused(String.valueOf(e.getMessage())));
-            return false;
-        }
+    /** Whether the graph would begin with a command. */
+    boolean beginsWith(GraphCommand command) {
+        return isOfSubmission(command) && !scheduler.isBegun() && !space.isAtLeast(SpaceLevel.NO_ADMISSION);
     }
 
     /** A graph that the journal does not have yet is not begun where space runs out. */
@@ -151,7 +134,7 @@ final class ClientRequests {
     }
 
     private boolean submission(GraphCommand command) {
-        if (hasNoRoom(command) || !setOthersAside(command)) {
+        if (hasNoRoom(command)) {
             return true;
         }
         if (command instanceof GraphCommand.SubmitPart part) {

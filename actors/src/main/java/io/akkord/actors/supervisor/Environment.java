@@ -1,6 +1,7 @@
 package io.akkord.actors.supervisor;
 
 import akka.actor.typed.ActorRef;
+import io.akkord.actors.errand.StoreChores;
 import io.akkord.actors.membership.LatestWorkers;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.SpaceGauge;
@@ -20,6 +21,7 @@ import java.util.concurrent.TimeUnit;
  * @param lives epochs that began on this node
  * @param leftovers graphs of ended programs that may have to wait
  * @param space of the disks that supervisors write to
+ * @param chores in the checkpoint store
  */
 public record Environment(
         NodeSettings settings,
@@ -32,7 +34,8 @@ public record Environment(
         UnreadableJournals unreadable,
         SupersededLives lives,
         Leftovers leftovers,
-        SpaceGauge space) {
+        SpaceGauge space,
+        StoreChores chores) {
 
     /** The node's settings, as the core takes them. */
     SchedulerSettings scheduling() {

@@ -3,11 +3,11 @@ package io.akkord.actors.supervisor;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.entity.HistoryEraser;
+import io.akkord.actors.errand.StoreChores;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;
 import io.akkord.persistence.chain.ChainedJournal;
-import io.akkord.persistence.checkpoint.CheckpointStore;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -21,16 +21,15 @@ final class GraphErasure {
     private final ActorContext<GraphCommand> context;
     private final GraphId id;
     private final ChainedJournal<?> journal;
-    private final CheckpointStore checkpoints;
+    private final StoreChores chores;
     private final List<ActorRef<CatalogueCommand>> waiting = new ArrayList<>();
     private boolean begun;
 
-    GraphErasure(
-            ActorContext<GraphCommand> context, GraphId id, ChainedJournal<?> journal, CheckpointStore checkpoints) {
+    GraphErasure(ActorContext<GraphCommand> context, GraphId id, ChainedJournal<?> journal, StoreChores chores) {
         this.context = context;
         this.id = id;
         this.journal = journal;
-        this.checkpoints = checkpoints;
+        this.chores = chores;
     }
 
     boolean isBegun() {
@@ -43,8 +42,9 @@ final class GraphErasure {
         ActorRef<Boolean> told = context.messageAdapter(Boolean.class, SupervisorMessage.Erased::new);
         long last = journal.head().number();
         HistoryEraser.Order order = new HistoryEraser.Order(
-                GraphSupervisor.persistenceId(id.value()).id(), last, last - 1, () -> checkpoints.delete(id));
-        HistoryEraser.begin(context, order, told);
+                GraphSupervisor.persistenceId(id.value()).id(), last, last - 1, () -> chores.store()
+                        .delete(id));
+        HistoryEraser.begin(context, order, told, chores.dispatcher());
     }
 
     /** Takes what comes while it is under way; true if it is over, and the supervisor ends. */

@@ -33,7 +33,6 @@ import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.persistence.chain.ChainedJournal;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.chain.KnownEnds;
-import io.akkord.persistence.checkpoint.CheckpointStore;
 import io.akkord.persistence.schema.GraphEventSchema;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -87,11 +86,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
                 context,
                 persistenceId(graphId).id(),
                 new SnapshotRule(environment.settings().coordinator().snapshotEvery()));
-        this.erasure = new GraphErasure(
-                context,
-                id,
-                journal,
-                new CheckpointStore(environment.settings().storage().checkpoints()));
+        this.erasure = new GraphErasure(context, id, journal, environment.chores());
     }
 
     public static PersistenceId persistenceId(String graphId) {

@@ -19,8 +19,6 @@ import io.akkord.core.supervisor.decision.Decision;
 import io.akkord.core.supervisor.decision.Instruction;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
-import io.akkord.persistence.checkpoint.CheckpointStore;
-import io.akkord.persistence.checkpoint.GivenValues;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -52,6 +50,7 @@ final class SupervisorShell {
     private final CatalogueEntry entry;
     private final ResultReplies results;
     private final ClientRequests requests;
+    private final Clearance clearance;
     private final InputSupply supply;
     private final SpaceGauge space;
     private final WorkerNews workers;
@@ -86,23 +85,15 @@ final class SupervisorShell {
                 id,
                 environment.scheduling(),
                 environment.settings().storage().backend().readJournal());
-        CheckpointStore checkpoints =
-                new CheckpointStore(environment.settings().storage().checkpoints());
         this.requests = new ClientRequests(
-                id,
-                scheduler,
-                results,
-                entry,
-                space,
-                explanations,
-                this::askDecide,
-                Lines.get(context.getSystem()),
-                checkpoints);
+                id, scheduler, results, entry, space, explanations, this::askDecide, Lines.get(context.getSystem()));
+        this.clearance = new Clearance(context.getSelf(), id, environment.chores(), this::onMessage);
         this.errands = new Errands(
                 context,
                 scheduler,
                 new ErrandPort(context.getSelf(), context.getSystem(), requests),
-                new GivenValues(checkpoints, id));
+                environment.chores(),
+                id);
         this.expiry =
                 new Expiry(timers, environment.lingering(), () -> id.isTransient() && !results.haveGivenOutputs());
         this.dormancy = new Dormancy(id, scheduler, environment.leftovers());
@@ -165,7 +156,9 @@ final class SupervisorShell {
         }
         boolean known = command instanceof SupervisorMessage own
                 ? onOwn(own) || onRead(own)
-                : requests.take(command) || onOther(command);
+                : clearance.intercepts(command, requests.beginsWith(command))
+                        || requests.take(command)
+                        || onOther(command);
         if (outlived && !id.isTransient()) {
             return Outcome.OUTLIVED;
         }
@@ -300,7 +293,8 @@ final class SupervisorShell {
 
     /** There is nothing to do for it, and the next question starts it anew from its journal. */
     private void expireIfIdle() {
-        if (expiry.isDue(requests.nanosSinceAsked()) || dormancy.hasLingered(requests.nanosSinceAsked())) {
+        long idle = requests.nanosSinceAsked();
+        if (!clearance.isUnderWay() && (expiry.isDue(idle) || dormancy.hasLingered(idle))) {
             context.getSelf().tell(new SupervisorMessage.Expire());
         }
     }

@@ -7,6 +7,7 @@ import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.actor.typed.javadsl.TimerScheduler;
+import io.akkord.actors.errand.StoreChores;
 import io.akkord.actors.inline.InlineResults;
 import io.akkord.actors.inline.MemoryInlineResults;
 import io.akkord.actors.node.NodeSettings;
@@ -17,7 +18,6 @@ import io.akkord.core.supervisor.decision.Decision;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.persistence.chain.MarkFile;
-import io.akkord.persistence.checkpoint.CheckpointStore;
 import io.akkord.persistence.checkpoint.TransientNotes;
 import java.util.List;
 
@@ -26,7 +26,7 @@ public final class TransientSupervisor extends AbstractBehavior<GraphCommand> {
 
     private final SupervisorShell shell;
     private final GraphId id;
-    private final CheckpointStore checkpoints;
+    private final StoreChores chores;
     private final TransientNotes notes;
     private final InlineResults inline = new MemoryInlineResults();
     private boolean noted;
@@ -40,7 +40,7 @@ public final class TransientSupervisor extends AbstractBehavior<GraphCommand> {
         super(context);
         id = new GraphId(graphId);
         NodeSettings.Storage storage = environment.settings().storage();
-        checkpoints = new CheckpointStore(storage.checkpoints());
+        chores = environment.chores();
         notes = new TransientNotes(MarkFile.directoryBeside(storage.journal()));
         shell = new SupervisorShell(context, timers, environment, id, new GraphState(), inline);
         shell.start();
@@ -63,10 +63,13 @@ public final class TransientSupervisor extends AbstractBehavior<GraphCommand> {
     /** Nobody else knows of its large outputs, which are files. They are gone before the id can begin again. */
     private Behavior<GraphCommand> onPostStop() {
         shell.stop();
-        checkpoints.delete(id);
-        if (noted) {
-            notes.remove(id);
-        }
+        boolean wasNoted = noted;
+        chores.tidy(id, () -> {
+            chores.store().delete(id);
+            if (wasNoted) {
+                notes.remove(id);
+            }
+        });
         return this;
     }
 

@@ -13,6 +13,7 @@ import io.akkord.execution.transfer.TransferException;
 import io.akkord.execution.value.encoded.EncodedSource;
 import io.akkord.execution.value.encoded.ReceivedPart;
 import io.akkord.execution.value.type.UndecodableException;
+import java.io.UncheckedIOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -169,6 +170,12 @@ final class InputFetches {
             return Optional.of(new Intake.Taken(source.decode(host.codec(graph)), source.size()));
         } catch (UndecodableException | NotAllowedException e) {
             return Optional.empty();
+        } catch (UncheckedIOException e) {
+            // A bucket that went away meanwhile is waited for by the next way of reading.
+            if (host.checkpoints().isRemote()) {
+                return Optional.empty();
+            }
+            throw e;
         }
     }
 }

@@ -7,12 +7,17 @@ import io.akkord.execution.value.encoded.EncodedParts;
 import io.akkord.execution.value.encoded.EncodedSource;
 import io.akkord.execution.value.encoded.EncodedValue;
 import io.akkord.persistence.checkpoint.CheckpointStore;
+import io.akkord.persistence.checkpoint.ResultPlace;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
 /** What a worker gives to who fetches from it: what it holds, else what is stored. */
 record ServedResults(ResultStore results, CheckpointStore checkpoints) implements ResultSource {
     private static final int LARGE_BYTES = 1 << 20;
+
+    /** A large result is read twice, first to be checked. */
+    private static final int LARGE_REMOTE_BYTES = 1 << 24;
 
     @Override
     public Optional<EncodedValue> find(String graph, int task) {
@@ -31,13 +36,18 @@ record ServedResults(ResultStore results, CheckpointStore checkpoints) implement
     /** A stored result that is intact, and too large to be taken onto the heap: it may consist of blobs. */
     static Optional<EncodedSource> storedLarge(CheckpointStore checkpoints, GraphId graph, int task) {
         long size = checkpoints.size(graph, task).orElse(0);
-        if (size < LARGE_BYTES || size > Integer.MAX_VALUE) {
+        if (size < (checkpoints.isRemote() ? LARGE_REMOTE_BYTES : LARGE_BYTES) || size > Integer.MAX_VALUE) {
             return Optional.empty();
         }
-        return checkpoints.locate(graph, task).flatMap(file -> {
-            EncodedSource source = EncodedSource.of(file, CheckpointStore.RESULT_OFFSET, (int) size);
-            return CheckpointStore.digestOf(file).filter(source::hasChecksum).map(intact -> source);
-        });
+        return checkpoints
+                .locate(graph, task)
+                .map(place -> place instanceof ResultPlace.OnDisk local
+                        ? EncodedSource.of(local.file(), local.start(), (int) size)
+                        : new EncodedSource((int) size, ((ResultPlace.InBucket) place)::open))
+                .filter(source -> checkpoints
+                        .digest(graph, task)
+                        .filter(source::hasChecksum)
+                        .isPresent());
     }
 
     /** Reads the whole file only if the parts are not intact by themselves. */
@@ -45,7 +55,25 @@ record ServedResults(ResultStore results, CheckpointStore checkpoints) implement
             CheckpointStore checkpoints, GraphId graph, int task, int[] parts) {
         return checkpoints
                 .locate(graph, task)
-                .flatMap(file -> EncodedParts.read(file, CheckpointStore.RESULT_OFFSET, parts))
+                .flatMap(place -> read(place, parts))
                 .or(() -> checkpoints.read(graph, task).map(whole -> EncodedParts.cut(whole, parts)));
+    }
+
+    private static Optional<List<EncodedSource>> read(ResultPlace place, int[] parts) {
+        return place instanceof ResultPlace.OnDisk local
+                ? EncodedParts.read(local.file(), local.start(), parts)
+                : EncodedParts.read(new BucketRanges((ResultPlace.InBucket) place), parts);
+    }
+
+    private record BucketRanges(ResultPlace.InBucket result) implements EncodedParts.Ranges {
+        @Override
+        public long size() {
+            return result.size();
+        }
+
+        @Override
+        public byte[] range(long from, int length) throws IOException {
+            return result.range(from, length);
+        }
     }
 }

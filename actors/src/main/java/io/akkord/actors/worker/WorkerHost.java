@@ -3,6 +3,7 @@ package io.akkord.actors.worker;
 import akka.actor.typed.ActorRef;
 import io.akkord.actors.membership.SleeplessClock;
 import io.akkord.actors.membership.WorkerIdentity;
+import io.akkord.actors.node.BucketCode;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.SpaceGauge;
 import io.akkord.actors.node.SpillLog;
@@ -65,7 +66,7 @@ public final class WorkerHost implements AutoCloseable {
     private final ExecutingFile executing;
     private final TransferServer transferServer;
     private final TransferClient transferClient;
-    private final ExecutorService reader = Executors.newFixedThreadPool(2, WorkerHost::readerThread);
+    private final ExecutorService reader;
     private final Map<String, TaskBodies> bodies = new ConcurrentHashMap<>();
     private final Map<String, Long> epochs = new LinkedHashMap<>();
     private final HostEffects port;
@@ -83,7 +84,7 @@ public final class WorkerHost implements AutoCloseable {
         NodeSettings.Worker worker = settings.worker();
         AllowList allowed = settings.allow().contains("*") ? AllowList.everything() : AllowList.of(settings.allow());
         WorkerCode.Stores stores = new WorkerCode.Stores(
-                CodeStore.among(settings.storage().checkpoints()),
+                BucketCode.orDirectory(settings, true),
                 new CodeStore(settings.code().kept()));
         this.code = new WorkerCode(allowed, userClasses, settings.code().runs() ? stores : null);
         this.codec = code.of(ProgramCode.NONE).codec();
@@ -93,17 +94,18 @@ public final class WorkerHost implements AutoCloseable {
         this.parked = new ParkedBodies(worker.waitingLimit());
         this.results = new ResultStore(
                 codec, this::codec, worker.memoryLimit(), settings.storage().spill());
-        this.checkpoints = new CheckpointStore(settings.storage().checkpoints());
+        CheckpointStore stored = new CheckpointStore(settings.storage().checkpoints());
+        this.checkpoints = stored.waiting();
+        // A bucket takes long to answer, and answers many at once.
+        this.reader = Executors.newFixedThreadPool(stored.isRemote() ? 8 : 2, WorkerHost::readerThread);
         ScratchFolder.sweep(settings.storage().spill());
         this.provisions = new Provisions(
                 settings.storage().spill(),
                 new Provisions.Limits(worker.workingMemory(), worker.slots(), worker.allowedFiles()),
                 new SpillLog(worker.workingMemory()));
         this.environment = new TaskEnvironment(provisions);
-        this.space = SpaceGauge.of(
-                List.of(settings.storage().spill(), settings.storage().checkpoints()),
-                settings.storage().limits());
-        this.transferServer = TransferChannel.serve(settings.transfer(), new ServedResults(results, checkpoints));
+        this.space = settings.storage().spaceBeside(settings.storage().spill());
+        this.transferServer = TransferChannel.serve(settings.transfer(), new ServedResults(results, stored));
         this.transferClient = TransferChannel.client(settings.transfer().handshake());
         this.port = new HostEffects(this);
         this.core = new WorkerCore(
@@ -172,6 +174,7 @@ public final class WorkerHost implements AutoCloseable {
         return foundDead;
     }
 
+    /** Waits while a bucket is away: for slots and readers. */
     CheckpointStore checkpoints() {
         return checkpoints;
     }

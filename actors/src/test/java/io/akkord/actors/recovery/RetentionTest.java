@@ -75,7 +75,8 @@ class RetentionTest {
     }
 
     private long folders() {
-        try (Stream<Path> found = Files.list(settings.storage().checkpoints())) {
+        try (Stream<Path> found =
+                Files.list(settings.storage().checkpoints().directory().orElseThrow())) {
             return found.count();
         } catch (java.io.IOException e) {
             throw new java.io.UncheckedIOException(e);
@@ -90,7 +91,8 @@ class RetentionTest {
                 assertThat(run("round-" + round + "-" + i)).hasSize(LARGE);
             }
             awaitPruned(KEPT);
-            bytes.add(Housekeeping.bytes(settings.storage().checkpoints())
+            bytes.add(Housekeeping.bytes(
+                            settings.storage().checkpoints().directory().orElseThrow())
                     + Housekeeping.bytes(settings.storage().snapshots()));
         }
         assertThat(bytes).allMatch(each -> each <= (KEPT + 1) * (LARGE + 1000L));

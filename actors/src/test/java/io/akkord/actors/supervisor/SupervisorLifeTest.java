@@ -7,9 +7,11 @@ import akka.actor.testkit.typed.javadsl.FishingOutcomes;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import io.akkord.actors.errand.StoreChores;
 import io.akkord.actors.inline.InlineResults;
 import io.akkord.actors.link.Payload;
 import io.akkord.actors.membership.LatestWorkers;
+import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.Ops;
 import io.akkord.actors.node.Patience;
 import io.akkord.actors.node.SpaceGauge;
@@ -25,6 +27,7 @@ import io.akkord.actors.protocol.Understanding;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Task;
 import io.akkord.core.space.SpaceLimits;
+import io.akkord.persistence.checkpoint.CheckpointStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -86,8 +89,10 @@ class SupervisorLifeTest {
     }
 
     private Environment environment(Duration clientLease, Lingering lingering) {
+        NodeSettings settings =
+                TestSettings.in(directory).clientLease(clientLease).get();
         return new Environment(
-                TestSettings.in(directory).clientLease(clientLease).get(),
+                settings,
                 workers.ref(),
                 new LatestWorkers(),
                 catalogue.ref(),
@@ -97,7 +102,8 @@ class SupervisorLifeTest {
                 new UnreadableJournals(),
                 new SupersededLives(),
                 Leftovers.thatGoOn(),
-                new SpaceGauge(free::get, "the test", new SpaceLimits(256 << 20, 64 << 20)));
+                new SpaceGauge(free::get, "the test", new SpaceLimits(256 << 20, 64 << 20)),
+                new StoreChores(new CheckpointStore(settings.storage().checkpoints()), kit.system()));
     }
 
     private ActorRef<GraphCommand> supervisor(String id, Duration clientLease, Duration linger) {

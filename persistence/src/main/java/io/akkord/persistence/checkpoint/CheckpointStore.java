@@ -1,47 +1,56 @@
 package io.akkord.persistence.checkpoint;
 
 import io.akkord.api.GraphId;
+import io.akkord.persistence.store.StorePlace;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Durable results of tasks: one file each, {@code <directory>/<graph>/<task>.result}.
+ * Durable results of tasks: one file each, {@code <place>/<graph>/<task>.result}, in a directory or in a bucket.
  *
- * <p>A result is there as a whole or not at all: it is written to a temporary file, synced, renamed, and the directory is
- * synced. Two processes may store the same result at the same time; one of the two stays. What cannot be trusted, because
- * it is damaged, cut short, of another task, or a symbolic link, reads as missing, with a warning: the task is run again.
+ * <p>A result is there as a whole or not at all. Two processes may store the same result at the same time; one of the two stays.
+ * What cannot be trusted, because it is damaged, cut short, of another task, or a symbolic link, reads as missing, with a
+ * warning: the task is run again. While a bucket does not answer, every method throws a {@link BucketAwayException}, or waits.
  */
 public final class CheckpointStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(CheckpointStore.class);
 
-    /** Where a result begins in its file. */
-    public static final int RESULT_OFFSET = CheckpointHeader.LENGTH;
+    private final StorePlace place;
+    private final ResultFiles files;
 
-    private final Path directory;
+    /** A directory is made with the first result. */
+    public CheckpointStore(StorePlace place) {
+        this(place, false);
+    }
 
-    /** The directory is made with the first result. */
-    public CheckpointStore(Path directory) {
-        this.directory = directory.toAbsolutePath().normalize();
+    private CheckpointStore(StorePlace place, boolean waits) {
+        this.place = place;
+        this.files = place.directory()
+                .<ResultFiles>map(DiskResults::new)
+                .orElseGet(() -> new BucketResults(new Bucket(place, waits)));
+    }
+
+    /** The same store for threads that wait until a bucket answers again, or they are interrupted. */
+    public CheckpointStore waiting() {
+        return new CheckpointStore(place, true);
+    }
+
+    /** Whether its methods wait for the network. */
+    public boolean isRemote() {
+        return files instanceof BucketResults;
     }
 
     /**
-     * Stores a result; it is durable when this returns. Takes two syncs of the disk.
+     * Stores a result; it is durable when this returns. In a directory it takes two syncs of the disk.
      *
      * @param task number of the task
      * @return CRC32C of the result, for the journal
@@ -54,14 +63,11 @@ public final class CheckpointStore {
     /**
      * As {@link #store(GraphId, int, byte[])}, for a writer that may be given up while the disk keeps it waiting.
      *
-     * @param beforeVisible runs when the bytes are on the disk and nobody can see them yet; if it throws, nobody ever does
+     * @param beforeVisible runs when the bytes are written and nobody can see them yet; if it throws, nobody ever does
      */
     public int store(GraphId graph, int task, ResultBytes encoded, Runnable beforeVisible) {
-        try {
-            return write(graph, task, encoded, beforeVisible, DurableFiles.Naming.REPLACE);
-        } catch (IOException e) {
-            throw unwritable(graph, task, e);
-        }
+        write(graph, new ResultFiles.Draft(CheckpointHeader.of(graph, task, encoded), encoded, beforeVisible), true);
+        return encoded.digest();
     }
 
     /**
@@ -71,68 +77,63 @@ public final class CheckpointStore {
      * @return the other attempt's result; empty if this one is stored
      */
     public Optional<byte[]> storeFirst(GraphId graph, int task, ResultBytes encoded, Runnable beforeVisible) {
-        try {
-            write(graph, task, encoded, beforeVisible, DurableFiles.Naming.FIRST);
+        if (write(
+                graph,
+                new ResultFiles.Draft(CheckpointHeader.of(graph, task, encoded), encoded, beforeVisible),
+                false)) {
             return Optional.empty();
-        } catch (FileAlreadyExistsException e) {
-            return read(graph, task).or(() -> {
-                store(graph, task, encoded, () -> {});
-                return Optional.empty();
-            });
+        }
+        return read(graph, task).or(() -> {
+            store(graph, task, encoded, () -> {});
+            return Optional.empty();
+        });
+    }
+
+    private boolean write(GraphId graph, ResultFiles.Draft draft, boolean replace) {
+        int task = draft.header().task();
+        try {
+            return files.write(folderOf(graph).fileOf(task), draft, replace);
         } catch (IOException e) {
-            throw unwritable(graph, task, e);
+            throw new CheckpointException(
+                    "the result of task " + task + " of graph " + graph + " cannot be stored in " + placeOf(graph)
+                            + ": " + e + "; check that it can be written and has space",
+                    e);
         }
-    }
-
-    private int write(GraphId graph, int task, ResultBytes encoded, Runnable beforeVisible, DurableFiles.Naming naming)
-            throws IOException {
-        Path folder = folderOf(graph);
-        CheckpointHeader header = CheckpointHeader.of(graph, task, encoded);
-        if (Files.isSymbolicLink(folder)) {
-            throw new IOException(folder + " is a symbolic link");
-        }
-        DurableFiles.write(folder, nameOf(task), header.toBytes(), encoded, beforeVisible, naming);
-        return header.digest();
-    }
-
-    private CheckpointException unwritable(GraphId graph, int task, IOException cause) {
-        return new CheckpointException(
-                "the result of task " + task + " of graph " + graph + " cannot be stored in " + folderOf(graph) + ": "
-                        + cause + "; check that it can be written and has space",
-                cause);
     }
 
     /** The stored result; empty if there is none that can be trusted. */
     public Optional<byte[]> read(GraphId graph, int task) {
-        Path file = folderOf(graph).resolve(nameOf(task));
         try {
-            byte[] bytes = bytesOf(graph, file);
+            byte[] bytes = files.read(folderOf(graph).fileOf(task));
             Optional<String> problem = problem(bytes, graph, task);
             if (problem.isEmpty()) {
                 return Optional.of(Arrays.copyOfRange(bytes, CheckpointHeader.LENGTH, bytes.length));
             }
-            LOG.warn("the stored result {} counts as missing: {}", file, problem.get());
+            LOG.warn("the stored result {} counts as missing: {}", placeOf(graph, task), problem.get());
         } catch (NoSuchFileException e) {
-            LOG.debug("there is no stored result {}", file);
+            LOG.debug("there is no stored result {}", placeOf(graph, task));
         } catch (IOException e) {
-            LOG.warn("the stored result {} counts as missing: {}", file, e.toString());
+            LOG.warn("the stored result {} counts as missing: {}", placeOf(graph, task), e.toString());
         }
         return Optional.empty();
     }
 
-    /** The file of a result, for who reads some of it and checks that himself; empty unless its header is this task's. */
-    public Optional<Path> locate(GraphId graph, int task) {
-        Path file = folderOf(graph).resolve(nameOf(task));
-        return exists(graph, task)
-                ? ResultFolder.header(file)
-                        .filter(header -> header.isOf(graph, task))
-                        .map(header -> file)
-                : Optional.empty();
+    /** Where a result is; empty unless the header there is this task's. */
+    public Optional<ResultPlace> locate(GraphId graph, int task) {
+        ResultFolder folder = folderOf(graph);
+        try {
+            ResultPlace found = files.locate(folder.fileOf(task));
+            return folder.header(task)
+                    .filter(header -> header.isOf(graph, task))
+                    .map(header -> found);
+        } catch (IOException e) {
+            return Optional.empty();
+        }
     }
 
     /** The CRC32C that a {@linkplain #locate located} result should have. */
-    public static Optional<Integer> digestOf(Path located) {
-        return ResultFolder.header(located).map(CheckpointHeader::digest);
+    public Optional<Integer> digest(GraphId graph, int task) {
+        return folderOf(graph).header(task).map(CheckpointHeader::digest);
     }
 
     /**
@@ -142,7 +143,7 @@ public final class CheckpointStore {
      */
     public Optional<String> problem(GraphId graph, int task, int digest) {
         try {
-            byte[] bytes = bytesOf(graph, folderOf(graph).resolve(nameOf(task)));
+            byte[] bytes = files.read(folderOf(graph).fileOf(task));
             return problem(bytes, graph, task).or(() -> CheckpointHeader.read(bytes)
                     .filter(header -> header.digest() != digest)
                     .map(header -> String.format(
@@ -152,13 +153,6 @@ public final class CheckpointStore {
         } catch (IOException e) {
             return Optional.of(e.toString());
         }
-    }
-
-    private byte[] bytesOf(GraphId graph, Path file) throws IOException {
-        if (!isPlain(graph, file)) {
-            throw new IOException("it is no plain file in a plain directory");
-        }
-        return DurableFiles.readWithoutLinks(file);
     }
 
     private static Optional<String> problem(byte[] bytes, GraphId graph, int task) {
@@ -182,9 +176,8 @@ public final class CheckpointStore {
 
     /** Bytes of the stored result, without reading it; empty if there is none. */
     public OptionalLong size(GraphId graph, int task) {
-        Path file = folderOf(graph).resolve(nameOf(task));
         try {
-            long size = isPlain(graph, file) ? Files.size(file) - CheckpointHeader.LENGTH : -1;
+            long size = files.size(folderOf(graph).fileOf(task)) - CheckpointHeader.LENGTH;
             return size < 0 ? OptionalLong.empty() : OptionalLong.of(size);
         } catch (IOException e) {
             return OptionalLong.empty();
@@ -197,11 +190,10 @@ public final class CheckpointStore {
      * @throws CheckpointException if some could not be deleted
      */
     public void delete(GraphId graph) {
-        ResultFolder folder = new ResultFolder(folderOf(graph), graph);
         try {
-            folder.delete();
-        } catch (IOException | UncheckedIOException e) {
-            throw new CheckpointException("the stored results in " + folder.path() + " cannot be deleted: " + e, e);
+            folderOf(graph).delete();
+        } catch (IOException e) {
+            throw new CheckpointException("the stored results in " + placeOf(graph) + " cannot be deleted: " + e, e);
         }
     }
 
@@ -212,18 +204,18 @@ public final class CheckpointStore {
      * @throws CheckpointException if that fails
      */
     public void setAside(GraphId graph) {
-        ResultFolder folder = new ResultFolder(folderOf(graph), graph);
+        ResultFolder folder = folderOf(graph);
         try {
             if (folder.hasResults()) {
                 LOG.warn(
                         "graph {} begins where results of another one of this name are stored; they are in {} from now"
                                 + " on: delete them if nobody needs them, and give graphs of other clusters other names",
                         graph,
-                        folder.setAside());
+                        place.resolve(folder.setAside()));
             }
-        } catch (IOException | UncheckedIOException e) {
+        } catch (IOException e) {
             throw new CheckpointException(
-                    "results of another graph " + graph + " are in " + folder.path() + ", and cannot be renamed: " + e
+                    "results of another graph " + graph + " are in " + placeOf(graph) + ", and cannot be renamed: " + e
                             + "; rename the folder, or give the graph another name",
                     e);
         }
@@ -236,66 +228,53 @@ public final class CheckpointStore {
      * @param digests task numbers and CRC32C of their results, as the journal has them
      */
     public boolean isAnothers(GraphId graph, Map<Integer, Integer> digests) {
-        return new ResultFolder(folderOf(graph), graph).differs(digests);
+        return folderOf(graph).differs(digests);
     }
 
     /**
      * Those of the wanted graphs that have stored results here, whichever journal knows them; without other folders.
      *
-     * @throws CheckpointException if the directory cannot be read
+     * @throws CheckpointException if the store cannot be read
      */
     public List<GraphId> graphs(Predicate<GraphId> wanted) {
-        try (Stream<Path> folders = Files.list(directory)) {
-            List<GraphId> found = new ArrayList<>();
-            for (Path folder : folders.sorted().toList()) {
-                graphOf(folder)
-                        .filter(wanted)
-                        .filter(graph -> isReadable(new ResultFolder(folder, graph)))
-                        .ifPresent(found::add);
-            }
-            return found;
-        } catch (NoSuchFileException e) {
-            return List.of();
-        } catch (IOException | UncheckedIOException e) {
-            throw new CheckpointException("the stored results in " + directory + " cannot be listed: " + e, e);
+        try {
+            return files.folders().stream()
+                    .flatMap(folder -> graphOf(folder).stream())
+                    .filter(wanted)
+                    .filter(this::isReadable)
+                    .toList();
+        } catch (IOException e) {
+            throw new CheckpointException("the stored results in " + place + " cannot be listed: " + e, e);
         }
     }
 
     /** Others may have folders there that are not for our eyes. */
-    private static boolean isReadable(ResultFolder folder) {
+    private boolean isReadable(GraphId graph) {
         try {
-            return folder.hasResults();
-        } catch (IOException | UncheckedIOException e) {
-            LOG.debug("{} is left alone: {}", folder.path(), e.toString());
+            return folderOf(graph).hasResults();
+        } catch (IOException e) {
+            LOG.debug("{} is left alone: {}", placeOf(graph), e.toString());
             return false;
         }
     }
 
-    private static Optional<GraphId> graphOf(Path folder) {
+    private static Optional<GraphId> graphOf(String folder) {
         try {
-            return Optional.of(new GraphId(folder.getFileName().toString()));
+            return Optional.of(new GraphId(folder));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
     }
 
-    /** A graph's id has no separators and does not begin with a dot, so it stays within the directory. */
-    Path folderOf(GraphId graph) {
-        return directory.resolve(graph.value());
+    ResultFolder folderOf(GraphId graph) {
+        return new ResultFolder(files, graph);
     }
 
-    static String nameOf(int task) {
-        if (task < 0) {
-            throw new IllegalArgumentException("the task is " + task + "; task numbers are not negative");
-        }
-        return task + ".result";
+    private String placeOf(GraphId graph) {
+        return place.resolve(graph.value());
     }
 
-    private boolean isPlain(GraphId graph, Path file) throws IOException {
-        if (Files.notExists(file, LinkOption.NOFOLLOW_LINKS)) {
-            throw new NoSuchFileException(file.toString());
-        }
-        return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
-                && Files.isDirectory(folderOf(graph), LinkOption.NOFOLLOW_LINKS);
+    String placeOf(GraphId graph, int task) {
+        return place.resolve(folderOf(graph).fileOf(task));
     }
 }

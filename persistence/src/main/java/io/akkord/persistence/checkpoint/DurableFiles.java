@@ -2,7 +2,6 @@ package io.akkord.persistence.checkpoint;
 
 import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -53,17 +52,14 @@ public final class DurableFiles {
         write(absolute.resolveSibling(""), absolute.getFileName().toString(), content, () -> {}, Naming.REPLACE);
     }
 
-    /** As {@link #write(Path, Content)}, in a folder that is made if it is missing. */
-    static void write(Path folder, String name, byte[] head, ResultBytes rest, Runnable beforeNaming, Naming naming)
-            throws IOException {
-        makeFolder(folder);
-        Content both = file -> {
-            OutputStream out = new BufferedOutputStream(Channels.newOutputStream(file));
-            out.write(head);
-            rest.writing().to(out);
+    /** As {@link #write(Path, Content)}, of an absolute path. */
+    static void write(Path file, ResultFiles.Draft draft, Naming naming) throws IOException {
+        Content bytes = channel -> {
+            OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel));
+            draft.writeTo(out);
             out.flush();
         };
-        write(folder, name, both, beforeNaming, naming);
+        write(file.resolveSibling(""), file.getFileName().toString(), bytes, draft.beforeVisible(), naming);
     }
 
     /**
@@ -86,12 +82,6 @@ public final class DurableFiles {
             Files.deleteIfExists(temporary);
         }
         sync(folder);
-    }
-
-    static byte[] readWithoutLinks(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file, LinkOption.NOFOLLOW_LINKS)) {
-            return in.readAllBytes();
-        }
     }
 
     /** Makes missing directories, each synced into the one above it. */

@@ -3,8 +3,6 @@ package io.akkord.persistence.checkpoint;
 import io.akkord.api.GraphId;
 import io.akkord.core.await.Given;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,30 +28,22 @@ public record GivenValues(CheckpointStore store, GraphId graph) {
      * @throws CheckpointException if nothing can be written
      */
     public Optional<Given> hold(int number, GraphId owner, int task, int digest) {
-        Path file = fileOf(graph, number);
-        try {
-            DurableFiles.makeFolder(store.folderOf(graph));
-            Files.deleteIfExists(file);
-            Files.createLink(file, fileOf(owner, task));
-            DurableFiles.sync(store.folderOf(graph));
-        } catch (IOException | UnsupportedOperationException noLink) {
+        ResultFolder own = store.folderOf(graph);
+        if (!own.files().link(store.folderOf(owner).fileOf(task), own.fileOf(number))) {
             store.read(owner, task).ifPresent(encoded -> put(number, encoded));
         }
-        return ResultFolder.header(file)
+        return own.header(number)
                 .filter(header -> header.digest() == digest)
                 .map(header -> Given.inStore(number, digest));
     }
 
     /** What cannot be deleted now goes with the graph. */
     public void release(int number) {
+        ResultFolder own = store.folderOf(graph);
         try {
-            Files.deleteIfExists(fileOf(graph, number));
-        } catch (IOException e) {
-            LOG.warn("{} stays until its graph is deleted: {}", fileOf(graph, number), e.toString());
+            own.files().delete(own.fileOf(number));
+        } catch (IOException | BucketAwayException e) {
+            LOG.warn("{} stays until its graph is deleted: {}", store.placeOf(graph, number), e.toString());
         }
-    }
-
-    private Path fileOf(GraphId of, int number) {
-        return store.folderOf(of).resolve(CheckpointStore.nameOf(number));
     }
 }

@@ -13,6 +13,7 @@ import io.akkord.persistence.replay.HistoryVerifier;
 import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.Series;
+import io.akkord.persistence.store.StorePlace;
 import io.akkord.persistence.verify.CheckpointLedger;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,7 +48,7 @@ public final class GraphTransfer {
     }
 
     /** Of one coordinator's directories. */
-    public GraphTransfer(Path journal, Path checkpoints) {
+    public GraphTransfer(Path journal, StorePlace checkpoints) {
         this(
                 journal.toString(),
                 () -> JournalEdit.read(journal),
@@ -55,8 +56,8 @@ public final class GraphTransfer {
                 new CheckpointStore(checkpoints));
     }
 
-    /** Of a database and the directory of the stored results. */
-    public GraphTransfer(PostgresAccess database, Path checkpoints) {
+    /** Of a database and the place of the stored results. */
+    public GraphTransfer(PostgresAccess database, StorePlace checkpoints) {
         this(
                 database.toString(),
                 () -> GraphJournal.open(database),

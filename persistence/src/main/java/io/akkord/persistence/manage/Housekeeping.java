@@ -1,8 +1,6 @@
 package io.akkord.persistence.manage;
 
-import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.partitioningBy;
-import static java.util.stream.Collectors.toList;
 
 import io.akkord.api.GraphId;
 import io.akkord.api.StandingGraphs;
@@ -12,6 +10,7 @@ import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.replay.LocalSnapshots;
 import io.akkord.persistence.schema.GraphEventSchema;
+import io.akkord.persistence.store.StorePlace;
 import io.akkord.persistence.verify.CheckpointLedger;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -38,10 +37,13 @@ public final class Housekeeping {
     private final Supplier<GraphJournal> open;
     private final Supplier<HistoryEdit> edits;
     private final Optional<Path> snapshots;
-    private final Path checkpoints;
+    private final StorePlace checkpoints;
 
     private Housekeeping(
-            Supplier<GraphJournal> open, Supplier<HistoryEdit> edits, Optional<Path> snapshots, Path checkpoints) {
+            Supplier<GraphJournal> open,
+            Supplier<HistoryEdit> edits,
+            Optional<Path> snapshots,
+            StorePlace checkpoints) {
         this.open = open;
         this.edits = edits;
         this.snapshots = snapshots;
@@ -49,12 +51,12 @@ public final class Housekeeping {
     }
 
     /** Of directories. */
-    public Housekeeping(Path journal, Path snapshots, Path checkpoints) {
+    public Housekeeping(Path journal, Path snapshots, StorePlace checkpoints) {
         this(() -> JournalEdit.read(journal), () -> JournalEdit.open(journal), Optional.of(snapshots), checkpoints);
     }
 
     /** Of a database, which has the snapshots too. */
-    public Housekeeping(PostgresAccess database, Path checkpoints) {
+    public Housekeeping(PostgresAccess database, StorePlace checkpoints) {
         this(() -> GraphJournal.open(database), () -> PostgresEdit.open(database), Optional.empty(), checkpoints);
     }
 
@@ -65,16 +67,16 @@ public final class Housekeeping {
      * @param freeIds ids whose graph was deleted before: what the journal still has of them goes too
      * @param kept graphs that stay
      * @param snapshotFiles snapshots in files that go: of those graphs, and older than the newest intact one of others
-     * @param checkpointFolders folders of stored results that go, of those graphs
-     * @param unknownFolders folders of stored results of others, of which the journal does not know; they stay
+     * @param checkpointFolders those of these graphs whose folders of stored results go
+     * @param unknownFolders paths or URLs of folders of stored results of others, of which the journal does not know; they stay
      */
     public record Plan(
             List<String> graphs,
             List<String> freeIds,
             int kept,
             List<Path> snapshotFiles,
-            List<Path> checkpointFolders,
-            List<Path> unknownFolders) {
+            List<GraphId> checkpointFolders,
+            List<String> unknownFolders) {
 
         public Plan {
             graphs = List.copyOf(graphs);
@@ -103,10 +105,9 @@ public final class Housekeeping {
         Set<String> gone = new TreeSet<>(expired);
         gone.addAll(census.halfDeleted());
         CheckpointStore store = new CheckpointStore(checkpoints);
-        Map<Boolean, List<Path>> folders = store.graphs(graph -> !kept.contains(graph.value())).stream()
+        Map<Boolean, List<GraphId>> folders = store.graphs(graph -> !kept.contains(graph.value())).stream()
                 .collect(partitioningBy(
-                        graph -> gone.contains(graph.value()) && !store.isAnothers(graph, digests(histories, graph)),
-                        mapping(graph -> checkpoints.resolve(graph.value()), toList())));
+                        graph -> gone.contains(graph.value()) && !store.isAnothers(graph, digests(histories, graph))));
         try {
             return new Plan(
                     expired,
@@ -114,7 +115,9 @@ public final class Housekeeping {
                     kept.size(),
                     staleSnapshots(kept),
                     folders.getOrDefault(true, List.of()),
-                    folders.getOrDefault(false, List.of()));
+                    folders.getOrDefault(false, List.of()).stream()
+                            .map(graph -> checkpoints.resolve(graph.value()))
+                            .toList());
         } catch (IOException e) {
             throw new UncheckedIOException("the directories beside the journal cannot be listed", e);
         }
@@ -164,16 +167,12 @@ public final class Housekeeping {
     private void change(HistoryEdit edit, Plan plan, long nowMillis) {
         plan.graphs().forEach(graph -> edit.drop(GRAPH + graph));
         plan.freeIds().forEach(graph -> edit.drop(GRAPH + graph));
-        plan.checkpointFolders().forEach(folder -> edit.delete(resultsIn(folder)));
+        plan.checkpointFolders().forEach(graph -> edit.delete(new StoredResults(checkpoints, graph)));
         if (edit.histories().persistenceIds().contains(CatalogueHistory.ID)) {
             CatalogueHistory catalogue = CatalogueHistory.read(edit.histories());
             edit.put(CatalogueHistory.ID, catalogue.without(Set.copyOf(plan.graphs()), nowMillis), catalogue.end());
         }
         edit.apply();
-    }
-
-    private StoredResults resultsIn(Path folder) {
-        return new StoredResults(checkpoints, new GraphId(folder.getFileName().toString()));
     }
 
     private static void deleteSnapshots(Plan plan) {

@@ -3,6 +3,7 @@ package io.akkord.persistence.manage;
 import io.akkord.api.GraphId;
 import io.akkord.persistence.checkpoint.CheckpointException;
 import io.akkord.persistence.checkpoint.CheckpointStore;
+import io.akkord.persistence.store.StorePlace;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -20,26 +21,22 @@ import org.slf4j.LoggerFactory;
  * The stored results of a graph that leaves a journal. They go once the journal is without it: until then a small file in the
  * new journal names them, as nothing else would if the change is broken off there.
  *
- * @param checkpoints the directory of the stored results of all graphs
+ * @param checkpoints where the stored results of all graphs are
  */
-public record StoredResults(Path checkpoints, GraphId graph) {
+public record StoredResults(StorePlace checkpoints, GraphId graph) {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoredResults.class);
     private static final String FILE = "akkord-results";
 
-    /** Lines of a graph and the directory. */
+    /** Lines of a graph and the place. */
     static void writeAll(List<StoredResults> all, Path journal) throws IOException {
         List<String> lines = all.stream()
-                .map(each -> each.graph + " " + URLEncoder.encode(each.directory(), StandardCharsets.UTF_8))
+                .map(each -> each.graph + " " + URLEncoder.encode(each.checkpoints.url(), StandardCharsets.UTF_8))
                 .toList();
         Files.write(journal.resolve(FILE), lines);
         try (FileChannel file = FileChannel.open(journal.resolve(FILE), StandardOpenOption.WRITE)) {
             file.force(true);
         }
-    }
-
-    private String directory() {
-        return checkpoints.toAbsolutePath().toString();
     }
 
     /** Deletes what a new journal names; older ones name nothing. */
@@ -52,7 +49,7 @@ public record StoredResults(Path checkpoints, GraphId graph) {
         for (String line : Files.readAllLines(file)) {
             String[] words = line.split(" ");
             all.add(new StoredResults(
-                    Path.of(URLDecoder.decode(words[1], StandardCharsets.UTF_8)), new GraphId(words[0])));
+                    new StorePlace(URLDecoder.decode(words[1], StandardCharsets.UTF_8)), new GraphId(words[0])));
         }
         all.forEach(StoredResults::delete);
         Files.delete(file);

@@ -18,6 +18,7 @@ import io.akkord.persistence.schema.CoordinationEventSchema;
 import io.akkord.persistence.schema.EventSchema;
 import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.persistence.store.JournalUnavailableException;
+import io.akkord.persistence.store.StorePlace;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ public final class JournalCheck {
     private final Consumer<Finding> findings;
     private boolean historiesWhole = true;
 
-    private JournalCheck(Path journal, Path snapshots, Path checkpoints, Consumer<Finding> findings) {
+    private JournalCheck(Path journal, Path snapshots, StorePlace checkpoints, Consumer<Finding> findings) {
         this.journal = journal;
         this.snapshots = new LocalSnapshots(snapshots);
         this.checkpoints = new CheckpointStore(checkpoints);
@@ -60,7 +61,11 @@ public final class JournalCheck {
      *     be copied; a journal that is too damaged to be opened is a finding
      */
     public static void run(
-            Path journal, Path snapshots, Path checkpoints, Predicate<String> wanted, Consumer<Finding> findings) {
+            Path journal,
+            Path snapshots,
+            StorePlace checkpoints,
+            Predicate<String> wanted,
+            Consumer<Finding> findings) {
         new JournalCheck(journal, snapshots, checkpoints, findings).run(wanted);
     }
 

@@ -9,6 +9,7 @@ import io.akkord.persistence.chain.MarkFile;
 import io.akkord.persistence.checkpoint.CheckpointStore;
 import io.akkord.persistence.ledger.LedgerNode;
 import io.akkord.persistence.schema.SampleEvents;
+import io.akkord.persistence.store.StorePlace;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +34,7 @@ class HousekeepingTest {
     @BeforeEach
     void storeResults() {
         journal = directory.resolve("journal");
-        results = new CheckpointStore(directory.resolve("results"));
+        results = new CheckpointStore(StorePlace.of(directory.resolve("results")));
         List.of(HALF_DELETED, DELETED, ANOTHERS).forEach(graph -> results.store(graph, 0, new byte[10]));
     }
 
@@ -48,11 +49,12 @@ class HousekeepingTest {
         write(HALF_DELETED, List.of(SampleEvents.graph().get(0), new GraphEvent.GraphPruned(2, 1, 0)));
         write(DELETED, List.of(new GraphEvent.GraphPruned(1, 1, 0)));
 
-        Housekeeping.Plan plan = new Housekeeping(journal, directory.resolve("snapshots"), directory.resolve("results"))
+        Housekeeping.Plan plan = new Housekeeping(
+                        journal, directory.resolve("snapshots"), StorePlace.of(directory.resolve("results")))
                 .carryOut(RetentionPolicy.EVERYTHING, 0);
 
         assertThat(plan.freeIds()).containsExactlyInAnyOrder(HALF_DELETED.value(), DELETED.value());
-        assertThat(plan.checkpointFolders()).containsExactly(directory.resolve("results/half-deleted"));
+        assertThat(plan.checkpointFolders()).containsExactly(HALF_DELETED);
         assertThat(plan.unknownFolders()).hasSize(2);
         assertThat(results.graphs(any -> true)).containsExactly(ANOTHERS, DELETED);
     }
@@ -60,7 +62,8 @@ class HousekeepingTest {
     @Test
     void resultsThatAChangeWasToDeleteGoWhenItIsCompletedLater() throws Exception {
         write(DELETED, SampleEvents.graph());
-        StoredResults.writeAll(List.of(new StoredResults(directory.resolve("results"), DELETED)), journal);
+        StoredResults.writeAll(
+                List.of(new StoredResults(StorePlace.of(directory.resolve("results")), DELETED)), journal);
         new MarkMoves(Set.of(), Map.of()).writeTo(journal);
 
         JournalEdit.finish(journal);

@@ -8,6 +8,7 @@ import io.akkord.cluster.settings.SettingsReader;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.persistence.chain.Mark;
 import io.akkord.persistence.chain.MarkFile;
+import io.akkord.persistence.checkpoint.Bucket;
 import io.akkord.persistence.checkpoint.CheckpointStore;
 import io.akkord.persistence.checkpoint.TransientNotes;
 import io.akkord.persistence.leveldb.LevelDbPreflight;
@@ -19,6 +20,7 @@ import io.akkord.persistence.store.JournalUnavailableException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,7 +35,7 @@ final class Preflight {
      * Makes the directories of the node and tries its journal.
      *
      * @throws io.akkord.persistence.store.JournalUnavailableException if the journal cannot be used
-     * @throws NodeStartException if another directory cannot be
+     * @throws NodeStartException if another directory, or the bucket of the checkpoints, cannot be
      */
     static void check(NodePlan plan) {
         Storage storage = plan.settings().storage();
@@ -44,11 +46,28 @@ final class Preflight {
             plan.settings().transfer().handshake().prepare();
             new CoordinatorProbe(plan.settings().transfer().handshake()).requireNoRefusal(plan.join());
         }
+        boolean stores = plan.is(Role.COORDINATOR) || plan.is(Role.WORKER);
+        Optional<Path> checkpoints = storage.checkpoints().directory();
+        if (stores && checkpoints.isEmpty()) {
+            probe(new Bucket(storage.checkpoints(), false));
+        }
         if (plan.is(Role.COORDINATOR)) {
             checkJournal(plan, storage);
         }
-        if (plan.is(Role.COORDINATOR) || plan.is(Role.WORKER)) {
-            make("akkord.storage.checkpoints", storage.checkpoints());
+        if (stores) {
+            checkpoints.ifPresent(directory -> make("akkord.storage.checkpoints", directory));
+        }
+    }
+
+    /** The URL is left to the cause, which names it unless it holds a password. */
+    private static void probe(Bucket bucket) {
+        try {
+            bucket.probe();
+        } catch (IOException | IllegalArgumentException e) {
+            throw new NodeStartException(
+                    "akkord.storage.checkpoints cannot be used (" + e.getMessage()
+                            + "); every coordinator and worker must be able to write, read, list and delete there",
+                    e);
         }
     }
 

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
 import io.akkord.api.SettingsException;
+import io.akkord.persistence.store.StorePlace;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,6 +64,15 @@ final class CheckedConfig {
         try {
             return Path.of(value).toAbsolutePath().normalize();
         } catch (InvalidPathException e) {
+            throw new SettingsException(refuse(setting).getMessage() + FileNameEncoding.advice(value));
+        }
+    }
+
+    StorePlace place(Setting.Text setting) {
+        String value = text(setting);
+        try {
+            return StorePlace.of(value);
+        } catch (IllegalArgumentException e) {
             throw new SettingsException(refuse(setting).getMessage() + FileNameEncoding.advice(value));
         }
     }

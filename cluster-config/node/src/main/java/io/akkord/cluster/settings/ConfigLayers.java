@@ -99,10 +99,10 @@ public final class ConfigLayers {
     }
 
     /** The path that somebody wrote for a setting, not the default. */
-    public static Optional<Path> writtenPath(Config given, String setting) {
+    public static Optional<String> writtenText(Config given, String setting) {
         Config user = written(given);
         return user.hasPath(setting) && !Origins.isCompletedReference(user.getValue(setting))
-                ? Optional.of(Path.of(user.getString(setting)))
+                ? Optional.of(user.getString(setting))
                 : Optional.empty();
     }
 

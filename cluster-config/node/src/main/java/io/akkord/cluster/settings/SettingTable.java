@@ -83,7 +83,8 @@ public final class SettingTable {
 
     static final Text STORAGE_JOURNAL = new Text("akkord.storage.journal", PATH);
     static final Text STORAGE_SNAPSHOTS = new Text("akkord.storage.snapshots", PATH);
-    static final Text STORAGE_CHECKPOINTS = new Text("akkord.storage.checkpoints", PATH);
+    static final Text STORAGE_CHECKPOINTS =
+            new Text("akkord.storage.checkpoints", "a path, or a URL such as s3://bucket/folder");
     static final Text STORAGE_CODE = new Text("akkord.storage.code", "a path on a local disk");
     static final Text STORAGE_SPILL = new Text("akkord.storage.spill", "a path on a local disk");
     static final Text STORAGE_EXECUTING = new Text("akkord.storage.executing", "a path on a local disk");

@@ -108,7 +108,8 @@ public final class SettingsPage {
         return "\n## dispatchers\n\n" + comments.meaning("akkord.dispatchers")
                 + "\n\n| dispatcher | carries |\n|---|---|\n"
                 + "| `akkord.dispatchers.control` | " + comments.meaning("akkord.dispatchers.control") + " |\n"
-                + "| `akkord.dispatchers.actors` | " + comments.meaning("akkord.dispatchers.actors") + " |\n";
+                + "| `akkord.dispatchers.actors` | " + comments.meaning("akkord.dispatchers.actors") + " |\n"
+                + "| `akkord.dispatchers.bucket` | " + comments.meaning("akkord.dispatchers.bucket") + " |\n";
     }
 
     private static String cell(String text) {

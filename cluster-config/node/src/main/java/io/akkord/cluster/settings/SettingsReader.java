@@ -14,6 +14,7 @@ import io.akkord.execution.handshake.Handshake;
 import io.akkord.execution.handshake.SecretHandshake;
 import io.akkord.execution.handshake.TlsHandshake;
 import io.akkord.persistence.store.JournalBackend;
+import io.akkord.persistence.store.StorePlace;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -77,8 +78,8 @@ public final class SettingsReader {
     }
 
     /** Where the stored results of graphs are. */
-    public static Path checkpoints(Config config) {
-        return new CheckedConfig(config).path(SettingTable.STORAGE_CHECKPOINTS);
+    public static StorePlace checkpoints(Config config) {
+        return new CheckedConfig(config).place(SettingTable.STORAGE_CHECKPOINTS);
     }
 
     /** The certificates and key of this node, if TLS is on, as they are at each moment. */
@@ -296,7 +297,7 @@ public final class SettingsReader {
                 backend,
                 checked.path(SettingTable.STORAGE_JOURNAL),
                 checked.path(SettingTable.STORAGE_SNAPSHOTS),
-                checked.path(SettingTable.STORAGE_CHECKPOINTS),
+                checked.place(SettingTable.STORAGE_CHECKPOINTS),
                 checked.path(SettingTable.STORAGE_SPILL),
                 checked.path(SettingTable.STORAGE_EXECUTING),
                 limits(),

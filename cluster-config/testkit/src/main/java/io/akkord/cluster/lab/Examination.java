@@ -8,6 +8,7 @@ import io.akkord.persistence.leveldb.LevelDbPreflight;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.replay.StoredEvent;
 import io.akkord.persistence.store.JournalUnavailableException;
+import io.akkord.persistence.store.StorePlace;
 import io.akkord.persistence.verify.Finding;
 import io.akkord.persistence.verify.JournalCheck;
 import java.nio.file.Path;
@@ -39,7 +40,11 @@ final class Examination {
     Map<String, Specimen> offline() {
         Map<String, Specimen> found = new TreeMap<>();
         JournalCheck.run(
-                copy, copy.resolveSibling("snapshots"), copy.resolveSibling("checkpoints"), id -> true, each -> {
+                copy,
+                copy.resolveSibling("snapshots"),
+                StorePlace.of(copy.resolveSibling("checkpoints")),
+                id -> true,
+                each -> {
                     if (each instanceof Finding.History history) {
                         found.put(history.persistenceId(), specimen(history));
                     }

@@ -5,10 +5,12 @@ import java.io.RandomAccessFile;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
@@ -16,7 +18,7 @@ import java.util.regex.Pattern;
  * A directory of {@link CodeFile}s. A file gets its name only when it is whole, durable, and has the hash that the name says. Safe
  * for use by several threads and processes.
  */
-public final class CodeStore {
+public final class CodeStore implements SharedCode {
 
     /** Bytes of each part of a file but the last. */
     public static final int PART_BYTES = 128 * 1024;
@@ -41,16 +43,32 @@ public final class CodeStore {
         this.directory = directory.toAbsolutePath().normalize();
     }
 
-    /** The one of a cluster, among its stored results: no graph has a name that begins with a dot. */
+    /** The one of a cluster, in the directory of its stored results. */
     public static CodeStore among(Path checkpoints) {
-        return new CodeStore(checkpoints.resolve(".code"));
+        return new CodeStore(checkpoints.resolve(FOLDER));
+    }
+
+    /** Whether a text can be the name of a file. */
+    public static boolean isHash(String text) {
+        return HASH.matcher(text).matches();
+    }
+
+    @Override
+    public boolean mayHave(String hash) {
+        return has(hash);
+    }
+
+    @Override
+    public void copy(String hash, Path to) throws IOException {
+        Files.copy(file(hash), to);
     }
 
     boolean has(String hash) {
-        return HASH.matcher(hash).matches() && Files.isRegularFile(directory.resolve(hash));
+        return isHash(hash) && Files.isRegularFile(directory.resolve(hash));
     }
 
     /** Those of the files that are not here. The others get the present time, which tells people what is in use. */
+    @Override
     public List<String> lacking(List<String> hashes) {
         hashes.stream()
                 .filter(this::has)
@@ -58,7 +76,7 @@ public final class CodeStore {
         return hashes.stream().filter(hash -> !has(hash)).toList();
     }
 
-    /** Takes a part, also a second time; the index of the one that is wanted next, or {@link #WHOLE}. */
+    @Override
     public int take(Part part) throws IOException {
         Path growing = unfinished(part.hash(), Long.toHexString(part.upload()));
         if (has(part.hash())) {
@@ -94,21 +112,28 @@ public final class CodeStore {
     }
 
     /** The file with this hash, checked; copied from another store if it is missing here, or damaged. */
-    Path obtain(String hash, CodeStore from) throws IOException {
-        Path file = file(hash);
-        if (has(hash) && CodeFile.of(file).hash().equals(hash)) {
-            return file;
-        }
-        if (!from.has(hash)) {
-            throw new IOException(from.file(hash) + " is missing; start the program again, which sends it");
+    Path obtain(String hash, SharedCode from) throws IOException {
+        Optional<Path> intact = intact(hash);
+        if (intact.isPresent()) {
+            return intact.get();
         }
         prepare();
-        if (!finish(
-                Files.copy(from.file(hash), unfinished(hash, UUID.randomUUID().toString())), hash)) {
-            throw new IOException(
-                    from.file(hash) + " is damaged; delete it and start the program again, which sends it");
+        Path copy = unfinished(hash, UUID.randomUUID().toString());
+        try {
+            from.copy(hash, copy);
+        } catch (NoSuchFileException e) {
+            throw new IOException(from + "/" + hash + " is missing; start the program again, which sends it", e);
         }
-        return file;
+        if (!finish(copy, hash)) {
+            throw new IOException(
+                    from + "/" + hash + " is damaged; delete it and start the program again, which sends it");
+        }
+        return file(hash);
+    }
+
+    /** The file with this hash, if it is here and has it. */
+    public Optional<Path> intact(String hash) throws IOException {
+        return has(hash) && CodeFile.of(file(hash)).hash().equals(hash) ? Optional.of(file(hash)) : Optional.empty();
     }
 
     /** Makes the directory, and deletes what writers that died have left. */
@@ -156,7 +181,7 @@ public final class CodeStore {
     }
 
     private Path file(String hash) throws IOException {
-        if (!HASH.matcher(hash).matches()) {
+        if (!isHash(hash)) {
             throw new IOException("\"" + hash + "\" is no SHA-256 of 64 hexadecimal digits");
         }
         return directory.resolve(hash);

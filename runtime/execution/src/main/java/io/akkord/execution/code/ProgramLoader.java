@@ -25,7 +25,7 @@ final class ProgramLoader extends URLClassLoader {
     }
 
     private final String hash;
-    private final CodeStore shared;
+    private final SharedCode shared;
     private final CodeStore kept;
     private final Object fetching = new Object();
     private volatile boolean fetched;
@@ -35,7 +35,7 @@ final class ProgramLoader extends URLClassLoader {
 
     final OperationResolver resolver = new OperationResolver(AllowList.everything(), this, codec);
 
-    ProgramLoader(String hash, CodeStore shared, CodeStore kept, ClassLoader worker) {
+    ProgramLoader(String hash, SharedCode shared, CodeStore kept, ClassLoader worker) {
         super(new URL[0], worker);
         this.hash = hash;
         this.shared = shared;

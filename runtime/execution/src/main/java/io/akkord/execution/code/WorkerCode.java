@@ -28,7 +28,7 @@ public final class WorkerCode {
      * @param shared that of the cluster
      * @param kept its own copies
      */
-    public record Stores(CodeStore shared, CodeStore kept) {}
+    public record Stores(SharedCode shared, CodeStore kept) {}
 
     private final AllowList allowed;
     private final ClassLoader classPath;
@@ -83,7 +83,7 @@ public final class WorkerCode {
         WeakReference<ProgramLoader> known = loaders.get(hash);
         ProgramLoader loader = known == null ? null : known.get();
         if (loader == null) {
-            if (!from.kept().has(hash) && !from.shared().has(hash)) {
+            if (!from.kept().has(hash) && !from.shared().mayHave(hash)) {
                 return null;
             }
             loader = new ProgramLoader(hash, from.shared(), from.kept(), classPath);

@@ -19,6 +19,7 @@ import io.akkord.persistence.replay.LocalSnapshots;
 import io.akkord.persistence.replay.RunRecord;
 import io.akkord.persistence.replay.StoredEvent;
 import io.akkord.persistence.schema.GraphEventSchema;
+import io.akkord.persistence.store.StorePlace;
 import io.akkord.persistence.store.StoredSnapshot;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -96,7 +98,7 @@ public final class JournalOptions {
 
     /** What the coordinator's settings say, as far as they are given here. */
     private Optional<Path> written(String setting) {
-        return ConfigLayers.writtenPath(given(), "akkord." + setting);
+        return ConfigLayers.writtenText(given(), "akkord." + setting).map(Path::of);
     }
 
     /** A directory of the coordinator: where its settings say, else beside the journal. */
@@ -174,10 +176,17 @@ public final class JournalOptions {
     }
 
     /** Where the stored results of a graph are. */
-    public Path checkpointDirectory(String graph) {
+    public StorePlace checkpoints(String graph) {
         return database().isPresent()
                 ? SettingsReader.checkpoints(coordinator())
-                : beside(graph.isEmpty() ? journal() : journalOf(graph), "checkpoints");
+                : checkpointsBeside(graph.isEmpty() ? journal() : journalOf(graph));
+    }
+
+    /** Where the coordinator's settings say that stored results are, else beside the journal. */
+    public StorePlace checkpointsBeside(Path journal) {
+        return ConfigLayers.writtenText(given(), "akkord.storage.checkpoints").isPresent()
+                ? SettingsReader.checkpoints(coordinator())
+                : StorePlace.of(journal.toAbsolutePath().resolveSibling("checkpoints"));
     }
 
     public Path snapshotDirectory(String graph) {
@@ -194,7 +203,7 @@ public final class JournalOptions {
 
     /** What gives the space of the journal back. */
     public Housekeeping housekeeping() {
-        Path checkpoints = checkpointDirectory("");
+        StorePlace checkpoints = checkpoints("");
         return database()
                 .map(database -> new Housekeeping(database, checkpoints))
                 .orElseGet(() -> new Housekeeping(journal(), beside(journal(), "snapshots"), checkpoints));
@@ -203,8 +212,8 @@ public final class JournalOptions {
     /** What takes a graph out of the journal, or puts it in. */
     public GraphTransfer transfer(Supplier<Path> journal) {
         return database()
-                .map(database -> new GraphTransfer(database, checkpointDirectory("")))
-                .orElseGet(() -> new GraphTransfer(journal.get(), beside(journal.get(), "checkpoints")));
+                .map(database -> new GraphTransfer(database, checkpoints("")))
+                .orElseGet(() -> new GraphTransfer(journal.get(), checkpointsBeside(journal.get())));
     }
 
     /** The journal in words. */
@@ -215,10 +224,9 @@ public final class JournalOptions {
 
     /** What is on this machine's disks of the journal: directories that may or may not be there. */
     public List<Path> directories() {
-        Path checkpoints = checkpointDirectory("");
-        return database().isPresent()
-                ? List.of(checkpoints)
-                : List.of(journal(), beside(journal(), "snapshots"), checkpoints);
+        Stream<Path> own =
+                database().isPresent() ? Stream.empty() : Stream.of(journal(), beside(journal(), "snapshots"));
+        return Stream.concat(own, checkpoints("").directory().stream()).toList();
     }
 
     /** The ids of the graphs in a journal. */

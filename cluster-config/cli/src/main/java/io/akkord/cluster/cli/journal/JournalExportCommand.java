@@ -69,7 +69,7 @@ final class JournalExportCommand implements Callable<Integer> {
     private void sayLeftOut(List<String> results, int taken) {
         context.terminal()
                 .say("Left out: " + results.size() + " of " + (results.size() + taken) + " stored results, which "
-                        + options.checkpointDirectory(graph.name()) + " does not have intact. The first is that of "
+                        + options.checkpoints(graph.name()) + " does not have intact. The first is that of "
                         + results.get(0) + ". If they are elsewhere, name the coordinator's --conf or --directory");
     }
 }

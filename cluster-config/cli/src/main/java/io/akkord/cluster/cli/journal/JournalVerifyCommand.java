@@ -56,11 +56,7 @@ final class JournalVerifyCommand implements Callable<Integer> {
         Predicate<String> wanted = name == null || all ? id -> true : named(name);
         List<Finding> findings = new ArrayList<>();
         JournalCheck.run(
-                journal,
-                options.beside(journal, "snapshots"),
-                options.beside(journal, "checkpoints"),
-                wanted,
-                finding -> {
+                journal, options.beside(journal, "snapshots"), options.checkpointsBeside(journal), wanted, finding -> {
                     findings.add(finding);
                     print(finding);
                 });

@@ -67,7 +67,7 @@ public final class RerunCommand implements Callable<Integer> {
             throw new GraphNotFoundException("graph " + graph.name() + " has no task \"" + key + "\"; failed are "
                     + failed(run) + ", and \"akkord journal show " + graph.name() + "\" shows what happened");
         }
-        CheckpointStore checkpoints = new CheckpointStore(options.checkpointDirectory(graph.name()));
+        CheckpointStore checkpoints = new CheckpointStore(options.checkpoints(graph.name()));
         TaskRerun rerun = new TaskRerun(new GraphId(graph.name()), run, checkpoints, UserClasses.loader(classpath));
         List<String> first = rerun.prepare(task);
         if (!first.isEmpty()) {

@@ -36,7 +36,7 @@ class JournalOptionsTest {
     @Test
     void withADatabaseStoredResultsAreWhereTheCoordinatorsSettingsSay() {
         assertThat(storedResults("--set", "akkord.storage.checkpoints=/shared/results"))
-                .isEqualTo(Path.of("/shared/results"));
+                .hasToString("/shared/results");
         assertThat(storedResults("--set", "akkord.directory=/var/akkord"))
                 .isEqualTo(Path.of("/var/akkord/checkpoints"));
         assertThat(storedResults("--directory", "/var/akkord")).isEqualTo(Path.of("/var/akkord/checkpoints"));
@@ -46,8 +46,9 @@ class JournalOptionsTest {
     private static Path storedResults(String... words) {
         return options(Stream.concat(Stream.of("--profile", "postgresql"), Stream.of(words))
                         .toArray(String[]::new))
-                .checkpointDirectory("a-graph")
-                .toAbsolutePath();
+                .checkpoints("a-graph")
+                .directory()
+                .orElseThrow();
     }
 
     private static JournalOptions options(String... words) {
@@ -68,13 +69,13 @@ class JournalOptionsTest {
                 options("--conf", conf.toString()),
                 options("--directory", node.toString(), "--set", "akkord.storage.checkpoints=/shared/results"))) {
             assertThat(options.journal()).isEqualTo(journal);
-            assertThat(options.checkpointDirectory("any")).isEqualTo(Path.of("/shared/results"));
+            assertThat(options.checkpoints("any")).hasToString("/shared/results");
             assertThat(options.snapshotDirectory("any")).isEqualTo(node.resolve("snapshots"));
         }
         Files.createFile(journal.resolve("CURRENT"));
-        assertThat(options("--directory", journal.toString()).checkpointDirectory("any"))
+        assertThat(options("--directory", journal.toString()).checkpoints("any"))
                 .as("beside the journal itself")
-                .isEqualTo(node.resolve("checkpoints"));
+                .hasToString(node.resolve("checkpoints").toString());
     }
 
     @Test

@@ -37,6 +37,41 @@ public final class EncodedParts {
         }
     }
 
+    /** An encoded result that is read by pieces. */
+    public interface Ranges {
+        long size() throws IOException;
+
+        /** Where the result ends before them, fewer bytes or an error. */
+        byte[] range(long from, int length) throws IOException;
+
+        default EncodedSource part(long from, int length) throws IOException {
+            return EncodedSource.of(range(from, length));
+        }
+    }
+
+    /** A part with blobs stays in the file. */
+    private record InFile(Path path, RandomAccessFile file, long start) implements Ranges {
+        @Override
+        public long size() throws IOException {
+            return file.length() - start;
+        }
+
+        @Override
+        public byte[] range(long from, int length) throws IOException {
+            byte[] bytes = new byte[length];
+            file.seek(start + from);
+            file.readFully(bytes);
+            return bytes;
+        }
+
+        @Override
+        public EncodedSource part(long from, int length) throws IOException {
+            return range(from, 1)[0] == PartsForm.WITH_BLOBS
+                    ? EncodedSource.of(path, start + from, length)
+                    : Ranges.super.part(from, length);
+        }
+    }
+
     private EncodedParts() {}
 
     /** A part of a result that has been encoded as a whole before, and so can be. Its blobs are read when it is written. */
@@ -74,10 +109,19 @@ public final class EncodedParts {
      */
     public static Optional<List<EncodedSource>> read(Path path, long start, int[] parts) {
         try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "r")) {
-            int count = count(range(file, start, PartsForm.HEAD_BYTES));
+            return read(new InFile(path, file, start), parts);
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** As {@link #read(Path, long, int[])}, of a result that is anywhere. */
+    public static Optional<List<EncodedSource>> read(Ranges result, int[] parts) {
+        try {
+            int count = count(result.range(0, PartsForm.HEAD_BYTES));
             List<EncodedSource> found = new ArrayList<>();
             for (int part : parts) {
-                EncodedSource bytes = PartColumn.fits(part, count) ? intact(path, file, start, part) : null;
+                EncodedSource bytes = PartColumn.fits(part, count) ? intact(result, part) : null;
                 if (bytes == null) {
                     return Optional.empty();
                 }
@@ -89,24 +133,14 @@ public final class EncodedParts {
         }
     }
 
-    private static @Nullable EncodedSource intact(Path path, RandomAccessFile file, long start, int part)
-            throws IOException {
-        Entry entry = Entry.read(numbers(range(file, start + Entry.placeOf(part), PartsForm.ENTRY_BYTES)));
-        if (!entry.isWithin(file.length() - start)) {
+    private static @Nullable EncodedSource intact(Ranges result, int part) throws IOException {
+        byte[] index = result.range(Entry.placeOf(part), PartsForm.ENTRY_BYTES);
+        Entry entry = index.length < PartsForm.ENTRY_BYTES ? null : Entry.read(numbers(index));
+        if (entry == null || !entry.isWithin(result.size())) {
             return null;
         }
-        long from = start + entry.offset();
-        EncodedSource bytes = range(file, from, 1)[0] == PartsForm.WITH_BLOBS
-                ? EncodedSource.of(path, from, entry.length())
-                : EncodedSource.of(range(file, from, entry.length()));
+        EncodedSource bytes = result.part(entry.offset(), entry.length());
         return bytes.hasChecksum(entry.crc()) ? bytes : null;
-    }
-
-    private static byte[] range(RandomAccessFile file, long from, int length) throws IOException {
-        byte[] bytes = new byte[length];
-        file.seek(from);
-        file.readFully(bytes);
-        return bytes;
     }
 
     /** What stands for a part that does not fit this result. */

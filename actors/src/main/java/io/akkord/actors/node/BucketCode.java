@@ -1,0 +1,63 @@
+package io.akkord.actors.node;
+
+import io.akkord.execution.code.CodeStore;
+import io.akkord.execution.code.SharedCode;
+import io.akkord.persistence.checkpoint.Bucket;
+import io.akkord.persistence.store.StorePlace;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The code of a cluster whose checkpoints are in a bucket. Nothing can be appended there, so the parts of a file gather on the disk
+ * of the coordinator that takes them.
+ */
+public record BucketCode(Bucket bucket, CodeStore gathered) implements SharedCode {
+
+    /**
+     * The code of a cluster, wherever its checkpoints are.
+     *
+     * @param waits as of {@link Bucket}
+     */
+    public static SharedCode orDirectory(NodeSettings settings, boolean waits) {
+        StorePlace place = settings.storage().checkpoints();
+        return place.directory()
+                .<SharedCode>map(CodeStore::among)
+                .orElseGet(() -> new BucketCode(
+                        new Bucket(new StorePlace(place.resolve(FOLDER)), waits),
+                        new CodeStore(settings.code().kept())));
+    }
+
+    @Override
+    public List<String> lacking(List<String> hashes) throws IOException {
+        Set<String> there = Set.copyOf(bucket.names(""));
+        return hashes.stream().filter(hash -> !there.contains(hash)).toList();
+    }
+
+    @Override
+    public int take(CodeStore.Part part) throws IOException {
+        int next = gathered.take(part);
+        if (next == CodeStore.WHOLE) {
+            Path file = gathered.intact(part.hash())
+                    .orElseThrow(() -> new IOException(gathered + "/" + part.hash() + " is damaged; delete it"));
+            bucket.upload(file, part.hash());
+        }
+        return next;
+    }
+
+    @Override
+    public boolean mayHave(String hash) {
+        return CodeStore.isHash(hash);
+    }
+
+    @Override
+    public void copy(String hash, Path to) throws IOException {
+        bucket.download(hash, to);
+    }
+
+    @Override
+    public String toString() {
+        return bucket.place().toString();
+    }
+}

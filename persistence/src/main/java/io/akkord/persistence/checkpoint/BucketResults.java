@@ -1,0 +1,106 @@
+package io.akkord.persistence.checkpoint;
+
+import io.akkord.storage.Storage;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+
+/** Results in a bucket, with the names and bytes that they have in a directory. */
+record BucketResults(Bucket bucket) implements ResultFiles {
+
+    /** A write that leaves what is there goes in one request. */
+    private static final int MOST_FIRST_BYTES = 255 << 20;
+
+    @Override
+    public boolean write(String file, Draft draft, boolean replace) throws IOException {
+        if (replace) {
+            bucket.write(file, content(file, draft));
+            return true;
+        }
+        if (draft.result().size() > MOST_FIRST_BYTES) {
+            throw new CheckpointException(
+                    "the result of an impure task has " + draft.result().size() + " bytes, but in " + bucket.place()
+                            + " it may have " + MOST_FIRST_BYTES + "; let several tasks make it",
+                    null);
+        }
+        return bucket.call(file, (storage, url) -> storage.createIfAbsent(url, content(file, draft)));
+    }
+
+    /** What goes wrong on this machine is not waited for. */
+    private static Storage.Content content(String file, Draft draft) {
+        return out -> {
+            try {
+                draft.writeTo(out);
+            } catch (IOException | UncheckedIOException e) {
+                throw new CheckpointException("the result " + file + " cannot be made ready to be sent: " + e, e);
+            }
+            draft.beforeVisible().run();
+        };
+    }
+
+    @Override
+    public byte[] read(String file) throws IOException {
+        return head(file, Integer.MAX_VALUE);
+    }
+
+    @Override
+    public byte[] head(String file, int length) throws IOException {
+        return bucket.call(file, (storage, url) -> storage.read(storage.stat(url), 0, length));
+    }
+
+    @Override
+    public long size(String file) throws IOException {
+        return bucket.call(file, Storage::stat).size();
+    }
+
+    @Override
+    public ResultPlace locate(String file) throws IOException {
+        return new ResultPlace.InBucket(bucket.call(file, Storage::stat));
+    }
+
+    @Override
+    public boolean link(String file, String second) {
+        return false;
+    }
+
+    @Override
+    public List<String> folders() throws IOException {
+        return names("");
+    }
+
+    @Override
+    public List<String> names(String folder) throws IOException {
+        return bucket.names(folder);
+    }
+
+    @Override
+    public void delete(String file) throws IOException {
+        bucket.call(file, (storage, url) -> {
+            storage.delete(url);
+            return url;
+        });
+    }
+
+    /** Where there are real folders it stays, empty: deleting it would take along what is stored meanwhile. */
+    @Override
+    public boolean deleteIfEmpty(String folder) throws IOException {
+        return names(folder).isEmpty();
+    }
+
+    /** File by file: if that is broken off, the rest is found and renamed the next time. What is no file stays. */
+    @Override
+    public boolean rename(String folder, String other) throws IOException {
+        if (!names(other).isEmpty()) {
+            return false;
+        }
+        for (String name : names(folder)) {
+            bucket.call(folder + "/" + name, (storage, url) -> {
+                if (storage.find(url).isPresent()) {
+                    storage.move(url, bucket.place().resolve(other + "/" + name));
+                }
+                return url;
+            });
+        }
+        return true;
+    }
+}

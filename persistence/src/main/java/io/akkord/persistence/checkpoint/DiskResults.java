@@ -1,0 +1,140 @@
+package io.akkord.persistence.checkpoint;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Results in a directory. A file is written under another name, synced, renamed, and its folder is synced. People share
+ * directories, so no symbolic link in it is followed.
+ */
+record DiskResults(Path directory) implements ResultFiles {
+
+    @Override
+    public boolean write(String file, Draft draft, boolean replace) throws IOException {
+        if (Files.isSymbolicLink(folderOf(file))) {
+            throw new IOException(folderOf(file) + " is a symbolic link");
+        }
+        DurableFiles.makeFolder(folderOf(file));
+        try {
+            DurableFiles.write(
+                    directory.resolve(file), draft, replace ? DurableFiles.Naming.REPLACE : DurableFiles.Naming.FIRST);
+            return true;
+        } catch (FileAlreadyExistsException e) {
+            if (replace) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    @Override
+    public byte[] read(String file) throws IOException {
+        try (InputStream in = Files.newInputStream(plain(file), LinkOption.NOFOLLOW_LINKS)) {
+            return in.readAllBytes();
+        }
+    }
+
+    @Override
+    public byte[] head(String file, int length) throws IOException {
+        try (InputStream in = Files.newInputStream(directory.resolve(file), LinkOption.NOFOLLOW_LINKS)) {
+            return in.readNBytes(length);
+        }
+    }
+
+    @Override
+    public long size(String file) throws IOException {
+        return Files.size(plain(file));
+    }
+
+    @Override
+    public ResultPlace locate(String file) throws IOException {
+        return new ResultPlace.OnDisk(plain(file), CheckpointHeader.LENGTH);
+    }
+
+    private Path plain(String file) throws IOException {
+        Path path = directory.resolve(file);
+        if (Files.notExists(path, LinkOption.NOFOLLOW_LINKS)) {
+            throw new NoSuchFileException(path.toString());
+        }
+        if (!Files.isRegularFile(path, LinkOption.NOFOLLOW_LINKS) || !isFolder(folderOf(file))) {
+            throw new IOException("it is no plain file in a plain directory");
+        }
+        return path;
+    }
+
+    @Override
+    public boolean link(String file, String second) {
+        try {
+            DurableFiles.makeFolder(folderOf(second));
+            delete(second);
+            Files.createLink(directory.resolve(second), directory.resolve(file));
+            DurableFiles.sync(folderOf(second));
+            return true;
+        } catch (IOException | UnsupportedOperationException noLink) {
+            return false;
+        }
+    }
+
+    @Override
+    public List<String> folders() throws IOException {
+        return list(directory).stream().sorted().toList();
+    }
+
+    @Override
+    public List<String> names(String folder) throws IOException {
+        return isFolder(directory.resolve(folder)) ? list(directory.resolve(folder)) : List.of();
+    }
+
+    private static List<String> list(Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.map(file -> file.getFileName().toString()).toList();
+        } catch (NoSuchFileException e) {
+            return List.of();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
+    }
+
+    @Override
+    public void delete(String file) throws IOException {
+        Files.deleteIfExists(directory.resolve(file));
+    }
+
+    @Override
+    public boolean deleteIfEmpty(String folder) throws IOException {
+        try {
+            if (isFolder(directory.resolve(folder))) {
+                delete(folder);
+            }
+            return true;
+        } catch (DirectoryNotEmptyException e) {
+            return false;
+        }
+    }
+
+    @Override
+    public boolean rename(String folder, String other) throws IOException {
+        if (!Files.notExists(directory.resolve(other), LinkOption.NOFOLLOW_LINKS)) {
+            return false;
+        }
+        Files.move(directory.resolve(folder), directory.resolve(other));
+        return true;
+    }
+
+    private Path folderOf(String file) {
+        return directory.resolve(file).resolveSibling("");
+    }
+
+    private static boolean isFolder(Path path) {
+        return Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS);
+    }
+}

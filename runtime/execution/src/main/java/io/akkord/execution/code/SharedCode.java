@@ -1,0 +1,28 @@
+package io.akkord.execution.code;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The {@link CodeFile}s that all nodes of a cluster reach. Safe for use by several threads and processes. */
+public interface SharedCode {
+
+    /** Its folder among the stored results: no graph has a name that begins with a dot. */
+    String FOLDER = ".code";
+
+    /** Those of the files that are not here. */
+    List<String> lacking(List<String> hashes) throws IOException;
+
+    /** Takes a part, also a second time; the index of the one that is wanted next, or {@link CodeStore#WHOLE}. */
+    int take(CodeStore.Part part) throws IOException;
+
+    /** False only if the file is certainly missing. Waits for no network. */
+    boolean mayHave(String hash);
+
+    /**
+     * Copies a file as it is.
+     *
+     * @throws java.nio.file.NoSuchFileException if it is missing
+     */
+    void copy(String hash, Path to) throws IOException;
+}
