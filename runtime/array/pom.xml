@@ -19,6 +19,10 @@
       <artifactId>akkord-api</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-storage</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.bytedeco</groupId>
       <artifactId>openblas</artifactId>
     </dependency>

@@ -1,6 +1,7 @@
 package io.akkord.array;
 
 import io.akkord.api.Task;
+import io.akkord.array.store.ArrayFile;
 import io.akkord.array.store.StoredPart;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,17 +14,21 @@ import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The files that tasks read. An array must not be saved over them: each file is read when its task runs, so some would
  * have new content by then.
  */
-record Sources(Set<Path> files) {
+record Sources(Set<ArrayFile> files) {
+
+    private static final String NUMBERED = "\\d+\\.npy";
 
     /** Those of the tasks and of all that they need. */
     static Sources of(Collection<? extends Task<?>> tasks) {
-        Set<Path> files = new LinkedHashSet<>();
+        Set<ArrayFile> files = new LinkedHashSet<>();
         Set<Task<?>> seen = Collections.newSetFromMap(new IdentityHashMap<>());
         Deque<Task<?>> open = new ArrayDeque<>(tasks);
         while (!open.isEmpty()) {
@@ -31,7 +36,7 @@ record Sources(Set<Path> files) {
             if (seen.add(task)) {
                 open.addAll(task.inputs());
                 if (task.literalValue().orElse(null) instanceof StoredPart part) {
-                    files.add(Path.of(part.path()));
+                    files.add(ArrayFile.of(part.path()));
                 }
             }
         }
@@ -39,33 +44,53 @@ record Sources(Set<Path> files) {
     }
 
     /** Throws if a stack that is saved in the directory would replace one of them. */
-    void refuseStack(Path directory) {
-        for (Path file : files) {
-            for (Path place : new Path[] {file, real(file)}) {
-                if (place.getFileName().toString().matches("\\d+\\.npy") && isSame(place.getParent(), directory)) {
-                    throw refused(file, directory);
-                }
-            }
-        }
-    }
-
-    /** Throws if an array that is saved in the directory would replace chunks of one of them. */
-    void refuseZarr(Path directory) {
-        for (Path file : files) {
-            if (Files.isDirectory(file) && (isWithin(file, directory) || isWithin(directory, file))) {
+    void refuseStack(ArrayFile directory) {
+        for (ArrayFile file : files) {
+            if (isOfStack(file, directory)) {
                 throw refused(file, directory);
             }
         }
     }
 
-    private static IllegalArgumentException refused(Path source, Path directory) {
+    private static boolean isOfStack(ArrayFile file, ArrayFile directory) {
+        Path path = file.path().orElse(null);
+        Path folder = directory.path().orElse(null);
+        if (path == null || folder == null) {
+            return file.url().matches(Pattern.quote(directory.url() + "/") + NUMBERED);
+        }
+        return Stream.of(path, ArrayFile.real(path))
+                .anyMatch(
+                        place -> place.getFileName().toString().matches(NUMBERED) && isSame(place.getParent(), folder));
+    }
+
+    /** Throws if an array that is saved in the directory would replace chunks of one of them. */
+    void refuseZarr(ArrayFile directory) {
+        for (ArrayFile file : files) {
+            if (overlap(file, directory)) {
+                throw refused(file, directory);
+            }
+        }
+    }
+
+    private static boolean overlap(ArrayFile file, ArrayFile directory) {
+        Path path = file.path().orElse(null);
+        Path folder = directory.path().orElse(null);
+        if (path == null || folder == null) {
+            String read = file.url() + "/";
+            String written = directory.url() + "/";
+            return written.startsWith(read) || (read.startsWith(written) && !read.endsWith(".npy/"));
+        }
+        return Files.isDirectory(path) && (isWithin(path, folder) || isWithin(folder, path));
+    }
+
+    private static IllegalArgumentException refused(ArrayFile source, ArrayFile directory) {
         return new IllegalArgumentException("the array is read from " + source + ", which saving it in " + directory
                 + " would destroy; save it in another directory");
     }
 
     /** Whether a path leads into a directory, through whatever links. */
     private static boolean isWithin(Path path, Path directory) {
-        for (Path at = real(path); at != null; at = at.getParent()) {
+        for (Path at = ArrayFile.real(path); at != null; at = at.getParent()) {
             if (isSame(at, directory)) {
                 return true;
             }
@@ -78,17 +103,6 @@ record Sources(Set<Path> files) {
             return one != null && Files.exists(one) && Files.exists(other) && Files.isSameFile(one, other);
         } catch (IOException e) {
             throw new UncheckedIOException("cannot compare " + one + " with " + other, e);
-        }
-    }
-
-    /** The path without links, as far as it is there. */
-    private static Path real(Path path) {
-        Path absolute = path.toAbsolutePath();
-        try {
-            return absolute.toRealPath();
-        } catch (IOException e) {
-            Path parent = absolute.getParent();
-            return parent == null ? absolute : real(parent).resolve(absolute.getFileName());
         }
     }
 }

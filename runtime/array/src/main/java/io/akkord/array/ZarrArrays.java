@@ -3,6 +3,7 @@ package io.akkord.array;
 import io.akkord.api.Task;
 import io.akkord.array.expr.Lowering;
 import io.akkord.array.expr.Node;
+import io.akkord.array.store.ArrayFile;
 import io.akkord.array.store.StoredPart;
 import io.akkord.array.store.Zarr;
 import io.akkord.array.store.ZarrMeta;
@@ -15,7 +16,8 @@ import java.util.List;
 /**
  * Zarr arrays in directories, of versions 2 and 3 of the format: as zarr-python saves them, compressed by blosc, zstd,
  * lz4, gzip or zlib, transposed, and in shards; written uncompressed. A stored chunk is a chunk here; of a shard above
- * {@link Chunks#AUTO_BYTES} several are made. The directory must have the same path on all workers.
+ * {@link Chunks#AUTO_BYTES} several are made. A directory must have the same path on all workers; a URL such as
+ * {@code s3://bucket/array} must be among their {@code akkord.files.allow}.
  */
 public final class ZarrArrays {
 
@@ -27,9 +29,18 @@ public final class ZarrArrays {
      * @throws IllegalArgumentException if there is none, or it uses what is not read here
      */
     public static Chunked open(Path directory) {
+        return open(ArrayFile.of(directory));
+    }
+
+    /** As {@link #open(Path)}, of a URL or a path. */
+    public static Chunked open(String url) {
+        return open(ArrayFile.of(url));
+    }
+
+    private static Chunked open(ArrayFile directory) {
         ZarrShape stored = ZarrShape.of(directory);
         Chunks chunks = stored.shape().length == 0 ? Chunks.of() : Chunks.regular(stored.shape(), stored.part());
-        String path = directory.toAbsolutePath().toString();
+        String path = directory.url();
         return Chunked.of(new Node(
                 "read-zarr",
                 stored.type(),
@@ -48,6 +59,15 @@ public final class ZarrArrays {
      * @throws IllegalArgumentException if the array is read from this directory
      */
     public static Task<String> save(Chunked array, Path directory, int version) {
+        return save(array, ArrayFile.of(directory), version);
+    }
+
+    /** As {@link #save(Chunked, Path, int)}, to a URL or a path. */
+    public static Task<String> save(Chunked array, String url, int version) {
+        return save(array, ArrayFile.of(url), version);
+    }
+
+    private static Task<String> save(Chunked array, ArrayFile directory, int version) {
         if (version != 2 && version != 3) {
             throw new IllegalArgumentException("Zarr has the versions 2 and 3, not " + version);
         }
@@ -57,7 +77,7 @@ public final class ZarrArrays {
         ZarrMeta meta = ZarrMeta.of(array.dtype(), array.shape(), first, version);
         List<Task<Block>> tasks = new Lowering(List.of(node)).all(node);
         Sources.of(tasks).refuseZarr(directory);
-        String path = directory.toAbsolutePath().toString();
+        String path = directory.url();
         Task<String> begun = Task.call(Zarr::begin, path).effect();
         List<Task<String>> written = new ArrayList<>();
         for (int i = 0; i < tasks.size(); i++) {

@@ -1,7 +1,8 @@
 package io.akkord.array.store;
 
-import java.io.DataInput;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.regex.Matcher;
@@ -27,23 +28,19 @@ record NpyHeader(ElementCode code, boolean columns, long[] shape, int length) {
      *
      * @param name of the file, for the message
      */
-    static NpyHeader read(DataInput in, String name) throws IOException {
-        byte[] magic = new byte[MAGIC.length];
-        in.readFully(magic);
+    static NpyHeader read(StoredBytes file, String name) throws IOException {
+        byte[] magic = file.range(0, MAGIC.length);
         if (!Arrays.equals(magic, MAGIC)) {
             throw new IllegalArgumentException(name + " is no .npy file: it does not begin with \\x93NUMPY");
         }
-        int major = in.readUnsignedByte();
-        in.readUnsignedByte();
-        int size = Short.toUnsignedInt(Short.reverseBytes(in.readShort()));
-        if (major > 1) {
-            size |= Short.toUnsignedInt(Short.reverseBytes(in.readShort())) << 16;
-        }
+        int major = Byte.toUnsignedInt(file.range(MAGIC.length, 1)[0]);
+        int start = MAGIC.length + 2 + (major > 1 ? 4 : 2);
+        byte[] digits = Arrays.copyOf(file.range(MAGIC.length + 2, major > 1 ? 4 : 2), Integer.BYTES);
+        int size = ByteBuffer.wrap(digits).order(ByteOrder.LITTLE_ENDIAN).getInt();
         if (size < 0 || size > MOST_BYTES) {
             throw new IllegalArgumentException(name + " has a header of " + size + " bytes; it is damaged");
         }
-        byte[] text = new byte[size];
-        in.readFully(text);
+        byte[] text = file.range(start, size);
         String header = new String(text, major > 2 ? StandardCharsets.UTF_8 : StandardCharsets.ISO_8859_1);
         long[] shape = Arrays.stream(find(SHAPE, header, name).replace("L", "").split(","))
                 .map(String::strip)
@@ -51,10 +48,7 @@ record NpyHeader(ElementCode code, boolean columns, long[] shape, int length) {
                 .mapToLong(Long::parseLong)
                 .toArray();
         return new NpyHeader(
-                code(find(DESCR, header, name), name),
-                find(ORDER, header, name).equals("True"),
-                shape,
-                MAGIC.length + 2 + (major > 1 ? 4 : 2) + size);
+                code(find(DESCR, header, name), name), find(ORDER, header, name).equals("True"), shape, start + size);
     }
 
     private static ElementCode code(String text, String name) {

@@ -6,7 +6,6 @@ import io.akkord.array.Shapes;
 import io.akkord.array.tile.Runs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 
 /**
  * Reads a region of an array that lies in a file in C order of the axes as ordered here: run by run, or all at once.
@@ -28,8 +27,8 @@ final class RegionReader {
      * @param order axes of the region in the order in which they lie in the file
      * @param block to be filled; its axes are in that order
      */
-    RegionReader(FileChannel file, NpyHeader header, int[] order, Region region, Block block) {
-        this.file = StoredBytes.of(file);
+    RegionReader(StoredBytes file, NpyHeader header, int[] order, Region region, Block block) {
+        this.file = file;
         this.header = header;
         this.block = block;
         long[] whole = new long[order.length];

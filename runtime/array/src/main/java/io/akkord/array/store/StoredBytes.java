@@ -1,5 +1,7 @@
 package io.akkord.array.store;
 
+import io.akkord.storage.ReadAhead;
+import java.io.Closeable;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -7,7 +9,7 @@ import java.nio.channels.FileChannel;
 import java.util.Arrays;
 
 /** Bytes in a file or in memory, of which parts can be read. */
-interface StoredBytes {
+interface StoredBytes extends Closeable {
 
     long length() throws IOException;
 
@@ -15,6 +17,30 @@ interface StoredBytes {
 
     default byte[] all() throws IOException {
         return range(0, Math.toIntExact(length()));
+    }
+
+    @Override
+    default void close() throws IOException {}
+
+    private static void requireWithin(long size, long from, int length) throws EOFException {
+        if (from < 0 || length < 0 || from + length > size) {
+            throw new EOFException("it has " + size + " bytes, but needs " + (from + length) + "; it is cut short");
+        }
+    }
+
+    static StoredBytes of(ReadAhead file) {
+        return new StoredBytes() {
+            @Override
+            public long length() {
+                return file.size();
+            }
+
+            @Override
+            public byte[] range(long from, int length) throws IOException {
+                requireWithin(file.size(), from, length);
+                return file.read(from, length);
+            }
+        };
     }
 
     static StoredBytes of(byte[] bytes) {
@@ -25,7 +51,8 @@ interface StoredBytes {
             }
 
             @Override
-            public byte[] range(long from, int length) {
+            public byte[] range(long from, int length) throws IOException {
+                requireWithin(bytes.length, from, length);
                 int start = Math.toIntExact(from);
                 return Arrays.copyOfRange(bytes, start, Math.addExact(start, length));
             }
@@ -46,10 +73,7 @@ interface StoredBytes {
 
             @Override
             public byte[] range(long from, int length) throws IOException {
-                if (from < 0 || length < 0 || from + length > file.size()) {
-                    throw new EOFException(
-                            "it has " + file.size() + " bytes, but needs " + (from + length) + "; it is cut short");
-                }
+                requireWithin(file.size(), from, length);
                 ByteBuffer bytes = ByteBuffer.allocate(length);
                 while (bytes.hasRemaining()) {
                     if (file.read(bytes, from + bytes.position()) < 0) {
@@ -57,6 +81,11 @@ interface StoredBytes {
                     }
                 }
                 return bytes.array();
+            }
+
+            @Override
+            public void close() throws IOException {
+                file.close();
             }
         };
     }

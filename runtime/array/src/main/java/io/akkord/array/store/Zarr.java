@@ -3,12 +3,9 @@ package io.akkord.array.store;
 import io.akkord.array.Block;
 import io.akkord.array.Region;
 import io.akkord.array.kernel.Layout;
+import io.akkord.storage.Storage;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 
@@ -23,20 +20,20 @@ public final class Zarr {
     /**
      * A chunk of a stored array.
      *
-     * @param directory of the array; must be the same on all workers
+     * @param directory path or URL of the array; must mean the same on all workers
      * @param place of the chunk along each axis
      * @param shape of what of the chunk belongs to the array
      */
     public record Chunk(String directory, ZarrMeta meta, int[] place, int[] shape) {
 
-        Path file() {
-            return Path.of(directory).resolve(meta.chunkName(place));
+        ArrayFile file() {
+            return ArrayFile.of(directory).resolve(meta.chunkName(place));
         }
     }
 
     /** Reads a part. */
     public static Block readPart(StoredPart part) {
-        Path directory = Path.of(part.path());
+        ArrayFile directory = ArrayFile.of(part.path());
         ZarrArray array = ZarrArray.open(directory);
         part.check(array.code().type(), array.shape());
         return array.read(directory, part.region());
@@ -56,7 +53,7 @@ public final class Zarr {
                 new FillValue(Layout.filled(code.type(), meta.fill(), 1)));
         long[] from = new long[chunk.place().length];
         Arrays.setAll(from, axis -> (long) chunk.place()[axis] * meta.chunk()[axis]);
-        return array.read(Path.of(chunk.directory()), new Region(from, chunk.shape(), meta.shape()));
+        return array.read(ArrayFile.of(chunk.directory()), new Region(from, chunk.shape(), meta.shape()));
     }
 
     /**
@@ -66,23 +63,23 @@ public final class Zarr {
      * @throws IllegalStateException if a group is there
      */
     public static String begin(String directory) {
-        Path path = Path.of(directory);
+        ArrayFile path = ArrayFile.of(directory);
         try {
-            if (Files.exists(path.resolve(".zgroup")) || isGroup(path.resolve(THIRD))) {
+            if (path.resolve(".zgroup").exists() || isGroup(path.resolve(THIRD))) {
                 throw new IllegalStateException(directory
                         + " is a Zarr group; save the array under a name in it, such as " + path.resolve("array"));
             }
-            Files.deleteIfExists(path.resolve(SECOND));
-            Files.deleteIfExists(path.resolve(THIRD));
+            path.resolve(SECOND).delete();
+            path.resolve(THIRD).delete();
             return directory;
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot replace the array in " + directory, e);
+            throw path.failed("replace the array in", e);
         }
     }
 
-    private static boolean isGroup(Path metadata) throws IOException {
-        return Files.exists(metadata)
-                && "group".equals(JsonText.object(Files.readString(metadata)).get("node_type"));
+    private static boolean isGroup(ArrayFile metadata) throws IOException {
+        return metadata.exists()
+                && "group".equals(JsonText.object(metadata.text()).get("node_type"));
     }
 
     /** Writes a chunk after {@link #begin}. */
@@ -97,20 +94,22 @@ public final class Zarr {
             int[] origin = new int[block.rank()];
             whole = Layout.assemble(new Layout.Assembly(chunk.meta().chunk(), List.of(origin)), List.of(block));
         }
-        Path file = chunk.file().toAbsolutePath();
-        WholeFile.write(file, ElementCode.parse(chunk.meta().code()).write(whole.data(), 0, whole.size()));
-        return file.toString();
+        ArrayFile file = chunk.file();
+        file.write(Storage.Content.of(ElementCode.parse(chunk.meta().code())
+                .write(whole.data(), 0, whole.size())
+                .array()));
+        return file.url();
     }
 
     /** Writes the metadata, without which there is no array, and returns the directory. */
     public static String writeMeta(String directory, ZarrMeta meta, int version) {
-        Path path = Path.of(directory).toAbsolutePath();
+        ArrayFile path = ArrayFile.of(directory);
         byte[] json = meta.json(version).getBytes(StandardCharsets.UTF_8);
-        WholeFile.write(path.resolve(version == 2 ? SECOND : THIRD), ByteBuffer.wrap(json));
+        path.resolve(version == 2 ? SECOND : THIRD).write(Storage.Content.of(json));
         try {
-            Files.deleteIfExists(path.resolve(version == 2 ? THIRD : SECOND));
+            path.resolve(version == 2 ? THIRD : SECOND).delete();
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot delete the metadata of what was in " + directory, e);
+            throw path.failed("delete the metadata of what was in", e);
         }
         return directory;
     }

@@ -5,12 +5,7 @@ import io.akkord.array.Chunks;
 import io.akkord.array.Region;
 import io.akkord.array.Shapes;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.function.Function;
@@ -35,7 +30,7 @@ record ZarrArray(ElementCode code, long[] shape, ChunkGrid grid, ChunkNames name
     }
 
     /** Reads the metadata in a directory. */
-    static ZarrArray open(Path directory) {
+    static ZarrArray open(ArrayFile directory) {
         ZarrArray second = read(directory.resolve(".zarray"), ZarrVersion2::parse);
         ZarrArray third = read(directory.resolve("zarr.json"), ZarrVersion3::parse);
         if (second != null && third != null && !second.hasSameChunks(third)) {
@@ -51,13 +46,13 @@ record ZarrArray(ElementCode code, long[] shape, ChunkGrid grid, ChunkNames name
         return array;
     }
 
-    private static @Nullable ZarrArray read(Path file, Function<Map<String, @Nullable Object>, ZarrArray> parser) {
+    private static @Nullable ZarrArray read(ArrayFile file, Function<Map<String, @Nullable Object>, ZarrArray> parser) {
         try {
-            return parser.apply(JsonText.object(Files.readString(file)));
+            return parser.apply(JsonText.object(file.text()));
         } catch (NoSuchFileException e) {
             return null;
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + file, e);
+            throw file.failed("read", e);
         } catch (IllegalArgumentException | ArithmeticException e) {
             throw new IllegalArgumentException(file + " cannot be read: " + e.getMessage(), e);
         }
@@ -71,20 +66,20 @@ record ZarrArray(ElementCode code, long[] shape, ChunkGrid grid, ChunkNames name
     }
 
     /** A region, from the files of this array's directory. */
-    Block read(Path directory, Region region) {
+    Block read(ArrayFile directory, Region region) {
         if (Shapes.size(region.shape()) == 0) {
             return Block.zeros(code.type(), region.shape());
         }
         try {
             return grid.read(region, (place, part) -> read(directory.resolve(names.of(place)), coding, part));
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot read " + directory, e);
+            throw directory.failed("read", e);
         }
     }
 
-    private Block read(Path file, ChunkCoding how, Region part) throws IOException {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
-            return how.read(StoredBytes.of(channel), part);
+    private Block read(ArrayFile file, ChunkCoding how, Region part) throws IOException {
+        try (StoredBytes bytes = file.open()) {
+            return how.read(bytes, part);
         } catch (NoSuchFileException e) {
             return fill.everywhere(part.shape());
         } catch (IOException | RuntimeException e) {

@@ -1,7 +1,6 @@
 package io.akkord.array.store;
 
 import io.akkord.array.DType;
-import java.nio.file.Path;
 
 /**
  * What a Zarr array holds.
@@ -11,7 +10,7 @@ import java.nio.file.Path;
 public record ZarrShape(DType type, long[] shape, int[] part) {
 
     /** Reads a directory's metadata. */
-    public static ZarrShape of(Path directory) {
+    public static ZarrShape of(ArrayFile directory) {
         ZarrArray array = ZarrArray.open(directory);
         return new ZarrShape(array.code().type(), array.shape(), array.part());
     }
