@@ -1,10 +1,13 @@
 package io.akkord.image;
 
 import io.akkord.image.raster.ImageException;
+import io.akkord.storage.Storage;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
-/** Between files and their names as texts, which not every Java can write: one that was started without a locale knows ASCII. */
+/** Files by their names: URLs, and paths, which not every Java can write: one that was started without a locale knows ASCII. */
 final class FileNames {
 
     private FileNames() {}
@@ -31,6 +34,40 @@ final class FileNames {
         String name = file.toAbsolutePath().normalize().toString();
         path(name);
         return name;
+    }
+
+    /** A URL as all processes read it, a {@code file:} one as its path; a path as it is. */
+    static String plain(String text) {
+        return Storage.isUrl(text) ? Storage.absolute(text) : text;
+    }
+
+    /** The absolute name of what a path or a URL means. */
+    static String absolute(String text) {
+        return Storage.isUrl(text) ? Storage.absolute(text) : name(path(text));
+    }
+
+    /** A URL without its query, which may hold a signature; a path as it is. */
+    static String bare(String name) {
+        return Storage.isUrl(name) ? Storage.resolve(name, "") : name;
+    }
+
+    /** The bytes of a file. */
+    static byte[] read(String name) throws IOException {
+        if (!Storage.isUrl(name)) {
+            return Files.readAllBytes(path(name));
+        }
+        Storage storage = storage(name);
+        return storage.read(storage.stat(name), 0, Integer.MAX_VALUE);
+    }
+
+    /** Whole or not at all. */
+    static void write(String name, Storage.Content content) throws IOException {
+        storage(name).write(name, content);
+    }
+
+    /** What reaches a file from a task. */
+    static Storage storage(String name) {
+        return Storage.guardedUnlessLocal(absolute(name));
     }
 
     private static String advice() {

@@ -106,6 +106,16 @@ public final class ImageBag {
      * @param quality of JPEG and WebP, 1 to 100
      */
     public Task<List<Processed<Saved>>> save(Path folder, String ending, int quality) {
+        return save(folder.toAbsolutePath().toString(), ending, quality);
+    }
+
+    /** As {@link #save(Path, String)}, into a folder by URL or path. */
+    public Task<List<Processed<Saved>>> save(String folder, String ending) {
+        return save(folder, ending, QUALITY);
+    }
+
+    /** As {@link #save(Path, String, int)}, into a folder by URL or path. */
+    public Task<List<Processed<Saved>>> save(String folder, String ending, int quality) {
         if (!ENDINGS.contains(ending)) {
             throw new IllegalArgumentException("the ending is \"" + ending + "\"; use one of " + sorted());
         }

@@ -1,6 +1,8 @@
 package io.akkord.image;
 
 import io.akkord.image.raster.ImageException;
+import io.akkord.storage.Storage;
+import io.akkord.storage.StoredFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystems;
@@ -28,9 +30,13 @@ record ImagePaths(List<String> images, List<String> leftOut) {
      * A file, the images of a folder (not of those below it), or what matches a glob, in which {@code **}{@code /} stands for any
      * folders or none.
      */
-    static ImagePaths of(String text) {
-        Path path = FileNames.path(text);
+    static ImagePaths of(String given) {
+        String text = FileNames.plain(given);
         try {
+            if (Storage.isUrl(text)) {
+                return ofUrl(text);
+            }
+            Path path = FileNames.path(text);
             if (!Files.exists(path) && isGlob(text)) {
                 return matching(text);
             }
@@ -41,10 +47,33 @@ record ImagePaths(List<String> images, List<String> leftOut) {
                 return new ImagePaths(List.of(FileNames.name(path)), List.of());
             }
         } catch (IOException | UncheckedIOException e) {
-            throw new ImageException("the images " + text + " cannot be listed: " + e.getMessage(), e);
+            throw new ImageException("the images " + FileNames.bare(text) + " cannot be listed: " + e.getMessage(), e);
         }
         throw new ImageException(
                 "there is no file or folder " + text + " here; name one, or a glob such as photos/**/*.jpg");
+    }
+
+    /** Not by {@link Storage#list}, which hides names such as a camera's {@code _DSC0001.JPG}. */
+    private static ImagePaths ofUrl(String url) throws IOException {
+        Storage storage = Storage.guarded();
+        if (url.startsWith("http") || (!url.contains("*") && storage.find(url).isPresent())) {
+            return new ImagePaths(List.of(storage.stat(url).url()), List.of());
+        }
+        if (!isGlob(url)) {
+            return sorted(url, storage.files(url, 1).stream().map(StoredFile::url), ImagePaths::isImage);
+        }
+        String begin = url;
+        int depth = 0;
+        for (; isGlob(begin); depth++) {
+            begin = begin.substring(0, begin.lastIndexOf('/'));
+        }
+        Predicate<Path> matches = matcher(FileNames.path(url));
+        return sorted(
+                url,
+                storage.files(begin, url.contains("**") ? Integer.MAX_VALUE : depth).stream()
+                        .map(StoredFile::url)
+                        .filter(file -> matches.test(FileNames.path(file))),
+                file -> !isOfMacOs(file));
     }
 
     private static boolean isGlob(String text) {
@@ -53,7 +82,7 @@ record ImagePaths(List<String> images, List<String> leftOut) {
 
     private static ImagePaths inFolder(Path folder) throws IOException {
         try (Stream<Path> files = Files.list(folder)) {
-            return sorted(folder.toString(), files, file -> hasEnding(file) && !isOfMacOs(file));
+            return sorted(folder.toString(), names(files), ImagePaths::isImage);
         }
     }
 
@@ -67,18 +96,20 @@ record ImagePaths(List<String> images, List<String> leftOut) {
             }
             begin = begin.resolve(part);
         }
-        List<PathMatcher> matchers = variants(pattern.toString()).stream()
-                .map(each -> FileSystems.getDefault().getPathMatcher("glob:" + each))
-                .toList();
+        Predicate<Path> matches = matcher(pattern);
         if (!Files.isDirectory(begin)) {
             throw new ImageException("there is no folder " + begin + ", in which " + glob + " begins");
         }
         try (Stream<Path> files = Files.walk(begin)) {
-            return sorted(
-                    glob,
-                    files.filter(file -> matchers.stream().anyMatch(each -> each.matches(file))),
-                    file -> !isOfMacOs(file));
+            return sorted(glob, names(files.filter(matches)), file -> !isOfMacOs(file));
         }
+    }
+
+    private static Predicate<Path> matcher(Path pattern) {
+        List<PathMatcher> matchers = variants(pattern.toString()).stream()
+                .map(each -> FileSystems.getDefault().getPathMatcher("glob:" + each))
+                .toList();
+        return file -> matchers.stream().anyMatch(each -> each.matches(file));
     }
 
     /** Java takes the two stars for one folder at least. Groups in braces cannot hold others. */
@@ -88,24 +119,26 @@ record ImagePaths(List<String> images, List<String> leftOut) {
                 : List.of(glob.replace("/**/", "{/,/**/}"));
     }
 
-    private static boolean hasEnding(Path file) {
-        String name = file.toString().toLowerCase(Locale.ROOT);
-        return ENDINGS.stream().anyMatch(name::endsWith);
+    private static boolean isImage(String file) {
+        String name = file.toLowerCase(Locale.ROOT);
+        return ENDINGS.stream().anyMatch(name::endsWith) && !isOfMacOs(file);
     }
 
     /** What macOS keeps beside a file on the disks of others: attributes, under the file's name with its ending. */
-    private static boolean isOfMacOs(Path file) {
-        return file.getFileName().toString().startsWith("._");
+    private static boolean isOfMacOs(String file) {
+        return file.startsWith("._", file.lastIndexOf('/') + 1);
     }
 
-    private static ImagePaths sorted(String what, Stream<Path> files, Predicate<Path> isImage) {
-        List<Path> all = files.filter(Files::isRegularFile).sorted().toList();
+    private static Stream<String> names(Stream<Path> paths) {
+        return paths.filter(Files::isRegularFile)
+                .map(file -> file.toAbsolutePath().normalize().toString());
+    }
+
+    private static ImagePaths sorted(String what, Stream<String> files, Predicate<String> isImage) {
+        List<String> all = files.sorted().toList();
         List<String> images =
-                all.stream().filter(isImage).map(FileNames::name).sorted().toList();
-        List<String> leftOut = all.stream()
-                .filter(isImage.negate())
-                .map(file -> file.toAbsolutePath().normalize().toString())
-                .toList();
+                all.stream().filter(isImage).map(FileNames::absolute).toList();
+        List<String> leftOut = all.stream().filter(isImage.negate()).toList();
         if (images.isEmpty()) {
             throw new ImageException("there is no image in " + what
                     + (leftOut.isEmpty() ? "" : ", but " + LeftOut.kinds(leftOut)) + "; images end in "

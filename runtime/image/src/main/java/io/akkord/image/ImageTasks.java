@@ -10,8 +10,10 @@ import io.akkord.image.raster.ImageStep;
 import io.akkord.image.raster.Raster;
 import io.akkord.image.segment.Segmentation;
 import io.akkord.image.segment.Segments;
+import io.akkord.storage.Storage;
 import java.io.IOException;
-import java.nio.file.Files;
+import java.io.UncheckedIOException;
+import java.nio.file.NoSuchFileException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -66,7 +68,7 @@ public final class ImageTasks {
     private static <T> Processed<T> onFile(Work work, String file, Function<Picture, T> end) {
         Picture read;
         try {
-            read = Kernel.best().decode(file, Files.readAllBytes(FileNames.path(file)), work.mostPixels());
+            read = Kernel.best().decode(file, bytes(file), work.mostPixels());
         } catch (IOException | ImageException e) {
             String why = e instanceof ImageException
                     ? String.valueOf(e.getMessage())
@@ -77,6 +79,19 @@ public final class ImageTasks {
             return new Processed<>(file, null, why);
         }
         return new Processed<>(file, run(work, file, read, end), "");
+    }
+
+    /** A server that refuses or is away says nothing of the image, which is not skipped for that. */
+    private static byte[] bytes(String file) throws IOException {
+        try {
+            return FileNames.read(file);
+        } catch (IOException e) {
+            if (Storage.isUrl(file) && !(e instanceof NoSuchFileException)) {
+                throw new UncheckedIOException(
+                        "the image " + FileNames.bare(file) + " cannot be fetched: " + e.getMessage(), e);
+            }
+            throw e;
+        }
     }
 
     private static <T> Processed<T> onRaster(Work work, String name, Raster raster, Function<Picture, T> end) {
@@ -103,7 +118,7 @@ public final class ImageTasks {
         String ending = target.substring(target.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
         byte[] encoded = picture.encode(ending.equals("jpg") ? "jpeg" : ending, quality);
         try {
-            AtomicFiles.write(FileNames.path(target), encoded);
+            FileNames.write(target, Storage.Content.of(encoded));
             return new Saved(
                     target,
                     encoded.length,

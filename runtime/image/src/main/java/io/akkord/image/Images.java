@@ -17,6 +17,7 @@ public final class Images {
     /**
      * The images of files, of folders (not of those below them), and of what matches globs such as {@code photos/**}{@code
      * /*.jpg}: in the order of their names, listed now and on this machine. Workers read them under the same absolute paths.
+     * Each may be a URL, such as {@code s3://bucket/photos}, which must be among the workers' {@code akkord.files.allow}.
      * Files of a folder that are no images by their names are left out: a warning says so, and {@link ImageBag#leftOut} which.
      *
      * @throws io.akkord.image.raster.ImageException if there is no image

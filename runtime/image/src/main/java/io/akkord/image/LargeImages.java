@@ -13,6 +13,7 @@ import io.akkord.image.tile.Reach;
 import io.akkord.image.tile.TileFile;
 import io.akkord.image.tile.TileSteps;
 import io.akkord.image.tile.UprightFile;
+import io.akkord.storage.Storage;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,15 @@ public final class LargeImages {
      * @throws ImageException if it is no image that can be read by its parts
      */
     public static Chunked open(Path file, int side) {
-        UprightFile source = UprightFile.of(file.toAbsolutePath());
+        return open(file.toAbsolutePath().toString(), side);
+    }
+
+    /** As {@link #open(Path, int)}, of a URL or a path. */
+    public static Chunked open(String url, int side) {
+        UprightFile source = UprightFile.of(
+                Storage.isUrl(url)
+                        ? Storage.absolute(url)
+                        : FileNames.path(url).toAbsolutePath().toString());
         TileFile stored = source.stored();
         long rows = source.size()[0];
         long columns = source.size()[1];
@@ -90,13 +99,18 @@ public final class LargeImages {
      * @throws IllegalArgumentException if the array is no image, or larger than a TIFF file can be: 4 GiB
      */
     public static Task<String> save(Chunked image, Path file) {
+        return save(image, file.toAbsolutePath().toString());
+    }
+
+    /** As {@link #save(Chunked, Path)}, to a URL or a path. For a URL the last task needs room for the file in its scratch folder. */
+    public static Task<String> save(Chunked image, String url) {
         requireImage(image);
         if (image.size() > TiffParts.MOST_BYTES) {
             throw new IllegalArgumentException("the image has " + image.size()
                     + " samples, but a TIFF file has room for 4 GiB; save a smaller part, or the array as Zarr");
         }
         TiffParts parts = new TiffParts(
-                file.toAbsolutePath().normalize().toString(),
+                FileNames.absolute(url),
                 Math.toIntExact(image.shape()[1]),
                 Math.toIntExact(image.shape()[0]),
                 image.rank() == 2 ? 1 : CHANNELS);

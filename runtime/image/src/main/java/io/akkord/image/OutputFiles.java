@@ -1,5 +1,6 @@
 package io.akkord.image;
 
+import io.akkord.storage.Storage;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,26 +18,27 @@ final class OutputFiles {
     private OutputFiles() {}
 
     /** A file of its own for each name, in one folder: the name without folder and ending, longer if it is taken. */
-    static List<String> of(List<String> names, Path folder, String ending) {
-        Path whole = folder.toAbsolutePath().normalize();
+    static List<String> of(List<String> names, String folder, String ending) {
+        String whole = FileNames.absolute(folder);
         Set<String> taken = new HashSet<>();
         List<String> targets = new ArrayList<>(names.size());
         for (String name : names) {
-            String base = Objects.toString(FileNames.path(name).getFileName(), "image");
+            String base = Objects.toString(FileNames.path(FileNames.bare(name)).getFileName(), "image");
             String stem = base.contains(".") ? base.substring(0, base.lastIndexOf('.')) : base;
             String free = stem;
             for (int i = 2; !taken.add(free.toLowerCase(Locale.ROOT)); i++) {
                 free = stem + "-" + i;
             }
-            targets.add(whole.resolve(free + "." + ending).toString());
+            targets.add(Storage.resolve(whole, free + "." + ending));
         }
         return targets;
     }
 
     /** Refuses to write over what is read, by whatever name: a task that runs again must find what it read the first time. */
     static void requireApart(List<String> targets, List<String> read) {
-        List<String> there =
-                targets.stream().filter(target -> Files.exists(Path.of(target))).toList();
+        List<String> there = targets.stream()
+                .filter(target -> Storage.isUrl(target) || Files.exists(Path.of(target)))
+                .toList();
         if (there.isEmpty()) {
             return;
         }
@@ -53,7 +55,7 @@ final class OutputFiles {
     /** The one name of a file that links, and disks without large and small letters, give several. */
     private static String real(String file) {
         try {
-            return Path.of(file).toRealPath().toString();
+            return Storage.isUrl(file) ? file : Path.of(file).toRealPath().toString();
         } catch (IOException e) {
             return file;
         }

@@ -1,17 +1,20 @@
 package io.akkord.image;
 
+import io.akkord.api.TaskEnvironment;
 import io.akkord.array.Block;
 import io.akkord.array.Region;
 import io.akkord.image.raster.ImageException;
 import io.akkord.image.tile.TileFile;
 import io.akkord.image.tile.TileSteps;
+import io.akkord.storage.Storage;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Iterator;
 import java.util.List;
 import java.util.UUID;
-import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import javax.imageio.IIOImage;
 import javax.imageio.ImageIO;
@@ -22,7 +25,7 @@ import javax.imageio.stream.ImageOutputStream;
 /**
  * A TIFF file that is written in parts; public, since workers call it by name. Users have {@link LargeImages#save}.
  *
- * @param file absolute, the same on all workers
+ * @param file absolute path or URL, the same on all workers
  * @param width in pixels
  * @param height in pixels
  * @param channels 1 or 3
@@ -38,9 +41,12 @@ public record TiffParts(String file, int width, int height, int channels) {
         return (width + SIDE - 1) / SIDE;
     }
 
-    private Path folder() {
-        Path target = Path.of(file);
-        return target.resolveSibling("." + target.getFileName() + ".parts");
+    private String folder() {
+        return Storage.resolve(file, "../." + file.substring(file.lastIndexOf('/') + 1) + ".parts");
+    }
+
+    private String part(int number) {
+        return Storage.resolve(folder(), Integer.toString(number));
     }
 
     /**
@@ -49,9 +55,9 @@ public record TiffParts(String file, int width, int height, int channels) {
      * @param checksum what {@link #write} gave for it
      */
     byte[] samples(int number, int checksum) {
-        Path part = folder().resolve(Integer.toString(number));
+        String part = part(number);
         try {
-            byte[] samples = Files.readAllBytes(part);
+            byte[] samples = FileNames.read(part);
             // Graphs that began with an older release have the number in its place.
             if (checksum != checksum(samples) && checksum != number) {
                 throw new ImageException("the part " + part + " of the image " + file
@@ -73,7 +79,7 @@ public record TiffParts(String file, int width, int height, int channels) {
     public static int write(TiffParts parts, int number, Block block) {
         byte[] samples = TileSteps.raster(block).pixels();
         try {
-            AtomicFiles.write(parts.folder().resolve(Integer.toString(number)), samples);
+            FileNames.write(parts.part(number), Storage.Content.of(samples));
         } catch (IOException e) {
             throw new ImageException("a part of the image " + parts.file + " cannot be written: " + e, e);
         }
@@ -86,14 +92,17 @@ public record TiffParts(String file, int width, int height, int channels) {
      * @param written what {@link #write} gave for each
      */
     public static String join(TiffParts parts, List<Integer> written) {
+        Storage storage = FileNames.storage(parts.file);
         try {
-            if (Files.exists(parts.folder())) {
-                AtomicFiles.write(Path.of(parts.file), target -> parts.writeTo(target, written));
-                parts.delete();
+            // The first part goes first: while it is there, all are.
+            if (storage.find(parts.part(0)).isPresent()) {
+                parts.writeWhole(storage, written);
+                storage.delete(parts.part(0));
             } else if (!parts.isJoined(written)) {
                 throw new ImageException("the parts of the image " + parts.file
                         + " are gone, and what is there under its name is not made of them; save it again");
             }
+            storage.delete(parts.folder());
         } catch (IOException e) {
             throw new ImageException("the image " + parts.file + " cannot be written: " + e, e);
         }
@@ -125,6 +134,26 @@ public record TiffParts(String file, int width, int height, int channels) {
                 new long[] {top, left, 0}, new int[] {high, wide, channels}, new long[] {height, width, channels});
     }
 
+    /** The writer goes back in its file, so it needs a local one. */
+    private void writeWhole(Storage storage, List<Integer> written) throws IOException {
+        boolean isLocal = !Storage.isUrl(file);
+        Path folder = isLocal ? Path.of(folder()) : TaskEnvironment.current().scratch();
+        Path draft = folder.resolve(UUID.randomUUID() + ".tmp");
+        try {
+            writeTo(draft, written);
+            if (isLocal) {
+                try (FileChannel channel = FileChannel.open(draft, StandardOpenOption.WRITE)) {
+                    channel.force(false);
+                }
+                storage.move(draft.toString(), file);
+            } else {
+                storage.write(file, Storage.Content.of(draft));
+            }
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+    }
+
     private void writeTo(Path target, List<Integer> written) throws IOException {
         Iterator<ImageWriter> writers = ImageIO.getImageWritersByFormatName("tiff");
         ImageWriter writer = writers.next();
@@ -137,17 +166,5 @@ public record TiffParts(String file, int width, int height, int channels) {
         } finally {
             writer.dispose();
         }
-    }
-
-    /** All at once under another name first, so that there are all parts or none. */
-    private void delete() throws IOException {
-        Path old = folder().resolveSibling("." + UUID.randomUUID() + ".tmp");
-        Files.move(folder(), old);
-        try (Stream<Path> files = Files.list(old)) {
-            for (Path each : files.toList()) {
-                Files.delete(each);
-            }
-        }
-        Files.delete(old);
     }
 }

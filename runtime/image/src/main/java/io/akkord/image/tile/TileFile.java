@@ -9,14 +9,12 @@ import io.akkord.image.raster.ImageException;
 import io.akkord.image.raster.Raster;
 import java.awt.Rectangle;
 import java.io.IOException;
-import java.nio.file.Path;
-import javax.imageio.stream.FileImageInputStream;
 import javax.imageio.stream.ImageInputStream;
 
 /**
  * An image of a file, read by its parts with the JDK's readers.
  *
- * @param file absolute, the same on all workers
+ * @param file absolute path or URL, the same on all workers
  * @param channels 1 or 3
  */
 public record TileFile(String file, int width, int height, int channels) implements Operation1<Region, Block> {
@@ -33,13 +31,13 @@ public record TileFile(String file, int width, int height, int channels) impleme
      *
      * @throws ImageException if there is no such file, or no image in it that can be read by its parts
      */
-    public static TileFile of(Path path) {
-        ImageHeader header = open(path.toString(), JavaDecoder::header);
-        return new TileFile(path.toString(), header.width(), header.height(), header.isGrey() ? 1 : COLOURS);
+    public static TileFile of(String file) {
+        ImageHeader header = open(file, JavaDecoder::header);
+        return new TileFile(file, header.width(), header.height(), header.isGrey() ? 1 : COLOURS);
     }
 
     private static <T> T open(String file, Use<T> use) {
-        try (ImageInputStream in = new FileImageInputStream(Path.of(file).toFile())) {
+        try (ImageInputStream in = StoredInput.open(file)) {
             return use.with(in);
         } catch (IOException | IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new ImageException("the image " + file + " cannot be read by its parts: " + e.getMessage(), e);

@@ -6,8 +6,6 @@ import io.akkord.array.Region;
 import io.akkord.image.kernel.Orientation;
 import io.akkord.image.raster.ImageException;
 import java.io.IOException;
-import java.nio.file.Path;
-import javax.imageio.stream.FileImageInputStream;
 import javax.imageio.stream.ImageInputStream;
 
 /**
@@ -22,9 +20,9 @@ public record UprightFile(TileFile stored, Orientation orientation) implements O
      *
      * @throws ImageException as {@link TileFile#of}
      */
-    public static UprightFile of(Path path) {
+    public static UprightFile of(String path) {
         TileFile stored = TileFile.of(path);
-        try (ImageInputStream in = new FileImageInputStream(path.toFile())) {
+        try (ImageInputStream in = StoredInput.open(path)) {
             return new UprightFile(stored, Orientation.of(in));
         } catch (IOException e) {
             throw new ImageException("the image " + path + " cannot be read: " + e.getMessage(), e);

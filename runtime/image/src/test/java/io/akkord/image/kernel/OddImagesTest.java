@@ -63,7 +63,8 @@ class OddImagesTest {
 
     /** The image put together from squares, each read by itself. */
     private Raster byParts(OddImage image, int side) throws IOException {
-        UprightFile file = UprightFile.of(Files.write(folder.resolve("image"), image.file()));
+        UprightFile file = UprightFile.of(
+                Files.write(folder.resolve("image"), image.file()).toString());
         int height = (int) file.size()[0];
         int width = (int) file.size()[1];
         int channels = file.stored().channels();

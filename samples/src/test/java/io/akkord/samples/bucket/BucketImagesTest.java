@@ -1,0 +1,131 @@
+package io.akkord.samples.bucket;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.akkord.Akkord;
+import io.akkord.LocalOptions;
+import io.akkord.api.Session;
+import io.akkord.array.Block;
+import io.akkord.array.Chunked;
+import io.akkord.array.Chunks;
+import io.akkord.array.Create;
+import io.akkord.image.ImageBag;
+import io.akkord.image.Images;
+import io.akkord.image.LargeImages;
+import io.akkord.image.OnDamage;
+import io.akkord.image.Processed;
+import io.akkord.storage.Storage;
+import io.akkord.storage.testkit.S3Server;
+import java.awt.image.BufferedImage;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import javax.imageio.ImageIO;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Images by URL. */
+class BucketImagesTest {
+
+    private static final Storage STORAGE = Storage.unguarded();
+
+    @TempDir
+    Path directory;
+
+    private final Session session = Akkord.inline();
+    private String bucket;
+
+    @BeforeEach
+    void newBucket() throws IOException {
+        bucket = S3Server.shared().newFolder();
+    }
+
+    @AfterEach
+    void close() {
+        session.close();
+    }
+
+    private void put(String... names) throws IOException {
+        BufferedImage image = new BufferedImage(3, 2, BufferedImage.TYPE_INT_RGB);
+        image.setRGB(2, 1, 0x123456);
+        for (String name : names) {
+            STORAGE.write(bucket + "/" + name, out -> ImageIO.write(image, "png", out));
+        }
+    }
+
+    private BufferedImage get(String name) throws IOException {
+        try (InputStream in = STORAGE.open(STORAGE.stat(bucket + "/" + name))) {
+            return ImageIO.read(in);
+        }
+    }
+
+    @Test
+    void foldersAndPatternsMeanWhatTheyMeanOnADisk() throws IOException {
+        for (String name : List.of("a.png", "_DSC1.PNG", "._a.png", "b.heic", "x/c.png", "x/y/d.png")) {
+            put(name);
+            STORAGE.write(directory.resolve(name).toString(), Storage.Content.of(new byte[1]));
+        }
+
+        for (String text : List.of("", "/a.png", "/*.PNG", "/**/*.png", "/x/*", "/?/[cd].png", "/{a,x/c}.png")) {
+            ImageBag onDisk = Images.files(directory + text);
+            ImageBag inBucket = Images.files(bucket + text);
+            assertThat(inBucket.names()).as(text).map(this::onDisk).isEqualTo(onDisk.names());
+            assertThat(inBucket.leftOut()).as(text).map(this::onDisk).isEqualTo(onDisk.leftOut());
+        }
+        assertThatThrownBy(() -> Images.files(bucket + "/none")).hasMessageContaining("there is no image in " + bucket);
+    }
+
+    private String onDisk(String url) {
+        return url.replace(bucket, directory.toString());
+    }
+
+    @Test
+    void imagesAreReadAndSavedButNotOverThemselves() throws IOException {
+        put("in/a.png", "in/b.png");
+        STORAGE.write(bucket + "/in/c.png", Storage.Content.of(new byte[9]));
+        ImageBag images = Images.files(bucket + "/in").onDamage(OnDamage.SKIP);
+
+        assertThat(session.compute(images.save(bucket + "/out", "bmp")))
+                .map(Processed::isDamaged)
+                .containsExactly(false, false, true);
+
+        assertThat(STORAGE.names(bucket + "/out")).containsExactly("a.bmp", "b.bmp");
+        assertThat(get("out/b.bmp").getRGB(2, 1)).isEqualTo(0xff123456);
+        assertThatThrownBy(() -> images.save(bucket + "/in/", "png")).hasMessageContaining("written over");
+    }
+
+    @Test
+    void anImageThatAWorkerMayNotReadIsNotSkippedAsDamaged() throws IOException {
+        put("a.png");
+        ImageBag images = Images.files(bucket).onDamage(OnDamage.SKIP);
+        String local = session.compute(images.save(directory.resolve("in"), "png"))
+                .get(0)
+                .value()
+                .file();
+
+        try (Session worker = Akkord.local(LocalOptions.DEFAULT
+                .withDirectory(directory.resolve("node"))
+                .withSetting("akkord.files.allow", List.of()))) {
+            assertThatThrownBy(() -> worker.compute(images.rasters())).hasMessageContaining("akkord.files.allow");
+            worker.compute(Images.files(local).save(directory.resolve("out"), "png"));
+        }
+        assertThat(directory.resolve("out/a.png")).isNotEmptyFile();
+    }
+
+    @Test
+    void aLargeImageIsSavedAndReadByItsParts() throws IOException {
+        Block samples = Block.of(new Random(1).ints(1100 * 40, 0, 256).toArray(), 1100, 40);
+        Chunked image = Create.of(samples, Chunks.regular(new long[] {1100, 40}, 500, 40));
+
+        String url = session.compute(LargeImages.save(image, bucket + "/scan.tif"));
+
+        assertThat(STORAGE.names(bucket)).containsExactly("scan.tif");
+        assertThat(get("scan.tif").getRaster().getSample(39, 1099, 0)).isEqualTo(samples.ints()[1100 * 40 - 1]);
+        assertThat(LargeImages.open(url, 600).compute(session)).isEqualTo(samples);
+    }
+}
