@@ -3,54 +3,120 @@ package io.akkord.storage;
 import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.Guard;
 import io.akkord.storage.store.Location;
+import io.akkord.storage.store.FlatStore;
 import io.akkord.storage.store.Store;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Finds the files that a pattern means. */
-record Listing(Store store, Guard guard) {
-    List<StoredFile> of(Location pattern) throws IOException {
+/** One walk over the files that a pattern means. */
+final class Listing {
+    private static final int MOST_WALKS = 10;
+
+    private final Store store;
+    private final Guard guard;
+    private final Map<String, Entry> files = new TreeMap<>();
+    /** Folders that may have a manifest. */
+    private final Set<Location> outputs = new HashSet<>();
+
+    private boolean folderExists;
+
+    private Listing(Store store, Guard guard) {
+        this.store = store;
+        this.guard = guard;
+    }
+
+    /** A walk counts if the manifests after it are those before it: else a commit may have come in between. */
+    static List<StoredFile> of(Store store, Guard guard, Location pattern) throws IOException {
+        Map<Location, Manifest> before = Map.of();
+        for (int walks = 0; walks < MOST_WALKS; walks++) {
+            Listing listing = new Listing(store, guard);
+            listing.walk(pattern);
+            Map<Location, Manifest> after = listing.manifests();
+            if (after.equals(before)) {
+                return listing.committed(pattern, after);
+            }
+            before = after;
+        }
+        throw new FileSystemException(
+                pattern.toString(), null, "is written anew faster than it can be listed; wait for its writers");
+    }
+
+    private void walk(Location pattern) throws IOException {
         Set<Location> alternatives = Glob.alternatives(pattern);
         if (guard.allows(pattern)) {
             // Braces may be part of a name.
             alternatives.add(pattern);
         }
-        Map<String, StoredFile> files = new TreeMap<>();
-        boolean folderExists = false;
         for (Location alternative : alternatives) {
             Glob glob = new Glob(alternative);
             Entry base = store.stat(guard.check(glob.base())).orElse(null);
             if (base != null) {
                 folderExists |= base.isFolder() && !glob.hasWildcards();
-                for (Entry file : matches(glob, base)) {
-                    files.put(file.location().path(), StoredFile.of(file));
-                }
+                visit(glob, base);
             }
         }
-        if (files.isEmpty() && !folderExists) {
-            throw new NoSuchFileException(pattern.toString(), null, "no such file");
-        }
-        return List.copyOf(files.values());
     }
 
-    private List<Entry> matches(Glob glob, Entry entry) throws IOException {
+    private void visit(Glob glob, Entry entry) throws IOException {
         Location location = entry.location();
+        if (store instanceof FlatStore && location.name().equals(Committer.MARKER) && entry.size() > 0) {
+            outputs.add(location.parent());
+        }
         if (!(entry.isFolder() ? glob.mayMatchBelow(location) : glob.matches(location))) {
-            return List.of();
+            return;
         }
         guard.check(location);
         if (!entry.isFolder()) {
-            return List.of(entry);
+            files.put(location.path(), entry);
+            outputOf(location).ifPresent(outputs::add);
+            return;
         }
-        List<Entry> files = new ArrayList<>();
         for (Entry child : store.children(location)) {
-            files.addAll(matches(glob, child));
+            visit(glob, child);
         }
-        return files;
+    }
+
+    private Map<Location, Manifest> manifests() throws IOException {
+        Map<Location, Manifest> manifests = new HashMap<>();
+        for (Location folder : outputs) {
+            Manifest.read(store, folder).ifPresent(manifest -> manifests.put(folder, manifest));
+        }
+        return manifests;
+    }
+
+    private List<StoredFile> committed(Location pattern, Map<Location, Manifest> manifests) throws IOException {
+        Set<Location> parts = new HashSet<>();
+        Set<Location> doomed = new HashSet<>();
+        manifests.forEach((folder, manifest) -> {
+            manifest.parts().forEach(path -> parts.add(folder.resolve(path)));
+            manifest.doomed().forEach(path -> doomed.add(folder.resolve(path)));
+        });
+        List<StoredFile> committed = new ArrayList<>();
+        for (Entry file : files.values()) {
+            Location location = file.location();
+            if (!doomed.contains(location)
+                    && (parts.contains(location) || outputOf(location).isEmpty())) {
+                committed.add(StoredFile.of(file));
+            }
+        }
+        boolean onlyTries = !files.isEmpty() && manifests.isEmpty();
+        if (committed.isEmpty() && (!folderExists || onlyTries)) {
+            throw new NoSuchFileException(
+                    pattern.toString(), null, onlyTries ? "has only parts that are not committed" : "no such file");
+        }
+        return List.copyOf(committed);
+    }
+
+    private Optional<Location> outputOf(Location file) {
+        return store instanceof FlatStore ? Manifest.folderOf(file) : Optional.empty();
     }
 }

@@ -4,6 +4,9 @@ import io.akkord.api.Task;
 import io.akkord.storage.store.LocalStore;
 import io.akkord.storage.store.Location;
 import io.akkord.storage.store.RenamingStore;
+import io.akkord.storage.store.Store;
+import io.akkord.storage.web.WebStore;
+import io.akkord.storage.store.FlatStore;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -87,7 +90,17 @@ public record OutputFolder(String url, boolean overwrite, String id) {
     private Committer committer() throws IOException {
         Storage storage = Storage.guarded();
         Location target = LocalStore.real(storage.locate(url));
-        return new RenameCommitter((RenamingStore) storage.store(target), target, this);
+        return committer(storage.store(target), target);
+    }
+
+    Committer committer(Store store, Location target) throws IOException {
+        if (store instanceof RenamingStore renaming) {
+            return new RenameCommitter(renaming, target, this);
+        }
+        if (store instanceof FlatStore flat) {
+            return new ManifestCommitter(flat, target, this);
+        }
+        throw WebStore.readOnly(target);
     }
 
     private static String unique() {

@@ -93,7 +93,7 @@ public final class Storage {
      */
     public List<StoredFile> list(String pattern) throws IOException {
         Location location = Location.of(pattern);
-        return location.isWeb() ? List.of(stat(pattern)) : new Listing(store(location), guard).of(location);
+        return location.isWeb() ? List.of(stat(pattern)) : Listing.of(store(location), guard, location);
     }
 
     /** The names of the files and folders that lie directly in a folder, hidden ones too, sorted; none if it is missing. */
@@ -214,6 +214,6 @@ public final class Storage {
     }
 
     Store store(Location location) throws IOException {
-        return Stores.of(location, Variables.OF_PROCESS);
+        return Stores.of(location, guard, Variables.OF_PROCESS);
     }
 }

@@ -1,22 +1,50 @@
 package io.akkord.storage;
 
+import io.akkord.storage.bucket.Azure;
 import io.akkord.storage.bucket.BucketStore;
+import io.akkord.storage.bucket.Google;
 import io.akkord.storage.bucket.S3;
+import io.akkord.storage.hdfs.HdfsClient;
+import io.akkord.storage.hdfs.HdfsStore;
+import io.akkord.storage.hdfs.WebHdfs;
+import io.akkord.storage.store.Guard;
 import io.akkord.storage.store.LocalStore;
 import io.akkord.storage.store.Location;
+import io.akkord.storage.store.Retries;
 import io.akkord.storage.store.Store;
 import io.akkord.storage.store.Variables;
+import io.akkord.storage.web.WebStore;
 import java.io.IOException;
+import java.util.Optional;
+import java.util.ServiceLoader;
 
 /** Which store a scheme means. Variables are read each time, so that new credentials count at once. */
 final class Stores {
+    private static final class Hadoop {
+        static final Optional<HdfsClient.Provider> PROVIDER = ServiceLoader.load(
+                        HdfsClient.Provider.class, Stores.class.getClassLoader())
+                .findFirst();
+    }
+
     private Stores() {}
 
-    static Store of(Location location, Variables variables) throws IOException {
+    static Store of(Location location, Guard guard, Variables variables) throws IOException {
+        String bucket = location.authority();
         return switch (location.scheme()) {
             case "file" -> new LocalStore();
-            case "s3" -> BucketStore.of(S3.service(location.authority(), variables), variables);
-            default -> throw new IOException(location + ": there is no store for " + location.scheme() + ":");
+            case "s3" -> BucketStore.of(S3.service(bucket, variables), variables);
+            case "gs" -> BucketStore.of(Google.service(bucket, variables), variables);
+            case "az" -> BucketStore.of(Azure.service(bucket, variables), variables);
+            case "hdfs", "webhdfs", "swebhdfs" -> new HdfsStore(hdfs(location, variables), Retries.of(variables));
+            case "http", "https" -> new WebStore(guard, Retries.of(variables), variables.timeout());
+            default -> throw new IllegalArgumentException(location + ": there is no store for " + location.scheme()
+                    + ":; use a path, or file:, s3:, gs:, az:, hdfs:, webhdfs:, swebhdfs:, http: or https:");
         };
+    }
+
+    private static HdfsClient hdfs(Location location, Variables variables) throws IOException {
+        return location.scheme().equals("hdfs") && Hadoop.PROVIDER.isPresent()
+                ? Hadoop.PROVIDER.get().connect(location, variables)
+                : WebHdfs.of(location, variables);
     }
 }

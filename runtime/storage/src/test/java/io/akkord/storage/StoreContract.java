@@ -19,8 +19,10 @@ import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** What every store that can be written promises. */
+@Timeout(180)
 abstract class StoreContract {
     /** More than two parts of an upload, and more than a block of a read. */
     static final byte[] LARGE = random((17 << 20) + 13);

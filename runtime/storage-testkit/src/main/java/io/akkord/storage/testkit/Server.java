@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public abstract class Server {
     static final String HOST = "127.0.0.1";
 
-    private static final Duration LONGEST_START = Duration.ofMinutes(3);
+    private static final Duration LONGEST_START = Duration.ofMinutes(2);
 
     final Path directory;
     private final List<String> jars;

@@ -12,6 +12,11 @@ final class Tether {
         Thread watch = new Thread(Tether::endWithInput, "tether");
         watch.setDaemon(true);
         watch.start();
+        // Threads of a server that came up by half would keep it alive.
+        Thread.currentThread().setUncaughtExceptionHandler((main, failure) -> {
+            main.getThreadGroup().uncaughtException(main, failure);
+            Runtime.getRuntime().halt(1);
+        });
         Object rest = Arrays.copyOfRange(arguments, 1, arguments.length);
         Class.forName(arguments[0]).getMethod("main", String[].class).invoke(null, rest);
     }

@@ -2,6 +2,7 @@ package io.akkord.storage.bucket;
 
 import io.akkord.storage.store.BlockStream;
 import io.akkord.storage.store.Entry;
+import io.akkord.storage.store.FlatStore;
 import io.akkord.storage.store.Location;
 import io.akkord.storage.store.Retries;
 import io.akkord.storage.store.Spool;
@@ -23,7 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.opendal.Metadata;
 
 /** A bucket. A folder is what the keys below it begin with; a version is an ETag. */
-public final class BucketStore implements Store {
+public final class BucketStore implements FlatStore {
     /** OpenDAL takes a condition only with all bytes at once. */
     private static final int MOST_CONDITIONAL_BYTES = 256 << 20;
 
@@ -54,7 +55,7 @@ public final class BucketStore implements Store {
         Optional<Entry> file = location.path().isEmpty() ? Optional.empty() : file(location);
         // Some tools mark a folder by an empty object of its name.
         boolean mayBeFolder = file.isEmpty() || file.get().size() == 0;
-        return mayBeFolder && retries.run(location, () -> bucket.hasFolder(location))
+        return mayBeFolder && retries.get(location, () -> bucket.hasFolder(location))
                 ? Optional.of(Entry.folder(location))
                 : file;
     }
@@ -62,7 +63,7 @@ public final class BucketStore implements Store {
     @Override
     public List<Entry> children(Location folder) throws IOException {
         List<Entry> children = new ArrayList<>();
-        for (org.apache.opendal.Entry listed : retries.run(folder, () -> bucket.list(folder))) {
+        for (org.apache.opendal.Entry listed : retries.get(folder, () -> bucket.list(folder))) {
             String path = "/" + listed.path.replaceFirst("/$", "");
             Location child = folder.withPath(path);
             if (path.equals(folder.path()) || path.equals("/")) {
@@ -96,7 +97,7 @@ public final class BucketStore implements Store {
             if (!replace) {
                 return create(file, content);
             }
-            return retries.run(file, () -> {
+            retries.run(file, () -> {
                 if (content.size() <= Spool.MEMORY_BYTES) {
                     bucket.put(file, content.rewind().readAllBytes(), true);
                 } else {
@@ -104,8 +105,8 @@ public final class BucketStore implements Store {
                     bucket.awaitAnswer(file);
                     bucket.putByParts(file, content);
                 }
-                return true;
             });
+            return true;
         }
     }
 
@@ -120,7 +121,7 @@ public final class BucketStore implements Store {
         byte[] bytes = content.rewind().readAllBytes();
         AtomicInteger tries = new AtomicInteger();
         try {
-            return retries.run(file, () -> {
+            return retries.get(file, () -> {
                 tries.incrementAndGet();
                 bucket.put(file, bytes, false);
                 return true;
@@ -140,19 +141,21 @@ public final class BucketStore implements Store {
 
     @Override
     public void delete(Location location) throws IOException {
-        retries.run(location, () -> {
-            if (bucket.hasFolder(location)) {
-                bucket.deleteBelow(location);
-            }
-            if (!location.path().isEmpty()) {
-                bucket.delete(location);
-            }
-            return true;
-        });
+        if (retries.get(location, () -> bucket.hasFolder(location))) {
+            retries.run(location, () -> bucket.deleteBelow(location));
+        }
+        if (!location.path().isEmpty()) {
+            deleteFile(location);
+        }
+    }
+
+    @Override
+    public void deleteFile(Location file) throws IOException {
+        retries.run(file, () -> bucket.delete(file));
     }
 
     private Optional<Entry> file(Location location) throws IOException {
-        return retries.run(location, () -> bucket.head(location)).map(found -> entry(location, found));
+        return retries.get(location, () -> bucket.head(location)).map(found -> entry(location, found));
     }
 
     private static Entry entry(Location location, Metadata found) {
@@ -195,7 +198,7 @@ public final class BucketStore implements Store {
         }
 
         private byte[] fetch(int length) throws IOException {
-            byte[] bytes = retries.run(file.location(), () -> {
+            byte[] bytes = retries.get(file.location(), () -> {
                 try {
                     return bucket.read(file.location(), next, length);
                 } catch (FileSystemException e) {

@@ -15,10 +15,17 @@ public record Entry(Location location, boolean isFolder, long size, String versi
 
     /** What to throw when the file is found in another version. */
     public IOException changed() {
-        return new FileSystemException(
-                location.toString(),
-                null,
-                "was changed or deleted after it had been listed with " + size
-                        + " bytes; compute anew when nobody writes to it");
+        return new Changed(this);
+    }
+
+    /** A file is no longer as it was seen. */
+    public static final class Changed extends FileSystemException {
+        private Changed(Entry file) {
+            super(
+                    file.location.toString(),
+                    null,
+                    "was changed or deleted after it had been listed with " + file.size
+                            + " bytes; compute anew when nobody writes to it");
+        }
     }
 }

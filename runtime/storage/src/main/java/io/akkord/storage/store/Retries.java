@@ -17,11 +17,23 @@ public record Retries(Duration patience) {
         T call() throws IOException;
     }
 
+    /** As a {@link Call} without a result. */
+    public interface Action {
+        void run() throws IOException;
+    }
+
     public static Retries of(Variables variables) {
         return new Retries(Duration.ofSeconds(variables.number(PATIENCE, 60)));
     }
 
-    public <T> T run(Location about, Call<T> call) throws IOException {
+    public void run(Location about, Action action) throws IOException {
+        get(about, () -> {
+            action.run();
+            return true;
+        });
+    }
+
+    public <T> T get(Location about, Call<T> call) throws IOException {
         long firstFailure = 0;
         for (int tries = 1; ; tries++) {
             try {

@@ -1,0 +1,98 @@
+package io.akkord.storage;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.akkord.storage.OutputFolder.Part;
+import io.akkord.storage.store.Entry;
+import io.akkord.storage.store.Location;
+import io.akkord.storage.store.Store;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * What a commit in a bucket has made of a folder. Parts lie under their last names from the start, with a tag of the
+ * folder and the try, and count once this names them. A copy in another folder is a file like any other.
+ *
+ * @param id of the writing
+ * @param parts paths within the folder
+ * @param doomed those of the files that the commit has replaced, as long as they may not all be deleted
+ */
+record Manifest(String id, Set<String> parts, Set<String> doomed) {
+    private static final String HEAD = "akkord-output-1 ";
+    private static final String PART = "+ ";
+    private static final String DOOMED = "- ";
+    private static final Pattern TAGGED = Pattern.compile("(?s)[^.]*-(\\p{XDigit}{8})\\p{XDigit}{16}(\\..*)?");
+
+    /** The path of a part within its folder. */
+    static String tagged(Location folder, Part part) {
+        int dot = part.name().indexOf('.', part.name().lastIndexOf('/'));
+        int end = dot < 0 ? part.name().length() : dot;
+        return new StringBuilder(part.name())
+                .insert(end, "-" + tag(folder) + part.attempt())
+                .toString();
+    }
+
+    /** The folder that a file was written as a part of. */
+    static Optional<Location> folderOf(Location file) {
+        Matcher tagged = TAGGED.matcher(file.name());
+        for (Location folder = file; tagged.matches() && !folder.path().isEmpty(); ) {
+            folder = folder.parent();
+            if (tag(folder).equals(tagged.group(1))) {
+                return Optional.of(folder);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Empty also if the marker is that of another program. */
+    static Optional<Manifest> read(Store store, Location folder) throws IOException {
+        Location marker = folder.resolve(Committer.MARKER);
+        Optional<Entry> found = store.stat(marker);
+        if (found.isEmpty() || found.get().size() < HEAD.length()) {
+            return Optional.empty();
+        }
+        try (InputStream in = new RangeStream(store, found.get(), 0, found.get().size())) {
+            return new String(in.readNBytes(HEAD.length()), UTF_8).equals(HEAD)
+                    ? Optional.of(parse(new String(in.readAllBytes(), UTF_8).lines().toList()))
+                    : Optional.empty();
+        } catch (Entry.Changed e) {
+            return read(store, folder);
+        }
+    }
+
+    void writeTo(OutputStream out) throws IOException {
+        out.write((HEAD + id + "\n" + lines(PART, parts) + lines(DOOMED, doomed)).getBytes(UTF_8));
+    }
+
+    private static Manifest parse(List<String> lines) {
+        return new Manifest(lines.isEmpty() ? "" : lines.get(0), paths(PART, lines), paths(DOOMED, lines));
+    }
+
+    private static String lines(String sign, Set<String> paths) {
+        return paths.stream()
+                .sorted()
+                .map(path -> sign + URLEncoder.encode(path, UTF_8) + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private static Set<String> paths(String sign, List<String> lines) {
+        return lines.stream()
+                .filter(line -> line.startsWith(sign))
+                .map(line -> URLDecoder.decode(line.substring(sign.length()), UTF_8))
+                .collect(Collectors.toSet());
+    }
+
+    private static String tag(Location folder) {
+        return HexFormat.of().toHexDigits(folder.path().hashCode());
+    }
+}

@@ -1,0 +1,45 @@
+package io.akkord.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.akkord.storage.testkit.HdfsServer;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import org.junit.jupiter.api.Test;
+
+/** By WebHDFS. */
+class HdfsStoreTest extends ServerContract {
+    @Override
+    HdfsServer server() throws IOException {
+        return HdfsServer.shared();
+    }
+
+    @Test
+    void aRefusalNamesUserAndRight() {
+        try (Setting user = Setting.of("HADOOP_USER_NAME", "stranger")) {
+            assertThatThrownBy(() -> write("a", "x"))
+                    .isInstanceOf(AccessDeniedException.class)
+                    .hasMessageContainingAll(root, "user=stranger", "WRITE");
+        }
+    }
+
+    @Test
+    void whoCreatedAFileKnowsItThoughTheAnswerWasLost() throws IOException {
+        try (Relay relay = new Relay(Integer.getInteger("AKKORD_WEBHDFS_PORT"), "op=RENAME")) {
+            String url = root.replaceFirst("hdfs://[^/]*", "webhdfs://127.0.0.1:" + relay.port());
+
+            assertThat(storage.createIfAbsent(url + "/lock", of("mine"))).isTrue();
+            assertThat(relay.hasCut()).isTrue();
+        }
+        assertThat(text("lock")).isEqualTo("mine");
+    }
+
+    @Test
+    void aFileCannotReplaceAFolder() throws IOException {
+        write("d/a", "x");
+
+        assertThatThrownBy(() -> write("d", "y")).hasMessageContainingAll("/d must both be directories", "refuses");
+        assertThat(everything()).hasSize(1);
+    }
+}
