@@ -68,6 +68,7 @@
     <javacpp.version>1.5.13</javacpp.version>
     <duckdb.version>2.0.0.1</duckdb.version>
     <opendal.version>0.48.2</opendal.version>
+    <hadoop.version>3.5.0</hadoop.version>
     <tpch.version>1.2</tpch.version>
     <guava.version>33.4.8-jre</guava.version>
     <commons-compress.version>1.28.0</commons-compress.version>

@@ -21,6 +21,7 @@
     <module>simulation</module>
     <module>storage-testkit</module>
     <module>storage</module>
+    <module>storage-hadoop</module>
     <module>array</module>
     <module>image</module>
     <module>bag</module>

@@ -76,6 +76,20 @@
       <artifactId>archunit-junit5</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- To be built before its packages are looked at; with its classes, hdfs: would not be WebHDFS. -->
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-storage-hadoop</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- To be built before the projects that try them. -->
     <dependency>
       <groupId>io.akkord</groupId>

@@ -1,6 +1,5 @@
 package io.akkord.storage;
 
-import io.airlift.compress.zstd.ZstdInputStream;
 import io.airlift.compress.zstd.ZstdOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -27,7 +26,7 @@ final class Codecs {
                     .setInputStream(in)
                     .setDecompressConcatenated(true)
                     .get();
-            case ZSTD -> new ZstdInputStream(in);
+            case ZSTD -> new ZstdFrames(in);
             case BZIP2 -> new BZip2CompressorInputStream(in, true);
             case XZ -> new XZInputStream(in, XZ_MEMORY_KIB);
             case ZIP -> new ZippedFile(in);

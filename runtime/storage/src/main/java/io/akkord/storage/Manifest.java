@@ -63,7 +63,8 @@ record Manifest(String id, Set<String> parts, Set<String> doomed) {
         }
         try (InputStream in = new RangeStream(store, found.get(), 0, found.get().size())) {
             return new String(in.readNBytes(HEAD.length()), UTF_8).equals(HEAD)
-                    ? Optional.of(parse(new String(in.readAllBytes(), UTF_8).lines().toList()))
+                    ? Optional.of(
+                            parse(new String(in.readAllBytes(), UTF_8).lines().toList()))
                     : Optional.empty();
         } catch (Entry.Changed e) {
             return read(store, folder);

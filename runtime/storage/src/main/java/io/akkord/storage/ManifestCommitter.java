@@ -1,8 +1,8 @@
 package io.akkord.storage;
 
 import io.akkord.storage.OutputFolder.Part;
-import io.akkord.storage.store.FlatStore;
 import io.akkord.storage.store.Entry;
+import io.akkord.storage.store.FlatStore;
 import io.akkord.storage.store.Location;
 import io.akkord.storage.store.Store;
 import java.io.IOException;
@@ -50,7 +50,8 @@ record ManifestCommitter(FlatStore store, Location target, OutputFolder output) 
 
     private void publish(List<Part> parts) throws IOException {
         requireFree();
-        Set<String> condemned = Manifest.read(store, target).map(Manifest::doomed).orElse(Set.of());
+        Set<String> condemned =
+                Manifest.read(store, target).map(Manifest::doomed).orElse(Set.of());
         Set<String> files = files();
         requireAll(parts, without(files, condemned));
         Set<String> names =

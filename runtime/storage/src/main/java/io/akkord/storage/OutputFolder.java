@@ -1,12 +1,12 @@
 package io.akkord.storage;
 
 import io.akkord.api.Task;
+import io.akkord.storage.store.FlatStore;
 import io.akkord.storage.store.LocalStore;
 import io.akkord.storage.store.Location;
 import io.akkord.storage.store.RenamingStore;
 import io.akkord.storage.store.Store;
 import io.akkord.storage.web.WebStore;
-import io.akkord.storage.store.FlatStore;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.HexFormat;

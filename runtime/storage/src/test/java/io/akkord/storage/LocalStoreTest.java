@@ -21,6 +21,11 @@ class LocalStoreTest extends OutputContract {
     }
 
     @Test
+    void aCommitThatIsCutOffAtAnyStepShowsOldOrNewAndEndsWhenRepeated() throws IOException {
+        cutACommitOffAtEachStep();
+    }
+
+    @Test
     void aLinkLeadsNobodyOutOfWhatIsAllowed() throws IOException {
         write("open/a", "x");
         write("closed/b", "y");

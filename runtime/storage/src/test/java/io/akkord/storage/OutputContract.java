@@ -5,16 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.storage.OutputFolder.Part;
+import io.akkord.storage.store.Entry;
+import io.akkord.storage.store.Location;
+import io.akkord.storage.store.Store;
 import java.io.IOException;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.List;
-import io.akkord.storage.store.Entry;
-import io.akkord.storage.store.Location;
-import io.akkord.storage.store.Store;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -114,8 +114,8 @@ abstract class OutputContract extends StoreContract {
         }
     }
 
-    @Test
-    void aCommitThatIsCutOffAtAnyStepShowsOldOrNewAndEndsWhenRepeated() throws IOException {
+    /** Slow, so it is run once for each kind of committer. */
+    void cutACommitOffAtEachStep() throws IOException {
         boolean wasCut = true;
         for (int steps = 0; wasCut; steps++) {
             root = newFolder();

@@ -24,6 +24,11 @@ class S3StoreTest extends ServerContract {
     }
 
     @Test
+    void aCommitThatIsCutOffAtAnyStepShowsOldOrNewAndEndsWhenRepeated() throws IOException {
+        cutACommitOffAtEachStep();
+    }
+
+    @Test
     void aRefusalNamesBucketRightAndIdentityButNoSecret() {
         try (Setting secret = Setting.of("AWS_SECRET_ACCESS_KEY", "wrong-secret")) {
             assertThatThrownBy(() -> write("a", "x"))

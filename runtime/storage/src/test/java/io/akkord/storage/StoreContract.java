@@ -167,6 +167,20 @@ abstract class StoreContract {
         assertThat(names("/**/{*,.*}")).containsExactly("d.csv", "dd/c");
     }
 
+    @Test
+    void aMovedFileReplacesAnotherAndIsNamedInItsFolder() throws IOException {
+        write("a", "moved");
+        write("d/.b", "old");
+        write("d/e/f", "x");
+
+        storage.move(root + "/a", root + "/d/.b");
+
+        assertThat(text("d/.b")).isEqualTo("moved");
+        assertThat(storage.names(root)).containsExactly("d");
+        assertThat(storage.names(root + "/d")).containsExactly(".b", "e");
+        assertThat(storage.names(root + "/none")).isEmpty();
+    }
+
     void write(String name, String text) throws IOException {
         storage.write(root + "/" + name, of(text));
     }

@@ -49,8 +49,8 @@ final class WebServer implements AutoCloseable {
 
     static SSLContext selfSigned(Path directory) throws Exception {
         List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/keytool"));
-        command.addAll(List.of(
-                "-genkeypair -keyalg EC -dname CN=test -ext san=ip:127.0.0.1 -storepass secret -keystore keys"
+        command.addAll(
+                List.of("-genkeypair -keyalg EC -dname CN=test -ext san=ip:127.0.0.1 -storepass secret -keystore keys"
                         .split(" ")));
         new ProcessBuilder(command).directory(directory.toFile()).start().waitFor();
         KeyStore keys = KeyStore.getInstance(directory.resolve("keys").toFile(), "secret".toCharArray());
@@ -101,8 +101,9 @@ final class WebServer implements AutoCloseable {
             }
             exchange.getResponseHeaders().set("Content-Range", "bytes " + from + "-" + (to - 1) + "/" + bytes.length);
         }
+        boolean broken = take(breaks);
         exchange.sendResponseHeaders(partly ? 206 : 200, habits.contains("chunked") ? 0 : to - from);
-        if (take(breaks)) {
+        if (broken) {
             exchange.getResponseBody().write(bytes, from, (to - from) / 2);
             exchange.getResponseBody().flush();
             throw new IOException("broken on purpose");

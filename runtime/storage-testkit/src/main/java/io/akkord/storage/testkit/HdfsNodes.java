@@ -10,11 +10,16 @@ final class HdfsNodes {
     public static void main(String[] arguments) throws ReflectiveOperationException, InterruptedException {
         System.setProperty("HADOOP_USER_NAME", arguments[0]);
         // Else two nodes in one JVM quarrel over the names of their metrics.
-        hadoop("metrics2.lib.DefaultMetricsSystem").getMethod("setMiniClusterMode", boolean.class).invoke(null, true);
+        hadoop("metrics2.lib.DefaultMetricsSystem")
+                .getMethod("setMiniClusterMode", boolean.class)
+                .invoke(null, true);
         Class<?> settings = hadoop("conf.Configuration");
         Class<?> nameNode = hadoop("hdfs.server.namenode.NameNode");
         if (!Files.exists(Path.of("data"))) {
-            nameNode.getMethod("format", settings).invoke(null, hadoop("hdfs.HdfsConfiguration").getConstructor().newInstance());
+            nameNode.getMethod("format", settings)
+                    .invoke(
+                            null,
+                            hadoop("hdfs.HdfsConfiguration").getConstructor().newInstance());
         }
         nameNode.getMethod("createNameNode", String[].class, settings).invoke(null, new String[0], null);
         hadoop("hdfs.server.datanode.DataNode")

@@ -13,7 +13,10 @@ public final class Azure {
     private Azure() {}
 
     public static Service service(String container, Variables variables) throws IOException {
-        Variables given = variables.first("AZURE_STORAGE_CONNECTION_STRING").map(Azure::pairs).orElse(variables);
+        Variables given = variables
+                .first("AZURE_STORAGE_CONNECTION_STRING")
+                .map(Azure::pairs)
+                .orElse(variables);
         Optional<String> account = given.first("AccountName", "AZURE_STORAGE_ACCOUNT", "AZURE_STORAGE_ACCOUNT_NAME");
         Optional<String> key = given.first("AccountKey", "AZURE_STORAGE_KEY", "AZURE_STORAGE_ACCOUNT_KEY");
         Optional<String> token = given.first("SharedAccessSignature", "AZURE_STORAGE_SAS_TOKEN");

@@ -61,14 +61,17 @@ public record WebHdfs(String server, String user, Duration timeout) implements H
         makeFolders(file.parent());
         call("GET", file.parent(), "CHECKACCESS&fsaction=-wx");
         String url = dataNode("PUT", file, "CREATE&overwrite=true");
-        expect(201, file, new Exchange(file, "PUT", url, timeout).send(content, size)).close();
+        expect(201, file, new Exchange(file, "PUT", url, timeout).send(content, size))
+                .close();
     }
 
     @Override
     public void rename(Location from, Location to, boolean replace) throws IOException {
         String options = "&renameoptions=" + (replace ? "OVERWRITE" : "NONE");
         // With options a name node answers with nothing, or with an error.
-        if (!call("PUT", from, "RENAME&destination=" + encoded(to.path()) + options).path("boolean").asBoolean(true)) {
+        if (!call("PUT", from, "RENAME&destination=" + encoded(to.path()) + options)
+                .path("boolean")
+                .asBoolean(true)) {
             throw new FileSystemException(from.toString(), to.toString(), server + " does not rename it");
         }
     }
@@ -109,7 +112,10 @@ public record WebHdfs(String server, String user, Duration timeout) implements H
             JsonNode thrown = json(answer).path("RemoteException");
             if (thrown.isObject()) {
                 throw HdfsClient.failure(
-                        about, answer.server(), thrown.path("exception").asText(), thrown.path("message").asText());
+                        about,
+                        answer.server(),
+                        thrown.path("exception").asText(),
+                        thrown.path("message").asText());
             }
             throw answer.status() == 401
                     ? new AccessDeniedException(

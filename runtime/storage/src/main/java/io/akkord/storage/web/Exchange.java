@@ -123,10 +123,14 @@ public final class Exchange extends BlockStream {
         if (!REDIRECTS.contains(status) || header("Location").isEmpty()) {
             return Optional.empty();
         }
-        URI target = uri(new URL(connection.getURL(), header("Location")).toString().replaceFirst("(?s)#.*", ""));
-        if (!target.getScheme().equals("https") && !target.getScheme().equals(connection.getURL().getProtocol())) {
+        URI target =
+                uri(new URL(connection.getURL(), header("Location")).toString().replaceFirst("(?s)#.*", ""));
+        if (!target.getScheme().equals("https")
+                && !target.getScheme().equals(connection.getURL().getProtocol())) {
             throw new FileSystemException(
-                    about.toString(), null, server() + " redirects to " + target.getScheme() + ":, which is not followed");
+                    about.toString(),
+                    null,
+                    server() + " redirects to " + target.getScheme() + ":, which is not followed");
         }
         return Optional.of(target.toString());
     }
@@ -140,7 +144,9 @@ public final class Exchange extends BlockStream {
 
     public String server() {
         return connection.getURL().getProtocol() + "://" + connection.getURL().getHost()
-                + (connection.getURL().getPort() < 0 ? "" : ":" + connection.getURL().getPort());
+                + (connection.getURL().getPort() < 0
+                        ? ""
+                        : ":" + connection.getURL().getPort());
     }
 
     @Override

@@ -67,7 +67,8 @@ final class Hashed extends BlockStream {
     }
 
     private static String version(DigestInputStream read) {
-        return ALGORITHM + ": " + HexFormat.of().formatHex(read.getMessageDigest().digest());
+        return ALGORITHM + ": "
+                + HexFormat.of().formatHex(read.getMessageDigest().digest());
     }
 
     private static DigestInputStream digesting(InputStream in) {

@@ -71,8 +71,8 @@ public record WebStore(Guard guard, Retries retries, Duration timeout) implement
     }
 
     @Override
-    public List<Entry> children(Location folder) {
-        return List.of();
+    public List<Entry> children(Location folder) throws IOException {
+        throw new FileSystemException(folder.toString(), null, "folders on the web cannot be listed; name each file");
     }
 
     @Override
@@ -118,7 +118,8 @@ public record WebStore(Guard guard, Retries retries, Duration timeout) implement
             throw new FileSystemException(
                     file.location().toString(),
                     null,
-                    answer.server() + " sent the range '" + answer.header("Content-Range") + "' for one from " + wanted);
+                    answer.server() + " sent the range '" + answer.header("Content-Range") + "' for one from "
+                            + wanted);
         }
         return Long.parseLong(range.group(1));
     }
@@ -161,7 +162,9 @@ public record WebStore(Guard guard, Retries retries, Duration timeout) implement
         Location next = file;
         for (int redirects = 0; redirects <= MOST_REDIRECTS; redirects++) {
             Exchange answer = new Exchange(file, "GET", guard.check(next).url(), timeout);
-            int status = (range.isEmpty() ? answer : answer.with("Range", range)).send().status();
+            int status = (range.isEmpty() ? answer : answer.with("Range", range))
+                    .send()
+                    .status();
             if (status == 200 || isMissing(answer) || (!range.isEmpty() && (status == 206 || status == 416))) {
                 return answer;
             }

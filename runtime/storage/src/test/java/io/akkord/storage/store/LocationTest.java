@@ -1,0 +1,64 @@
+package io.akkord.storage.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Texts only: nothing here is opened. */
+class LocationTest {
+    @ParameterizedTest
+    @CsvSource({
+        "/a/./b//../c/, /a/c",
+        "/../.., /",
+        "file:///a%20b/c+d%, /a b/c+d%",
+        "FILE://localhost/a, /a",
+        "s3a://bucket//a/../b%20/, s3://bucket/b%20",
+        "hdfs://[::1]:8020/a, hdfs://[::1]:8020/a",
+        "HTTPS://Host/a/%2e%2E/b c/?x=../y#top, https://host/b%20c/?x=../y"
+    })
+    void eachPlaceHasOneUrl(String given, String url) {
+        assertThat(Location.of(given).url()).isEqualTo(url);
+        assertThat(Location.of(url)).isEqualTo(Location.of(given));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "a\0b", "file://host/a", "s3:///a", "s3://key:secret@bucket/a", "https://u:secret@h"})
+    void whatIsMalformedIsRefusedWithoutItsPassword(String url) {
+        assertThatThrownBy(() -> Location.of(url))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageNotContaining("secret");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "s3://bucket/sales/, s3://bucket/sales, true",
+        "s3://bucket/sales/, s3a://bucket/sales/a, true",
+        "s3://bucket/sales, s3://bucket/sales-2/a, false",
+        "s3://bucket/sales, s3://bucket/sales/../a, false",
+        "s3://bucket, s3://bucket-2/a, false",
+        "s3://bucket, gs://bucket/a, false",
+        "https://host/open, https://host/open/a%20b?x=%2f, true",
+        "https://host/open, https://host:8443/open/a, false",
+        "https://host/open, http://host/open/a, false",
+        "https://host/open, https://host/open/%2e%2e/a, false",
+        "https://host/open, https://host/open/..%2fa, false",
+        "https://host/open, https://host/open/..;/a, false",
+        "https://host/open, https://host/open/%252e%252e/a, false",
+        "*, s3://bucket/a, true"
+    })
+    void aGuardAllowsOnlyWhatLiesBelow(String allowed, String url, boolean allows) throws IOException {
+        assertThat(new Guard(List.of(allowed)).allows(Location.of(url))).isEqualTo(allows);
+    }
+
+    @Test
+    void aGuardWithoutFoldersAllowsNothing() {
+        assertThatThrownBy(() -> new Guard(List.of()).check(Location.of("/a")))
+                .hasMessageContaining("akkord.files.allow");
+    }
+}
