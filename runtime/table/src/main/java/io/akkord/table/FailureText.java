@@ -23,6 +23,9 @@ final class FailureText {
             new Rewrite(
                     "(exists in the \\w+ extension)\\..*",
                     "$1; workers load no extension, so use a Java function or a bag"),
+            new Rewrite(
+                    "^Catalog Error: Table with name (.*) does not exist!.*",
+                    "there is no table $1; the name of a file stands in single quotes"),
             new Rewrite(", or SET \\w+=.*", "."),
             new Rewrite(
                     "^Permission Error: Cannot access \\w+ (\".*\") - file system operations are disabled.*",

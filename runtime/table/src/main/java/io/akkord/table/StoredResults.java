@@ -5,6 +5,7 @@ import io.akkord.api.Awaited;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.Operation1;
+import io.akkord.api.Results;
 import io.akkord.api.Task;
 import io.akkord.table.engine.Partition;
 import io.akkord.table.engine.Rows;
@@ -70,6 +71,12 @@ record StoredResults<R>(Runner runner, GraphId graph, List<Extent> extents) {
         return IntStream.range(0, extents.size())
                 .mapToObj(i -> Task.<R>of(graph, key(i)))
                 .toList();
+    }
+
+    /** One result for this program. No graph is needed for that, and no worker holds it. */
+    @SuppressWarnings("unchecked") // its task gave it
+    R fetch(int partition) {
+        return (R) Results.await(runner.session().attach(graph).result(key(partition)));
     }
 
     /** Deletes it unless a user has named it, also in a thread that was interrupted. */

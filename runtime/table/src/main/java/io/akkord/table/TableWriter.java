@@ -119,8 +119,8 @@ public final class TableWriter {
         StoredResults<FilePiece> stored = StoredResults.temporary(table.runner, pieces, FilePiece::extent);
         try {
             long rows = 0;
-            for (Task<FilePiece> piece : stored.results()) {
-                rows += copy(table.runner.unnamed().compute(piece), out);
+            for (int i = 0; i < pieces.size(); i++) {
+                rows += copy(stored.fetch(i), out);
             }
             return rows;
         } finally {

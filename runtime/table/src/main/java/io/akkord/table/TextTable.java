@@ -41,7 +41,7 @@ final class TextTable {
         return table.lines.stream()
                         .map(line -> line.toString().stripTrailing() + "\n")
                         .collect(Collectors.joining())
-                + "(" + (shown < rows.size() ? "the first " + count + "; there are more" : count)
+                + "(" + (shown < rows.size() ? "the first " + (shown == 1 ? "row" : count) + "; there are more" : count)
                 + (table.hasCutCells ? "; long values are cut" : "") + ")";
     }
 

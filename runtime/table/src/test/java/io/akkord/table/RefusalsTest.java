@@ -59,6 +59,7 @@ class RefusalsTest extends WithTables {
     @Test
     void errorsSpeakOfWhatTheUserWroteAndCanDo() {
         assertRefused("select ?", "write {0}");
+        assertRefused("from sales", "no table sales", "single quotes");
         assertThatThrownBy(() -> people.select(Exprs.col("name").cast("int")).rows())
                 .hasMessageEndingWith("from source column name");
         assertThatThrownBy(() -> people.where("id % 0 = 1").rows())

@@ -23,6 +23,12 @@ class AllowListTest {
     }
 
     @Test
+    void whoLacksAClassOfTablesIsAdvisedTheWholeLibrary() {
+        assertThat(AllowList.of(List.of()).refusal("io.akkord.table.plan.Planner", "plan", "()V"))
+                .hasMessageContaining("\"io.akkord.table.**\"");
+    }
+
+    @Test
     void anEmptyListAllowsNothingButArithmetic() {
         AllowList list = AllowList.of(List.of());
         assertThat(list.mayLoad("java.lang.Runtime")).isFalse();
