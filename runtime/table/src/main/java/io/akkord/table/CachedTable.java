@@ -15,15 +15,15 @@ import java.util.stream.Stream;
 public final class CachedTable extends Table implements AutoCloseable {
     private final List<GraphId> graphs;
 
-    private CachedTable(StoredResults<Partition> stored, TableFacts facts, Optional<String> plan) {
+    private CachedTable(KeptPartitions<Partition> stored, TableFacts facts, Optional<String> plan) {
         super(stored.runner().unnamed(), new Relation.Computed(facts, stored.results()));
         this.graphs = Stream.concat(Stream.of(stored.graph()), plan.map(GraphId::new).stream())
                 .toList();
     }
 
     static CachedTable of(Runner runner, Query query) {
-        StoredResults<Partition> stored =
-                StoredResults.published(runner, query.partitions(new Rows.Keep()), Extent::ofRows);
+        KeptPartitions<Partition> stored =
+                KeptPartitions.published(runner, query.partitions(new Rows.Keep()), Extent::ofRows);
         long rows = stored.extents().stream().mapToLong(Extent::rows).sum();
         TableFacts expected = query.facts();
         return new CachedTable(

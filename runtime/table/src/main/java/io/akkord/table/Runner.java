@@ -55,7 +55,7 @@ record Runner(Session session, long partitionBytes, long resultBytes, Consumer<S
                 cause = cause.getCause();
             }
             Throwable deeper = cause instanceof TableException ? cause.getCause() : null;
-            throw new TableException(FailureText.of(cause), deeper == null ? cause : deeper);
+            throw new TableException(QueryErrors.of(cause), deeper == null ? cause : deeper);
         }
     }
 }

@@ -74,14 +74,14 @@ public abstract sealed class TableActions permits Table {
     public Stream<Row> stream() {
         Query query = plan();
         List<String> names = Names.of(query.columns());
-        return StoredResults.rows(runner, query).map(values -> new Row(names, values));
+        return KeptPartitions.rows(runner, query).map(values -> new Row(names, values));
     }
 
     /** As {@link #stream()}, of records as in {@link #toList}. */
     public <T> Stream<T> stream(Class<T> type) {
         Query query = plan();
         Function<List<@Nullable Object>, T> maker = maker(type, query);
-        return StoredResults.rows(runner, query).map(maker);
+        return KeptPartitions.rows(runner, query).map(maker);
     }
 
     /** The first rows. Partitions are read only until there are enough, unless the first row depends on all. */

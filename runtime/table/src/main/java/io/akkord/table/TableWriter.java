@@ -116,7 +116,7 @@ public final class TableWriter {
                             FilePiece::parquet, query.columns(), Task.gather(query.partitions(new Rows.Keep())))),
                     out);
         }
-        StoredResults<FilePiece> stored = StoredResults.temporary(table.runner, pieces, FilePiece::extent);
+        KeptPartitions<FilePiece> stored = KeptPartitions.temporary(table.runner, pieces, FilePiece::extent);
         try {
             long rows = 0;
             for (int i = 0; i < pieces.size(); i++) {

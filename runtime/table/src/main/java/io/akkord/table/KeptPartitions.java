@@ -21,21 +21,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Results that a graph has made durable, for later graphs to read. */
-record StoredResults<R>(Runner runner, GraphId graph, List<Extent> extents) {
+record KeptPartitions<R>(Runner runner, GraphId graph, List<Extent> extents) {
     /** About so many values, or stored bytes, are fetched at once. */
     private static final long SLICE_VALUES = 500_000;
 
     private static final long SLICE_BYTES = 8 << 20;
 
     /** Kept until it is deleted. */
-    static <R> StoredResults<R> published(Runner runner, List<Task<R>> results, Operation1<R, Extent> measure) {
+    static <R> KeptPartitions<R> published(Runner runner, List<Task<R>> results, Operation1<R, Extent> measure) {
         Task<List<Extent>> all = runner.session().publish(nameOf(runner), checkpointed(results, measure));
         return awaited(runner, ((Awaited.Result) all.awaited().orElseThrow()).graph(), () -> runner.session()
                 .compute(all));
     }
 
     /** Kept as long as any graph that has ended, so nothing stays for good of a program that dies. */
-    static <R> StoredResults<R> temporary(Runner runner, List<Task<R>> results, Operation1<R, Extent> measure) {
+    static <R> KeptPartitions<R> temporary(Runner runner, List<Task<R>> results, Operation1<R, Extent> measure) {
         GraphHandle<List<Extent>> graph = runner.session().submit(nameOf(runner), checkpointed(results, measure));
         return awaited(runner, graph.id(), graph::await);
     }
@@ -50,12 +50,12 @@ record StoredResults<R>(Runner runner, GraphId graph, List<Extent> extents) {
                 .toList());
     }
 
-    private static <R> StoredResults<R> awaited(Runner runner, GraphId graph, Supplier<List<Extent>> end) {
+    private static <R> KeptPartitions<R> awaited(Runner runner, GraphId graph, Supplier<List<Extent>> end) {
         try {
-            return new StoredResults<>(runner, graph, Runner.reported(end));
+            return new KeptPartitions<>(runner, graph, Runner.reported(end));
         } catch (AkkordException failed) {
             try {
-                new StoredResults<>(runner, graph, List.of()).release();
+                new KeptPartitions<>(runner, graph, List.of()).release();
             } catch (AkkordException also) {
                 failed.addSuppressed(also);
             }
@@ -95,7 +95,7 @@ record StoredResults<R>(Runner runner, GraphId graph, List<Extent> extents) {
 
     /** The values of all rows of a query, of which one slice is in memory at a time. */
     static Stream<List<@Nullable Object>> rows(Runner runner, Query query) {
-        StoredResults<Partition> stored = temporary(runner, query.partitions(new Rows.Keep()), Extent::ofRows);
+        KeptPartitions<Partition> stored = temporary(runner, query.partitions(new Rows.Keep()), Extent::ofRows);
         List<Task<Partition>> partitions = stored.results();
         List<Task<Batch>> slices = new ArrayList<>();
         for (int i = 0; i < partitions.size(); i++) {

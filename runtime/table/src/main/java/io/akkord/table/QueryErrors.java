@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** What a user is told of a failed task. The engine speaks of statements that the user has not written, and advises what cannot be done here. */
-final class FailureText {
+final class QueryErrors {
     private record Rewrite(Pattern engines, String ours) {
         Rewrite(String engines, String ours) {
             this(Pattern.compile(engines, Pattern.DOTALL), ours);
@@ -41,7 +41,7 @@ final class FailureText {
                     "$0\nAn Instant with nanoseconds is a TIMESTAMPTZ_NS, of which the engine knows little; use"
                             + " truncatedTo(ChronoUnit.MICROS)"));
 
-    private FailureText() {}
+    private QueryErrors() {}
 
     static String of(Throwable cause) {
         String message = String.valueOf(cause.getMessage());
