@@ -11,6 +11,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class QueryTest {
     /** Of the two tables below, only the small one fits a task. */
@@ -35,6 +37,17 @@ class QueryTest {
         assertThat(oracle.compare("from small join large using (k)", LAYOUT, false))
                 .contains("stage 1: 4 tasks", "all of small", "a partition of large")
                 .doesNotContain("stage 2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "from (from large where k = 19) a left join large b on a.i = b.skewed",
+                "from (from large where k in (0, 19)) a anti join large b on a.i = b.skewed and a.k < b.i",
+                "from (from large where k = 0) a left join large b on nullif(a.i, 0) is not distinct from nullif(b.skewed, 0)"
+            })
+    void theKeysOfAFewLeftRowsSieveTheRightOnesBeforeTheyTravel(String sql) throws Exception {
+        assertThat(oracle.compare(sql, LAYOUT, false)).contains("SEMI JOIN");
     }
 
     @Test

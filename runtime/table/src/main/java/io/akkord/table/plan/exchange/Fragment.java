@@ -54,6 +54,12 @@ public record Fragment(
         return Math.max(1, Math.min(rows, Expression.around("", keys).distinct()));
     }
 
+    /** Which share of the values that a key has in its table is expected to be left; all, unless that is known. */
+    double shareOf(List<Expression> keys) {
+        boolean isKnown = keys.size() == 1 && keys.get(0).distinct() < Double.MAX_VALUE;
+        return isKnown ? distinct(keys) / keys.get(0).distinct() : 1;
+    }
+
     /** The query that gives its fields. */
     public String sql() {
         return "SELECT " + Sql.list(fields, Field::sql) + "\nFROM " + from;

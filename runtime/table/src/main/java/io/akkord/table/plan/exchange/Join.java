@@ -2,6 +2,7 @@ package io.akkord.table.plan.exchange;
 
 import io.akkord.table.plan.syntax.Expression;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /**
  * How two tables are joined.
@@ -26,10 +27,29 @@ public record Join(Kind kind, boolean isAsOf, Expression condition, List<Key> ke
     }
 
     /** @param matchesNull whether null equals null */
-    public record Key(Expression left, Expression right, boolean matchesNull) {}
+    public record Key(Expression left, Expression right, boolean matchesNull) {
+
+        private String sql() {
+            return "((" + left.sql() + (matchesNull ? ") IS NOT DISTINCT FROM (" : ") = (") + right.sql() + "))";
+        }
+    }
 
     /** Each row with each. */
     public static final Join CROSS = new Join(Kind.INNER, false, Expression.around("true", List.of()), List.of(), 0);
+
+    /** The rows of the left side that have a partner by these keys. */
+    static Join semi(List<Key> keys) {
+        String condition = keys.stream().map(Key::sql).collect(Collectors.joining(" AND "));
+        return new Join(Kind.SEMI, false, Expression.around(condition, List.of()), keys, 0);
+    }
+
+    List<Expression> leftKeys() {
+        return keys.stream().map(Key::left).toList();
+    }
+
+    List<Expression> rightKeys() {
+        return keys.stream().map(Key::right).toList();
+    }
 
     /** Whether each task may have all right rows: none of them is in the result for lack of a match. */
     boolean mayBroadcastRight() {
@@ -58,8 +78,8 @@ public record Join(Kind kind, boolean isAsOf, Expression condition, List<Key> ke
 
     /** How many rows are expected, if the fewer keys of one side are all among those of the other. */
     double rows(Fragment left, Fragment right) {
-        double leftKeys = left.distinct(keys.stream().map(Key::left).toList());
-        double rightKeys = right.distinct(keys.stream().map(Key::right).toList());
+        double leftKeys = left.distinct(leftKeys());
+        double rightKeys = right.distinct(rightKeys());
         double pairs =
                 isAsOf ? left.rows() : left.rows() * right.rows() / Math.max(leftKeys, rightKeys) / (1 + otherTerms);
         return switch (kind) {
@@ -67,7 +87,7 @@ public record Join(Kind kind, boolean isAsOf, Expression condition, List<Key> ke
             case LEFT -> Math.max(pairs, left.rows());
             case RIGHT -> Math.max(pairs, right.rows());
             case FULL -> Math.max(pairs, left.rows() + right.rows());
-            case SEMI -> left.rows() * Math.min(1, rightKeys / leftKeys);
+            case SEMI -> left.rows() * Math.min(right.shareOf(rightKeys()), rightKeys / leftKeys);
             case ANTI, SINGLE, MARK -> left.rows();
         };
     }

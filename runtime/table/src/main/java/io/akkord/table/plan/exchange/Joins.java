@@ -6,6 +6,7 @@ import io.akkord.table.plan.syntax.NotDistributable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,11 +15,12 @@ import java.util.stream.Stream;
 
 /**
  * Brings the sides of a join together, in the way that costs least: all of one side to each task of the other, or both divided by their
- * keys. Costs are counted in bytes that are read from a local Parquet file.
+ * keys. Before that the keys of a few left rows may sieve the right ones. Costs are counted in bytes that are read from a local Parquet file.
  */
 public final class Joins {
     private static final double WRITING = 2;
     private static final double HASH_TABLE = 1;
+    private static final double PROBING = 0.5;
     private static final double EXCHANGING = 6;
 
     /** @param driver that side whose partitions the result has, before nulls are put in */
@@ -35,9 +37,7 @@ public final class Joins {
     public Fragment join(Fragment left, Fragment right, Join join) {
         Sides sides = left.partitions() == 1 && right.partitions() == 1
                 ? new Sides(left, right, left.spread())
-                : Collections.min(ways(left, right, join), Comparator.comparingDouble(Way::cost))
-                        .go()
-                        .get();
+                : best(left, right, join).go().get();
         Fragment joined = Fragment.combining(
                         List.of(sides.left(), sides.right()),
                         join.sql(sides.left().from(), sides.right().from()),
@@ -71,7 +71,47 @@ public final class Joins {
         return known;
     }
 
-    private List<Way> ways(Fragment left, Fragment right, Join join) {
+    private Way best(Fragment left, Fragment right, Join join) {
+        Way direct = direct(left, right, join);
+        if (!join.mayBroadcastRight() || join.dividingKeys().isEmpty()) {
+            return direct;
+        }
+        double keyBytes = left.keep(Expression.fieldsOf(join.leftKeys())).bytes();
+        double cost = storeCost(left, 1)
+                + right.partitions() * keyBytes * (1 + HASH_TABLE)
+                + right.bytes() * PROBING
+                + direct(left, fewer(right, left, join), join).cost();
+        return cost < direct.cost() && stages.fitsOneTask(keyBytes)
+                ? new Way(cost, () -> sieved(left, right, join))
+                : direct;
+    }
+
+    /** A semi-join reduction: right rows without a partner are dropped before they travel. */
+    private Sides sieved(Fragment left, Fragment right, Join join) {
+        StoredTable stored = stages.store(left);
+        Map<Field, Expression> values = new LinkedHashMap<>();
+        List<Join.Key> keys = new ArrayList<>();
+        for (Join.Key key : join.keys()) {
+            Field wanted = stages.fields().of(key.left());
+            values.put(wanted, key.left());
+            keys.add(new Join.Key(key.right(), Expression.of(wanted), key.matchesNull()));
+        }
+        Fragment sieve = stages.read(stored, left.fields()).select(values, "").rereadBy(right.partitions());
+        Fragment partners = Fragment.combining(
+                        List.of(right, sieve), Join.semi(keys).sql(right.from(), sieve.from()), right.spread())
+                .keep(right.fields())
+                .expecting(right.rows());
+        return direct(stages.read(stored, left.fields()).spread(left.spread()), fewer(partners, left, join), join)
+                .go()
+                .get();
+    }
+
+    /** What is expected of the right side once it is sieved. */
+    private static Fragment fewer(Fragment right, Fragment left, Join join) {
+        return right.expecting(right.rows() * left.shareOf(join.leftKeys())).byPartition(Determinism.SAME_ROWS);
+    }
+
+    private Way direct(Fragment left, Fragment right, Join join) {
         boolean hasKeys = !join.dividingKeys().isEmpty();
         List<Way> ways = new ArrayList<>();
         if (join.mayBroadcastRight() && (!hasKeys || stages.fitsOneTask(right.bytes()))) {
@@ -89,7 +129,7 @@ public final class Joins {
         } else if (ways.isEmpty()) {
             ways.add(new Way(0, () -> new Sides(stages.gather(left), stages.gather(right), Spread.over(1))));
         }
-        return ways;
+        return Collections.min(ways, Comparator.comparingDouble(Way::cost));
     }
 
     /** Sending the larger side leaves the work to the few tasks of the smaller one: that counts as if each of its own did it all. */
@@ -112,8 +152,8 @@ public final class Joins {
 
     /** A side that is divided by some of the keys already stays where it is; the larger one, if the two do not agree. */
     private Way divided(Fragment left, Fragment right, Join join) {
-        Side one = new Side(left, join.keys().stream().map(Join.Key::left).toList());
-        Side other = new Side(right, join.keys().stream().map(Join.Key::right).toList());
+        Side one = new Side(left, join.leftKeys());
+        Side other = new Side(right, join.rightKeys());
         int wanted = stages.readersFor(List.of(left, right));
         Division division = Stream.of(one, other)
                 .sorted(Comparator.comparingDouble(side -> -side.rows().bytes()))

@@ -82,7 +82,12 @@ public final class Stages {
 
     /** The same rows in the same partitions, computed once however often they are read. */
     Fragment cut(Fragment fragment) {
-        return read(store(fragment), first(fragment.fields().size()), fragment.fields(), 0);
+        return read(store(fragment), fragment.fields());
+    }
+
+    /** What was stored of a fragment with these fields. */
+    Fragment read(StoredTable stored, List<Field> named) {
+        return read(stored, first(named.size()), named, 0);
     }
 
     /** All rows in one task, in their order. */
