@@ -19,6 +19,11 @@ public record JvmFlags(List<String> flags) {
     /** Compiles fully: for benchmarks and long work. */
     public static final JvmFlags FULL = new JvmFlags(List.of("-XX:+UseParallelGC", "-Xmx2g"));
 
+    /** The same with the second compiler four times later, as the launcher has it for nodes. */
+    public static final JvmFlags AS_LAUNCHED = FULL.with("-XX:Tier4InvocationThreshold=20000")
+            .with("-XX:Tier4MinInvocationThreshold=2400")
+            .with("-XX:Tier4CompileThreshold=60000");
+
     private static final int WARNS_OF_NATIVE_ACCESS = 24;
     private static final Path LARGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage");
 

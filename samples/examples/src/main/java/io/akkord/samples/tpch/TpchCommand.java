@@ -121,7 +121,7 @@ public final class TpchCommand implements Callable<Integer> {
     }
 
     private ProcessCluster.Plan plan(RunDirectory directory) {
-        JvmFlags flags = new JvmFlags(Stream.concat(JvmFlags.FULL.flags().stream(), javaOptions.stream())
+        JvmFlags flags = new JvmFlags(Stream.concat(JvmFlags.AS_LAUNCHED.flags().stream(), javaOptions.stream())
                 .toList());
         return ProcessCluster.Plan.of(directory.path(), workers)
                 .withFlags(flags)
