@@ -36,7 +36,20 @@ public record OutputFolder(String url, boolean overwrite, String id) {
      * @param name its path within the folder
      * @param attempt tells it from other tries
      */
-    public record Part(String name, String attempt) {}
+    public record Part(String name, String attempt) {
+
+        public Part {
+            if (Arrays.stream(name.split("/", -1)).anyMatch(step -> step.isEmpty() || Glob.isHidden(step))) {
+                throw new IllegalArgumentException(
+                        "'" + name + "' cannot be a part of a folder: it must be a relative path without hidden names");
+            }
+            requireDrawn(attempt);
+        }
+    }
+
+    public OutputFolder {
+        requireDrawn(id);
+    }
 
     /** The task of {@link #open}. A relative path becomes absolute here. */
     public static Task<OutputFolder> begin(String url, boolean overwrite) {
@@ -66,10 +79,6 @@ public record OutputFolder(String url, boolean overwrite, String id) {
      *     tag is put before its ending
      */
     public Part write(String name, Storage.Content content) throws IOException {
-        if (Arrays.stream(name.split("/", -1)).anyMatch(step -> step.isEmpty() || Glob.isHidden(step))) {
-            throw new IllegalArgumentException(
-                    "'" + name + "' cannot be a part of " + url + ": it must be a relative path without hidden names");
-        }
         Part part = new Part(name, unique());
         committer().write(part, content::writeTo);
         return part;
@@ -101,6 +110,14 @@ public record OutputFolder(String url, boolean overwrite, String id) {
             return new ManifestCommitter(flat, target, this);
         }
         throw WebStore.readOnly(target);
+    }
+
+    /** It becomes part of a path, and may come from any client. */
+    private static void requireDrawn(String tag) {
+        if (!tag.matches("\\p{XDigit}{16}")) {
+            throw new IllegalArgumentException(
+                    "'" + tag + "' was not drawn by an OutputFolder; get one from begin or open");
+        }
     }
 
     private static String unique() {

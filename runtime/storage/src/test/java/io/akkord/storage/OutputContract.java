@@ -79,6 +79,14 @@ abstract class OutputContract extends StoreContract {
     }
 
     @Test
+    void noPartLeadsOutOfItsFolder() {
+        assertThatThrownBy(() -> new Part("../a.csv", "0123456789abcdef")).hasMessageContaining("../a.csv");
+        assertThatThrownBy(() -> new Part("a.csv", "../other")).hasMessageContaining("../other");
+        assertThatThrownBy(() -> new OutputFolder(root + "/out", true, "/../.."))
+                .hasMessageContaining("/../..");
+    }
+
+    @Test
     void aWritingWithoutPartsGivesAnEmptyFolder() throws IOException {
         assertThat(OutputFolder.publish(OutputFolder.open(root + "/out", false), List.of()))
                 .isEmpty();

@@ -22,7 +22,8 @@ import java.util.Set;
  * </ul>
  *
  * <p>Public methods of the JDK's numbers, of {@code Math} and of {@code String} are always allowed, such as {@code
- * Integer::sum}. {@code io.akkord.table.**} includes bags, and {@code io.akkord.bag.**} the storage that they read from.
+ * Integer::sum}. {@code io.akkord.table.**} includes bags, and {@code io.akkord.bag.**} those classes of the
+ * storage that travel, all of which obey {@code akkord.files.allow}.
  *
  * <p>The first two also allow the bodies of lambdas in these classes, and records, enums and other values of them.
  */
@@ -31,9 +32,14 @@ public final class AllowList {
     private static final AllowList EVERYTHING = new AllowList(List.of(), true);
     private static final int SYNTHETIC = 0x1000;
 
-    /** The library that another one is of no use without. */
-    private static final Map<String, String> BUILT_ON =
-            Map.of("io.akkord.table.**", "io.akkord.bag.**", "io.akkord.bag.**", "io.akkord.storage.**");
+    /** What a library is of no use without. */
+    private static final Map<String, List<String>> BUILT_ON = Map.of(
+            "io.akkord.table.**", List.of("io.akkord.bag.**"),
+            "io.akkord.bag.**",
+                    List.of(
+                            "io.akkord.storage.StoredFile",
+                            "io.akkord.storage.Compression",
+                            "io.akkord.storage.OutputFolder"));
 
     private final boolean everything;
     private final Set<String> packages = new HashSet<>();
@@ -62,9 +68,7 @@ public final class AllowList {
     }
 
     private void add(String text) {
-        if (BUILT_ON.containsKey(text)) {
-            add(BUILT_ON.get(text));
-        }
+        BUILT_ON.getOrDefault(text, List.of()).forEach(this::add);
         AllowEntry entry = AllowEntry.parse(text);
         switch (entry.form()) {
             case PACKAGE -> packages.add(entry.name());

@@ -29,6 +29,14 @@ class AllowListTest {
     }
 
     @Test
+    void tablesBringOfTheStorageOnlyWhatObeysTheWorkersList() {
+        AllowList list = AllowList.of(List.of("io.akkord.table.**"));
+        assertThat(list.mayLoad("io.akkord.storage.OutputFolder$Part")).isTrue();
+        assertThat(list.mayLoad("io.akkord.storage.Storage")).isFalse();
+        assertThat(list.mayLoad("io.akkord.storage.store.LocalStore")).isFalse();
+    }
+
+    @Test
     void anEmptyListAllowsNothingButArithmetic() {
         AllowList list = AllowList.of(List.of());
         assertThat(list.mayLoad("java.lang.Runtime")).isFalse();

@@ -23,6 +23,17 @@ final class Engine implements AutoCloseable {
     private static final String URL = "jdbc:duckdb:;threads=1;async_threads=1"
             + ";autoinstall_known_extensions=false;autoload_known_extensions=false;allow_community_extensions=false";
 
+    /**
+     * The setup that leaves only those optimizers that are right whatever rows the tables have, since a planner is shown none. The
+     * others have their turn in each task.
+     */
+    static final String PLANNING =
+            """
+        SET VARIABLE unwanted = (SELECT string_agg(name) FROM duckdb_optimizers() WHERE name NOT IN (
+          'expression_rewriter', 'filter_pullup', 'filter_pushdown', 'cte_inlining', 'cte_filter_pusher', 'deliminator', 'join_order',
+          'outer_join_simplification', 'unused_columns', 'duplicate_groups', 'common_aggregate'));
+        SET GLOBAL disabled_optimizers = getvariable('unwanted')""";
+
     private final DuckDBConnection first;
     private final Path temporary;
     private final Set<String> registered = new HashSet<>();

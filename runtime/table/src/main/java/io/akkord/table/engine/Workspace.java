@@ -53,9 +53,9 @@ public final class Workspace implements AutoCloseable {
         return new Workspace(Engine.allowingFiles(TaskEnvironment.current()), true);
     }
 
-    /** In an instance that reaches no file, and was set up by a statement. */
-    public static Workspace withoutFiles(String setup) throws SQLException {
-        return new Workspace(setup, false);
+    /** In an instance that reaches no file, and draws no conclusions from rows. */
+    public static Workspace forPlanning() throws SQLException {
+        return new Workspace(Engine.PLANNING, false);
     }
 
     /** For appenders and functions; statements go through {@link #execute} and {@link #query}. */

@@ -31,17 +31,6 @@ import java.util.function.Function;
 /** Makes the plan of one query. All selects between stored tables are given to the engine as one, so that it sees through them. */
 public final class Planner {
     /**
-     * Only those of the engine's optimizers that are right whatever rows the tables have, since it is shown none. The others have their
-     * turn in each task.
-     */
-    private static final String SETUP =
-            """
-        SET VARIABLE unwanted = (SELECT string_agg(name) FROM duckdb_optimizers() WHERE name NOT IN (
-          'expression_rewriter', 'filter_pullup', 'filter_pushdown', 'cte_inlining', 'cte_filter_pusher', 'deliminator', 'join_order',
-          'outer_join_simplification', 'unused_columns', 'duplicate_groups', 'common_aggregate'));
-        SET GLOBAL disabled_optimizers = getvariable('unwanted')""";
-
-    /**
      * @param definitions the last is the result
      * @param partitionBytes about so much is given to one task
      */
@@ -70,7 +59,7 @@ public final class Planner {
 
     /** @throws SQLException if the engine refuses the query */
     public static Answer plan(Request request, List<Source.Listing> listings) throws SQLException, IOException {
-        try (Workspace workspace = Workspace.withoutFiles(SETUP)) {
+        try (Workspace workspace = Workspace.forPlanning()) {
             workspace.execute("SET VARIABLE partition = 0");
             for (Binding binding : request.bindings()) {
                 binding.bind(workspace);

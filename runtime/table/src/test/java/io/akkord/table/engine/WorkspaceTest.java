@@ -64,7 +64,7 @@ class WorkspaceTest {
             assertThatThrownBy(() -> workspace.execute("LOAD " + Sql.text(allowed.resolve("a.csv"))))
                     .hasMessageContaining("disabled");
         }
-        try (Workspace workspace = Workspace.withoutFiles("SELECT 1")) {
+        try (Workspace workspace = Workspace.forPlanning()) {
             assertThatThrownBy(() -> workspace.text("FROM " + Sql.text(allowed.resolve("a.csv"))))
                     .hasMessageContaining("disabled");
         }
@@ -111,11 +111,11 @@ class WorkspaceTest {
     @Test
     void anEngineIsKeptUntilItRefusesEveryStatement() throws Exception {
         Engines engines = Engines.of(environment);
-        Engine first = engines.get("SELECT 1");
-        assertThat(engines.get("SELECT 1")).isSameAs(first);
+        Engine first = engines.get(Engine.PLANNING);
+        assertThat(engines.get(Engine.PLANNING)).isSameAs(first);
 
         first.close();
-        try (Workspace workspace = Workspace.withoutFiles("SELECT 1")) {
+        try (Workspace workspace = Workspace.forPlanning()) {
             assertThat(workspace.text("SELECT 2")).isEqualTo("2");
         }
     }
