@@ -32,6 +32,7 @@ class GuidesTest {
                     "waiting",
                     "sharing",
                     "tables",
+                    "bags",
                     "testing")
             .map(name -> new GuideProgram(Page.read(Path.of("../docs/" + name + ".md"))))
             .toList();
