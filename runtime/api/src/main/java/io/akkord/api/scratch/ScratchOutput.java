@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -47,11 +48,9 @@ public final class ScratchOutput extends OutputStream {
         if (failure != null) {
             return;
         }
-        if (path == null) {
-            path = ScratchFile.newName(folder.get());
-        }
         try {
             if (file == null) {
+                path = ScratchFile.newName(folder.get());
                 file = new FileOutputStream(path.toFile());
             }
             pending.writeTo(file);
@@ -61,8 +60,13 @@ public final class ScratchOutput extends OutputStream {
                 file.close();
             }
         } catch (IOException e) {
-            failure = new ScratchException(path, e);
+            failure = new ScratchException(
+                    "the scratch file " + path + " cannot be written: " + e.getMessage()
+                            + "; make room there, or set akkord.storage.spill to a folder on a larger disk",
+                    e);
             discard();
+        } catch (UncheckedIOException noFolder) {
+            failure = new ScratchException(String.valueOf(noFolder.getMessage()), noFolder);
         }
     }
 
