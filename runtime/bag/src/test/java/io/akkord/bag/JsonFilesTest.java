@@ -5,15 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JsonFilesTest extends InlineBags {
     record Item(int id) {}
@@ -25,6 +29,7 @@ class JsonFilesTest extends InlineBags {
             Optional<String> text,
             Optional<Byte> small,
             Optional<Double> real,
+            Optional<BigDecimal> price,
             Optional<Boolean> flag,
             Optional<DayOfWeek> day,
             Optional<Instant> at,
@@ -49,6 +54,37 @@ class JsonFilesTest extends InlineBags {
                         .toList())
                 .isEqualTo(orders);
         assertThat(bags.json(folder + "/out", Order.class).toList()).isEqualTo(orders);
+    }
+
+    @Test
+    void numbersAreReadAsPythonWritesThem() throws IOException {
+        String whole = file("whole", "2.0\n9007199254740993.0\n1e3");
+
+        assertThat(bags.jsonLines(whole, long.class).toList()).containsExactly(2L, 9007199254740993L, 1000L);
+        assertThat(bags.jsonLines(file("item", "{\"id\": 2.0}"), Item.class).toList())
+                .containsExactly(new Item(2));
+        assertThat(bags.jsonLines(file("odd", "NaN\n-Infinity"), double.class).toList())
+                .containsExactly(Double.NaN, Double.NEGATIVE_INFINITY);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            classes = {
+                int[].class,
+                long[].class,
+                short[].class,
+                byte[].class,
+                Integer[].class,
+                Long[].class,
+                OptionalInt[].class,
+                OptionalLong[].class,
+                BigInteger[].class
+            })
+    void noFractionBecomesWhole(Class<?> type) throws IOException {
+        for (String number : List.of("1.5", "NaN", "1e30", "1e-999999999")) {
+            assertThat(failureOf(bags.jsonLines(file("a", "[" + number + "]"), type)))
+                    .hasMessageContaining("line 1");
+        }
     }
 
     @Test
@@ -85,6 +121,7 @@ class JsonFilesTest extends InlineBags {
             {"items": [{"id": 3000000000}]}  | field items[0].id
             {"items": [{"ID": 1}]}           | field items[0].id: it is missing
             {"text": "a", "text": "b"}       | Duplicate field
+            {"price": NaN}                   | field price
             {} {}                            | a second value
             """)
     void nothingIsMadeToFit(String line, String message) throws IOException {

@@ -6,8 +6,9 @@ import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.util.function.Function;
 
-/** Refuses what Jackson lets pass: 200 as a byte, a whole number that a double would round, and one that would become infinite. */
+/** Refuses what Jackson lets pass: 200 as a byte, 1.5 as a long, a whole number that a double would round, and one that would become infinite. */
 final class ExactParser extends JsonParserDelegate {
     ExactParser(JsonParser parser) {
         super(parser);
@@ -16,6 +17,27 @@ final class ExactParser extends JsonParserDelegate {
     @Override
     public byte getByteValue() throws IOException {
         return (byte) exact(super.getByteValue(), "byte");
+    }
+
+    @Override
+    public int getValueAsInt() throws IOException {
+        return hasToken(JsonToken.VALUE_NUMBER_FLOAT) ? whole(BigDecimal::intValueExact, "int") : super.getValueAsInt();
+    }
+
+    @Override
+    public long getValueAsLong() throws IOException {
+        return hasToken(JsonToken.VALUE_NUMBER_FLOAT)
+                ? whole(BigDecimal::longValueExact, "long")
+                : super.getValueAsLong();
+    }
+
+    private <N> N whole(Function<BigDecimal, N> exactly, String type) throws IOException {
+        try {
+            return exactly.apply(new BigDecimal(getText()));
+        } catch (ArithmeticException | NumberFormatException e) {
+            throw JsonMappingException.from(
+                    this, getText() + " is no " + type + "; declare a double or a BigDecimal", e);
+        }
     }
 
     @Override

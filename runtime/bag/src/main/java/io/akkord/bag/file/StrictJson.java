@@ -3,6 +3,7 @@ package io.akkord.bag.file;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
@@ -30,9 +31,12 @@ import java.time.Period;
 import java.time.YearMonth;
 import java.time.ZonedDateTime;
 import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Jackson without its conversions: no number of a string, no whole one of a fraction, no zero of nothing, no time of a number. */
 final class StrictJson {
@@ -43,7 +47,12 @@ final class StrictJson {
     private StrictJson() {}
 
     static JsonMapper newMapper() {
-        return JsonMapper.builder()
+        JsonMapper.Builder builder = JsonMapper.builder();
+        // Programs without whole numbers write 2.0, and ExactParser refuses what is not whole.
+        Stream.of(int.class, long.class, Integer.class, Long.class, OptionalInt.class, OptionalLong.class)
+                .forEach(whole -> builder.withCoercionConfig(
+                        whole, rules -> rules.setCoercion(CoercionInputShape.Float, CoercionAction.TryConvert)));
+        return builder.enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
                 .addModules(new Jdk8Module(), times())
                 .annotationIntrospector(new RequiredUnlessOptional())
                 .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
