@@ -77,8 +77,7 @@ public final class Bag<T> extends Actions<T> {
 
     /** Each record once, with how often it occurs. */
     public Bag<Pair<T, Long>> frequencies() {
-        return derive(input -> Exchanges.<T, T, long[]>combine(input, Narrow::itself, new Combiner.Counting<>()))
-                .map(Combiner.Counting::unwrap);
+        return derive(input -> Exchanges.<T, T, Long>combine(input, Narrow::itself, new Combiner.Counting<>()));
     }
 
     /**

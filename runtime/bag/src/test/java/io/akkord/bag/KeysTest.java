@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.akkord.bag.value.Pair;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -66,6 +67,26 @@ class KeysTest extends InlineBags {
 
         assertThat(bags.of(keys, 2).union(bags.of(keys, 1)).distinct().toList())
                 .containsExactlyInAnyOrderElementsOf(keys);
+    }
+
+    @Test
+    void shortAndLongTextsThatDifferInOneCharacterStayApart() {
+        List<String> texts = new ArrayList<>();
+        for (int length = 0; length < 20; length++) {
+            texts.add("\0".repeat(length));
+            for (int at = 0; at < length; at++) {
+                for (char other : "\1\u00ff\u0100".toCharArray()) {
+                    texts.add("\0".repeat(at) + other + "\0".repeat(length - at - 1));
+                }
+            }
+        }
+
+        assertThat(bags.of(texts, 1)
+                        .flatMap(text -> List.of(text, text))
+                        .frequencies()
+                        .toList())
+                .containsExactlyInAnyOrderElementsOf(
+                        texts.stream().map(text -> new Pair<>(text, 2L)).toList());
     }
 
     @Test

@@ -4,7 +4,6 @@ import io.akkord.api.Operation1;
 import io.akkord.api.Operation2;
 import io.akkord.api.Portable;
 import io.akkord.bag.flow.StageScope;
-import io.akkord.bag.value.Pair;
 
 /**
  * How the records of a key become one result.
@@ -23,25 +22,16 @@ public interface Combiner<T, V, A> {
     /** Joins the results of neighbouring partitions. */
     Operation2<A, A, A> merger();
 
-    /** In place, so that nothing is boxed for a record. */
-    record Counting<T>() implements Combiner<T, Boolean, long[]> {
-        public static <K> Pair<K, Long> unwrap(Pair<K, long[]> counted) {
-            return new Pair<>(counted.first(), counted.second()[0]);
+    /** A table knows it, and takes the number of records that it keeps anyway. */
+    record Counting<T>() implements Combiner<T, Long, Long> {
+        @Override
+        public Folder<T, Long, Long> folder(StageScope scope) {
+            return new Folder<>(record -> 1L, one -> one, merger());
         }
 
         @Override
-        public Folder<T, Boolean, long[]> folder(StageScope scope) {
-            return new Folder<>(record -> true, one -> new long[] {1}, (count, one) -> plus(count, 1));
-        }
-
-        @Override
-        public Operation2<long[], long[], long[]> merger() {
-            return (count, more) -> plus(count, more[0]);
-        }
-
-        private static long[] plus(long[] count, long more) {
-            count[0] += more;
-            return count;
+        public Operation2<Long, Long, Long> merger() {
+            return Long::sum;
         }
     }
 

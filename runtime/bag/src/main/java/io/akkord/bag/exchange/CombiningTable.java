@@ -6,9 +6,9 @@ import io.akkord.bag.run.RunEntry;
 import io.akkord.bag.run.Sorter;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.HashMap;
-import java.util.Iterator;
-import java.util.Map;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -24,51 +24,54 @@ final class CombiningTable<T, V, A> {
     /** Objects take about four times their encoding, and may double before they are weighed again. */
     private static final int HEAP_PER_ENCODED_BYTE = 8;
 
-    private static final int CELL_BYTES = 96;
+    /** Slots and columns, at worst while they grow. */
+    private static final int KEY_BYTES = 192;
 
     /** Of the memory; the rest is for results to grow into. */
     private static final double SHARE_FOR_KEYS = 0.75;
 
-    private static final class Cell<A> {
-        private final RunEntry key;
-        private A result;
-        private long records = 1;
-        private long weight;
+    private static final int FIRST_KEYS = 16;
 
-        private Cell(RunEntry key, A result) {
-            this.key = key;
-            this.result = result;
-        }
-    }
-
-    private final Map<@Nullable Object, Cell<A>> cells = new HashMap<>();
     private final Combiner.Folder<T, V, A> folder;
+    private final boolean onlyCounts;
     private final StageScope scope;
     private final Sorter folded;
     private final Sorter waiting;
+
+    /** Of the places in the columns below. Frequent keys come early, and so lie close together. */
+    private KeyNumbers numbers = new KeyNumbers();
+
+    private final List<RunEntry> keys = new ArrayList<>();
+    private final List<A> results = new ArrayList<>();
+    private long[] records = new long[FIRST_KEYS];
+    private long[] weights = new long[FIRST_KEYS];
     private long weight;
     private boolean isFull;
 
     CombiningTable(Combiner<T, V, A> combiner, StageScope scope) {
         this.folder = combiner.folder(scope);
+        this.onlyCounts = combiner instanceof Combiner.Counting;
         this.scope = scope;
         this.folded = new Sorter(RunEntry.BY_HASH, scope);
         this.waiting = new Sorter(RunEntry.BY_HASH, scope);
     }
 
     void add(Object key, T record) throws Exception {
-        Cell<A> cell = cells.get(key);
-        if (cell == null) {
+        int number = numbers.get(key);
+        if (number == KeyNumbers.ABSENT) {
             addUnknown(key, record);
         } else {
-            addTo(cell, record);
+            addTo(number, record);
         }
     }
 
-    private void addTo(Cell<A> cell, T record) throws Exception {
-        cell.result = folder.add().apply(cell.result, scope.copy(folder.value().apply(record)));
-        if (Long.bitCount(++cell.records) == 1) {
-            weigh(cell);
+    private void addTo(int number, T record) throws Exception {
+        long count = ++records[number];
+        if (!onlyCounts) {
+            results.set(number, folder.add().apply(results.get(number), ownValueOf(record)));
+            if (Long.bitCount(count) == 1) {
+                weigh(number);
+            }
         }
     }
 
@@ -77,25 +80,40 @@ final class CombiningTable<T, V, A> {
         RunEntry entry = Keys.entry(key, RunEntry.NOTHING, false, scope);
         Object copy = scope.copy(key);
         Object name = Objects.equals(key, copy) ? copy : ByteBuffer.wrap(entry.key());
-        Cell<A> cell = name instanceof ByteBuffer ? cells.get(name) : null;
-        if (cell != null) {
-            addTo(cell, record);
+        int number = name instanceof ByteBuffer ? numbers.get(name) : KeyNumbers.ABSENT;
+        if (number != KeyNumbers.ABSENT) {
+            addTo(number, record);
         } else if (isFull) {
             waiting.add(entry.withValue(scope.encode(folder.value().apply(record))));
         } else {
-            cell = new Cell<>(
-                    entry, folder.first().apply(scope.copy(folder.value().apply(record))));
-            cells.put(name, cell);
-            weight += CELL_BYTES + entry.weight();
-            weigh(cell);
+            insert(name, entry, folder.first().apply(ownValueOf(record)));
         }
     }
 
-    private void weigh(Cell<A> cell) throws IOException {
-        if (!(cell.result instanceof Long || cell.result instanceof Integer || cell.result instanceof Double)) {
-            weight -= cell.weight;
-            cell.weight = (long) HEAP_PER_ENCODED_BYTE * scope.encode(cell.result).length;
-            weight += cell.weight;
+    private V ownValueOf(T record) throws Exception {
+        return scope.copy(folder.value().apply(record));
+    }
+
+    private void insert(Object name, RunEntry key, A result) throws IOException {
+        int number = keys.size();
+        if (number == records.length) {
+            records = Arrays.copyOf(records, 2 * number);
+            weights = Arrays.copyOf(weights, 2 * number);
+        }
+        numbers.put(name, number);
+        keys.add(key);
+        results.add(result);
+        records[number] = 1;
+        weight += KEY_BYTES + key.weight();
+        weigh(number);
+    }
+
+    private void weigh(int number) throws IOException {
+        A result = results.get(number);
+        if (!(result instanceof Long || result instanceof Integer || result instanceof Double)) {
+            weight -= weights[number];
+            weights[number] = (long) HEAP_PER_ENCODED_BYTE * scope.encode(result).length;
+            weight += weights[number];
         }
         isFull |= weight > SHARE_FOR_KEYS * scope.memory();
         if (weight > scope.memory()) {
@@ -104,9 +122,10 @@ final class CombiningTable<T, V, A> {
     }
 
     private void empty() throws IOException {
-        for (Iterator<Cell<A>> all = cells.values().iterator(); all.hasNext(); all.remove()) {
-            Cell<A> cell = all.next();
-            folded.add(cell.key.withValue(scope.encode(cell.result)));
+        numbers = new KeyNumbers();
+        for (int number = keys.size() - 1; number >= 0; number--) {
+            Object result = results.remove(number);
+            folded.add(keys.remove(number).withValue(scope.encode(onlyCounts ? records[number] : result)));
         }
     }
 

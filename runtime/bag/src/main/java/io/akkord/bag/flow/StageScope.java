@@ -76,7 +76,10 @@ public final class StageScope implements Closeable {
 
     @SuppressWarnings({"unchecked", "NullAway"}) // a copy is like its original, which may be null
     public <T> T copy(T value) {
-        return (T) codec.copy(value);
+        // The codec knows that too, but takes as long as a sum to find it out.
+        boolean isImmutable =
+                value instanceof Long || value instanceof Integer || value instanceof Double || value instanceof String;
+        return isImmutable ? value : (T) codec.copy(value);
     }
 
     /** A blob that ends with this task, in any session, and is told to the user as spilled. */

@@ -8,12 +8,18 @@ import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
 import io.akkord.execution.value.ValueCodec;
 import java.lang.invoke.MethodHandle;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** What the operations of Akkord's libraries get of a graph's code. */
 final class LibraryCodec extends TaskCodec {
     private final OperationResolver resolver;
     private final ValueCodec codec;
+
+    /** By their names. The JVM compiles each handle anew that is called often, so tasks share those that have captured nothing. */
+    private final Map<ByteBuffer, Operation> stateless = new ConcurrentHashMap<>();
 
     LibraryCodec(OperationResolver resolver, ValueCodec codec) {
         this.resolver = resolver;
@@ -54,6 +60,13 @@ final class LibraryCodec extends TaskCodec {
 
     @Override
     protected Operation function(byte[] name) {
-        return HandleFunctions.of(resolver.resolvePortable(TableCodec.readOperation(new PackedReader(name))));
+        OperationSpec spec = TableCodec.readOperation(new PackedReader(name));
+        return spec.captured().length == 0
+                ? stateless.computeIfAbsent(ByteBuffer.wrap(name), unknown -> resolve(spec))
+                : resolve(spec);
+    }
+
+    private Operation resolve(OperationSpec spec) {
+        return HandleFunctions.of(resolver.resolvePortable(spec));
     }
 }
