@@ -1,0 +1,116 @@
+package io.akkord.samples.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.akkord.Akkord;
+import io.akkord.api.Session;
+import io.akkord.bag.Bags;
+import io.akkord.bag.Output;
+import io.akkord.storage.testkit.HdfsServer;
+import io.akkord.storage.testkit.S3Server;
+import io.akkord.storage.testkit.Server;
+import io.akkord.table.Table;
+import io.akkord.table.Tables;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** One query over what was written to a store gives what plain Java gives, in each store and format. */
+@Timeout(300)
+class SameAnswerTest {
+    private static final int ROWS = 6_000;
+    private static final int CITIES = 3;
+    private static final String RETRY_SECONDS = "AKKORD_STORAGE_RETRY_SECONDS";
+
+    record Total(long city, long price) {}
+
+    private static final List<Total> EXPECTED = LongStream.range(0, CITIES)
+            .mapToObj(city -> new Total(
+                    city,
+                    LongStream.range(0, ROWS)
+                            .filter(row -> row % CITIES == city)
+                            .map(row -> row * 7 % 101)
+                            .sum()))
+            .toList();
+
+    private static Session akkord;
+    private static Tables tables;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) {
+        akkord = Akkord.local(directory);
+        tables = Tables.in(akkord).withPartitionBytes(40_000);
+    }
+
+    @AfterAll
+    static void end() {
+        akkord.close();
+    }
+
+    @Test
+    void inFiles(@TempDir Path directory) {
+        writeAndRead(directory.toString());
+    }
+
+    @Test
+    void inS3ThoughItDies() throws IOException {
+        writeAndReadThoughItDies(S3Server.shared());
+    }
+
+    @Test
+    void inHdfsThoughItDies() throws IOException {
+        writeAndReadThoughItDies(HdfsServer.shared());
+    }
+
+    private static void writeAndRead(String root) {
+        Table sales = tables.sql("select range % " + CITIES
+                + " as city, range * 7 % 101 as price, md5(range::text) as note from range(" + ROWS + ")");
+        sales.write().partitionBy("city").parquet(root + "/parquet");
+        sales.write().csv(root + "/csv");
+        sales.write().json(root + "/json");
+
+        assertThat(totals(tables.parquet(root + "/parquet")).toList(Total.class))
+                .isEqualTo(EXPECTED);
+        assertThat(totals(tables.json(root + "/json")).toList(Total.class)).isEqualTo(EXPECTED);
+        totals(tables.csv(root + "/csv")).write().overwrite().json(root + "/csv");
+
+        Bags bags = Bags.in(akkord);
+        bags.jsonLines(root + "/csv", Total.class).write(Output.jsonLines(root + "/bag"));
+        assertThat(bags.jsonLines(root + "/bag", Total.class).toList()).isEqualTo(EXPECTED);
+    }
+
+    private static void writeAndReadThoughItDies(Server server) throws IOException {
+        String root = server.newFolder();
+        writeAndRead(root);
+        Table totals = totals(tables.parquet(root + "/parquet"));
+        totals.explain();
+
+        server.kill();
+        System.setProperty(RETRY_SECONDS, "0");
+        try {
+            assertThatThrownBy(totals::rows)
+                    .hasMessageContainingAll("the server http://127.0.0.1:", "is not available");
+        } finally {
+            System.clearProperty(RETRY_SECONDS);
+        }
+
+        CompletableFuture<List<Total>> waiting = CompletableFuture.supplyAsync(() -> totals.toList(Total.class));
+        server.restart();
+        assertThat(waiting.join()).isEqualTo(EXPECTED);
+    }
+
+    private static Table totals(Table sales) {
+        return tables.sql(
+                "select city::bigint as city, sum(price)::bigint as price from sales group by all order by city",
+                Map.of("sales", sales));
+    }
+}
