@@ -71,6 +71,20 @@ class SameAnswerTest {
         writeAndReadThoughItDies(HdfsServer.shared());
     }
 
+    @Test
+    void ofRemoteParquetEachTaskFetchesSomeRowGroupsAndColumns() throws IOException {
+        String root = S3Server.shared().newFolder();
+        long rows = 400_000;
+        tables.sql("select range * 3 as other, range as id from range(" + rows + ")")
+                .write()
+                .parquet(root + "/ids");
+
+        Table ids = tables.parquet(root + "/ids");
+        assertThat(tables.sql("select sum(id)::bigint from ids", Map.of("ids", ids))
+                        .toList(Long.class))
+                .containsExactly(rows * (rows - 1) / 2);
+    }
+
     private static void writeAndRead(String root) {
         Table sales = tables.sql("select range % " + CITIES
                 + " as city, range * 7 % 101 as price, md5(range::text) as note from range(" + ROWS + ")");
