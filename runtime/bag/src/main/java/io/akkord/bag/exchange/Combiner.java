@@ -3,6 +3,7 @@ package io.akkord.bag.exchange;
 import io.akkord.api.Operation1;
 import io.akkord.api.Operation2;
 import io.akkord.api.Portable;
+import io.akkord.bag.flow.RecordFunction;
 import io.akkord.bag.flow.StageScope;
 
 /**
@@ -15,7 +16,9 @@ public interface Combiner<T, V, A> {
 
     /** For one task. The values that {@code first} and {@code add} are given belong to them. */
     record Folder<T, V, A>(
-            Operation1<? super T, ? extends V> value, Operation1<V, A> first, Operation2<A, ? super V, A> add) {}
+            RecordFunction<? super T, ? extends V> value,
+            RecordFunction<V, A> first,
+            Operation2<A, ? super V, A> add) {}
 
     Folder<T, V, A> folder(StageScope scope);
 
@@ -39,7 +42,7 @@ public interface Combiner<T, V, A> {
             implements Combiner<T, V, V> {
         @Override
         public Folder<T, V, V> folder(StageScope scope) {
-            return new Folder<>(value.get(), first -> first, merger());
+            return new Folder<>(value.get()::apply, first -> first, merger());
         }
 
         @Override

@@ -1,6 +1,5 @@
 package io.akkord.bag.flow;
 
-import io.akkord.api.Operation1;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
@@ -60,7 +59,7 @@ public abstract class Feed<T> implements Iterator<T> {
         return map(records, record -> record);
     }
 
-    public static <A, B> Feed<B> map(Iterator<A> records, Operation1<? super A, ? extends B> function) {
+    public static <A, B> Feed<B> map(Iterator<A> records, RecordFunction<? super A, ? extends B> function) {
         return new Feed<>() {
             @Override
             protected @Nullable B advance() throws Exception {
@@ -69,7 +68,7 @@ public abstract class Feed<T> implements Iterator<T> {
         };
     }
 
-    public static <T> Feed<T> filter(Iterator<T> records, Operation1<? super T, Boolean> test) {
+    public static <T> Feed<T> filter(Iterator<T> records, RecordFunction<? super T, Boolean> test) {
         return new Feed<>() {
             @Override
             protected @Nullable T advance() throws Exception {
@@ -84,7 +83,7 @@ public abstract class Feed<T> implements Iterator<T> {
         };
     }
 
-    public static <A, B> Feed<B> flatMap(Iterator<A> records, Operation1<A, Iterator<? extends B>> function) {
+    public static <A, B> Feed<B> flatMap(Iterator<A> records, RecordFunction<A, Iterator<? extends B>> function) {
         return new Feed<>() {
             private Iterator<? extends B> inner = Collections.emptyIterator();
 

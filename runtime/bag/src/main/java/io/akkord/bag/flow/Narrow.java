@@ -35,14 +35,14 @@ public final class Narrow {
     public record Map<A, B>(Portable<Operation1<? super A, ? extends B>> function) implements BagStep<A, B> {
         @Override
         public Iterator<B> apply(Iterator<A> records, StageScope scope) {
-            return Feed.map(records, function.get());
+            return Feed.map(records, function.get()::apply);
         }
     }
 
     public record Filter<T>(Portable<Operation1<? super T, Boolean>> test) implements BagStep<T, T> {
         @Override
         public Iterator<T> apply(Iterator<T> records, StageScope scope) {
-            return Feed.filter(records, test.get());
+            return Feed.filter(records, test.get()::apply);
         }
     }
 
