@@ -29,6 +29,7 @@ final class PublicSurface {
             "io.akkord.bag",
             "io.akkord.bag.value",
             "io.akkord.table",
+            "io.akkord.table.format",
             "io.akkord.table.schema",
             "io.akkord.cluster.node.AkkordExtension",
             "io.akkord.cluster.node.AkkordNode",
