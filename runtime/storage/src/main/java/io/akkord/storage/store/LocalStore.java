@@ -16,6 +16,7 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +24,8 @@ import java.util.UUID;
 
 /** The file system of this machine. What is written outlasts a power loss. A version is the time of the last change. */
 public final class LocalStore implements RenamingStore {
+    private static final long TICK_MILLIS = 20;
+
     @Override
     public Optional<Entry> stat(Location location) throws IOException {
         BasicFileAttributes found;
@@ -90,6 +93,7 @@ public final class LocalStore implements RenamingStore {
 
     private static boolean publish(Path draft, Path file, boolean replace) throws IOException {
         if (replace) {
+            makeNewer(draft, file);
             Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
             return true;
         }
@@ -98,6 +102,15 @@ public final class LocalStore implements RenamingStore {
             return true;
         } catch (FileAlreadyExistsException e) {
             return false;
+        }
+    }
+
+    /** The clock of a file system ticks in milliseconds, and two files within one tick would be one version. */
+    private static void makeNewer(Path draft, Path replaced) throws IOException {
+        long time = draft.toFile().lastModified();
+        long before = replaced.toFile().lastModified();
+        if (time <= before && before < time + TICK_MILLIS) {
+            Files.setLastModifiedTime(draft, FileTime.fromMillis(before + 1));
         }
     }
 
