@@ -54,7 +54,7 @@ public final class PlainDuckDb implements AutoCloseable {
             return some.size() == others.size()
                     && IntStream.range(0, some.size()).allMatch(i -> agree(some.get(i), others.get(i)));
         }
-        return expected instanceof Double one && actual instanceof Double other
+        return (expected instanceof Double one && actual instanceof Double other)
                 ? Math.abs(one - other) <= TOLERANCE * Math.abs(one)
                 : Objects.equals(expected, actual);
     }
