@@ -72,6 +72,7 @@ public final class NodeRuntime implements AutoCloseable {
     private final ActorSystem<?> system;
     private final NodeSettings settings;
     private final Set<String> roles;
+    private final CompletableFuture<Void> registered = new CompletableFuture<>();
     private final CompletableFuture<Void> orphaned = new CompletableFuture<>();
     private final CompletableFuture<Void> askedToLeave = new CompletableFuture<>();
     private final @Nullable TransferServer ownTransferServer;
@@ -265,7 +266,7 @@ public final class NodeRuntime implements AutoCloseable {
                         worker,
                         settings.worker().heartbeat(),
                         settings.worker().orphanAfter(),
-                        new KeptWorker(host, worker, orphaned, askedToLeave)),
+                        new KeptWorker(host, worker, registered, orphaned, askedToLeave)),
                 "akkord-lease",
                 CONTROL);
         host.leases().askBy(registration -> lease.tell(new LeaseKeeper.Ask(registration)));
@@ -281,8 +282,17 @@ public final class NodeRuntime implements AutoCloseable {
 
     /** What a lease keeper tells and asks. */
     private record KeptWorker(
-            WorkerHost host, ActorRef<WorkerCommand> worker, CompletableFuture<Void> cry, CompletableFuture<Void> wish)
+            WorkerHost host,
+            ActorRef<WorkerCommand> worker,
+            CompletableFuture<Void> known,
+            CompletableFuture<Void> cry,
+            CompletableFuture<Void> wish)
             implements LeaseKeeper.Kept {
+
+        @Override
+        public void registered() {
+            known.complete(null);
+        }
 
         @Override
         public void leaseConfirmed(long registration, long sentNanos, long leaseNanos) {
@@ -326,6 +336,11 @@ public final class NodeRuntime implements AutoCloseable {
     /** A session on the cluster that the node belongs to. */
     public ClusterSession session() {
         return session;
+    }
+
+    /** Completes when every coordinator has registered the worker; never if there is no worker. */
+    public CompletionStage<Void> registered() {
+        return registered.minimalCompletionStage();
     }
 
     /** Completes when the worker found no coordinator for too long: it needs a new actor system. */

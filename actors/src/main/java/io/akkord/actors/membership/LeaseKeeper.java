@@ -70,6 +70,9 @@ public final class LeaseKeeper extends AbstractBehavior<LeaseReply> {
         /** This registration is void from now on, and so are the links under it; 0 for the time before the first one. */
         void registrationEnded(long registration);
 
+        /** Every coordinator that is known has registered the worker; may be told again and again. */
+        void registered();
+
         /** A heartbeat that was sent then, under this registration, has been answered: the lease lasts so long from then on. */
         void leaseConfirmed(long registration, long sentNanos, long leaseNanos);
 
@@ -200,6 +203,9 @@ public final class LeaseKeeper extends AbstractBehavior<LeaseReply> {
                 if (!kept.foundDead().isEmpty()) {
                     coordinator.directory.tell(new DirectoryCommand.FoundDead(kept.foundDead()));
                 }
+            }
+            if (coordinators.values().stream().allMatch(each -> each.registration != 0)) {
+                kept.registered();
             }
         }
         return answered();

@@ -52,6 +52,7 @@ class LeaseKeeperTest {
 
     private final AtomicLong nanos = new AtomicLong(5);
     private final AtomicLong awake = new AtomicLong(5);
+    private final CompletableFuture<Void> registered = new CompletableFuture<>();
     private final CompletableFuture<Void> orphaned = new CompletableFuture<>();
     private final List<Long> ended = Collections.synchronizedList(new ArrayList<>());
     private final CompletableFuture<Void> askedToLeave = new CompletableFuture<>();
@@ -69,6 +70,11 @@ class LeaseKeeperTest {
         @Override
         public void registrationEnded(long registration) {
             ended.add(registration);
+        }
+
+        @Override
+        public void registered() {
+            registered.complete(null);
         }
 
         @Override
@@ -171,6 +177,15 @@ class LeaseKeeperTest {
         do {
             last = next(DirectoryCommand.Stuck.class);
         } while (!last.bodies().isEmpty());
+    }
+
+    @Test
+    void itSaysWhenEveryCoordinatorHasRegisteredIt() {
+        startKeeper();
+        DirectoryCommand.Register register = next(DirectoryCommand.Register.class);
+        assertThat(registered).isNotDone();
+        register.replyTo().tell(new LeaseReply.Registered(address(), 42));
+        Patience.get(registered);
     }
 
     @Test

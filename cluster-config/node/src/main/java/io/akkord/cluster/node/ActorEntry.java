@@ -69,6 +69,11 @@ final class ActorEntry implements NodeActors {
         }
 
         @Override
+        public CompletionStage<Void> registered() {
+            return runtime.registered();
+        }
+
+        @Override
         public CompletionStage<Void> orphaned() {
             return runtime.orphaned();
         }

@@ -46,6 +46,9 @@ interface NodeActors {
         /** Completes when somebody wants the node to leave in good order. */
         CompletionStage<Void> askedToLeave();
 
+        /** Completes when every coordinator has registered the worker; never if there is no worker. */
+        CompletionStage<Void> registered();
+
         /** Completes when the worker found no coordinator for too long: it needs a new actor system. */
         CompletionStage<Void> orphaned();
 

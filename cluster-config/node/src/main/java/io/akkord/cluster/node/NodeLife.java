@@ -92,12 +92,25 @@ final class NodeLife {
         this.leftovers = leftovers;
     }
 
-    /** Begins the first life and waits until it is a member of the cluster. */
+    /** Begins the first life and waits until it is a member of the cluster, and its worker is known there. */
     void begin() {
-        life = beginOnce(deadline());
+        Life first = beginOnce(deadline());
+        life = first;
         Thread thread = new Thread(this::watch, "akkord-node");
         thread.setDaemon(true);
         thread.start();
+        if (host.isPresent() && !plan.join().isEmpty()) {
+            awaitRegistration(first);
+        }
+    }
+
+    /**
+     * Whoever replaces workers ends the next one when this one is up. A coordinator that has not heard of this one by then
+     * lets the other go with its results, as the last worker. One that does not answer holds nobody back for long.
+     */
+    private void awaitRegistration(Life first) {
+        waitFor(CompletableFuture.anyOf(first.running().registered().toCompletableFuture(), closing, first.over())
+                .completeOnTimeout(false, settings.worker().orphanAfter().toNanos(), TimeUnit.NANOSECONDS));
     }
 
     ClusterAccess access() {

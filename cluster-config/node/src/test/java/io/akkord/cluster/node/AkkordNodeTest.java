@@ -18,8 +18,10 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +41,19 @@ class AkkordNodeTest {
             assertThat(node.address().port()).isPositive();
             assertThat(node.ended().toCompletableFuture()).isNotDone();
             assertThat(coordinators.nextStart().host()).isEmpty();
+        }
+    }
+
+    @Test
+    void aWorkerIsUpOnlyWhenItsCoordinatorsHaveRegisteredIt() throws Exception {
+        workers.registered = new CompletableFuture<>();
+        try (AkkordNode coordinator = coordinator()) {
+            CompletableFuture<AkkordNode> starting =
+                    CompletableFuture.supplyAsync(() -> worker(coordinator.address(), "1 minute"));
+            workers.nextStart();
+            assertThatThrownBy(() -> starting.get(300, TimeUnit.MILLISECONDS)).isInstanceOf(TimeoutException.class);
+            workers.registered.complete(null);
+            starting.get(60, TimeUnit.SECONDS).close();
         }
     }
 

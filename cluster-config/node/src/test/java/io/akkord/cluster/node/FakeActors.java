@@ -28,6 +28,7 @@ final class FakeActors implements NodeActors {
     final CompletableFuture<Void> hostClosed = new CompletableFuture<>();
     final CompletableFuture<String> unwell = new CompletableFuture<>();
     final CompletableFuture<Void> askedToLeave = new CompletableFuture<>();
+    volatile CompletableFuture<Void> registered = CompletableFuture.completedFuture(null);
 
     /** The next start, within a generous time. */
     Start nextStart() throws InterruptedException {
@@ -89,6 +90,11 @@ final class FakeActors implements NodeActors {
             @Override
             public CompletionStage<Void> askedToLeave() {
                 return askedToLeave;
+            }
+
+            @Override
+            public CompletionStage<Void> registered() {
+                return registered;
             }
 
             @Override
