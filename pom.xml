@@ -66,6 +66,11 @@
     <opencv.version>4.13.0-1.5.13</opencv.version>
     <openblas.version>0.3.31-1.5.13</openblas.version>
     <javacpp.version>1.5.13</javacpp.version>
+    <pytorch.version>2.10.0-1.5.13</pytorch.version>
+    <onnxruntime.version>1.29.0</onnxruntime.version>
+    <lightgbm.version>4.3.0-1</lightgbm.version>
+    <libsvm.version>3.35</libsvm.version>
+    <liblinear.version>2.44</liblinear.version>
     <duckdb.version>2.0.0.1</duckdb.version>
     <opendal.version>0.48.2</opendal.version>
     <hadoop.version>3.5.0</hadoop.version>
@@ -263,6 +268,49 @@
         <artifactId>javacpp</artifactId>
         <version>${javacpp.version}</version>
         <classifier>${native.platform}</classifier>
+      </dependency>
+      <dependency>
+        <groupId>org.bytedeco</groupId>
+        <artifactId>pytorch</artifactId>
+        <version>${pytorch.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.bytedeco</groupId>
+        <artifactId>pytorch</artifactId>
+        <version>${pytorch.version}</version>
+        <classifier>${native.platform}</classifier>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>com.microsoft.onnxruntime</groupId>
+        <artifactId>onnxruntime</artifactId>
+        <version>${onnxruntime.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.github.metarank</groupId>
+        <artifactId>lightgbm4j</artifactId>
+        <version>${lightgbm.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>tw.edu.ntu.csie</groupId>
+        <artifactId>libsvm</artifactId>
+        <version>${libsvm.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>de.bwaldvogel</groupId>
+        <artifactId>liblinear</artifactId>
+        <version>${liblinear.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.avro</groupId>

@@ -26,6 +26,8 @@
     <module>image</module>
     <module>bag</module>
     <module>table</module>
+    <module>learn</module>
+    <module>learn-network</module>
   </modules>
 
   <profiles>

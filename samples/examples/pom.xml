@@ -46,6 +46,14 @@
       <artifactId>akkord-table</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-learn</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-learn-network</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.trino.tpch</groupId>
       <artifactId>tpch</artifactId>
     </dependency>

@@ -1,0 +1,83 @@
+package io.akkord.learn.data;
+
+import java.util.DoubleSummaryStatistics;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.DoublePredicate;
+import java.util.stream.DoubleStream;
+
+/**
+ * What one partition has, as far as it must be known before anything is learnt.
+ *
+ * @param classes how many rows each has
+ * @param least of the labels, if they are numbers
+ * @param gap the first number that is missing
+ * @param flaw the first value that nothing can be learnt from
+ */
+public record Census(
+        int count,
+        Map<String, Integer> classes,
+        double least,
+        double most,
+        boolean isWeighted,
+        Optional<Finding> gap,
+        Optional<Finding> flaw) {
+
+    /** Something in a row, counted from 0 in its partition. */
+    public record Finding(int row, String what, String advice) {
+
+        String describe(long rowsBefore) {
+            return what + " in row " + (rowsBefore + row + 1) + (advice.isEmpty() ? "" : "; " + advice);
+        }
+    }
+
+    /** For workers. */
+    public static Census of(Layout layout, Target target, Examples examples) {
+        Rows rows = examples.rows();
+        Optional<Finding> flaw = find(layout, rows, Double::isInfinite, "is infinite", "give finite numbers")
+                .or(() -> flawOf(target, examples));
+        Map<String, Integer> classes = new TreeMap<>();
+        if (flaw.isEmpty()) {
+            rows.requireFit(layout);
+            for (int row = 0; target.hasClasses() && row < rows.count(); row++) {
+                classes.merge(examples.classes().get(examples.stratum(row)), 1, Integer::sum);
+            }
+        }
+        DoubleSummaryStatistics labels = DoubleStream.of(examples.labels()).summaryStatistics();
+        return new Census(
+                rows.count(),
+                classes,
+                labels.getMin(),
+                labels.getMax(),
+                examples.weights().length > 0,
+                find(layout, rows, Double::isNaN, "is missing", ""),
+                flaw);
+    }
+
+    private static Optional<Finding> find(Layout layout, Rows rows, DoublePredicate kind, String what, String advice) {
+        return rows.width() != layout.width()
+                ? Optional.empty()
+                : rows.first(kind).stream()
+                        .mapToObj(at -> new Finding(
+                                at / rows.width(), "\"" + layout.name(at % rows.width()) + "\" " + what, advice))
+                        .findFirst();
+    }
+
+    private static Optional<Finding> flawOf(Target target, Examples examples) {
+        boolean isLabelled = target.kind() != Target.Kind.NONE;
+        for (int row = 0; row < examples.count(); row++) {
+            double label = examples.labels().length == 0 ? Double.NaN : examples.labels()[row];
+            if (isLabelled && !Double.isFinite(label)) {
+                String what = "the label \"" + target.name() + "\" is " + (Double.isNaN(label) ? "missing" : label);
+                return Optional.of(new Finding(row, what, "leave such rows out"));
+            }
+            double weight = examples.weight(row);
+            if (!(weight > 0 && Double.isFinite(weight))) {
+                return Optional.of(new Finding(
+                        row, "the weight is " + weight, "give a finite number above 0, or leave the row out"));
+            }
+        }
+        return Optional.empty();
+    }
+}

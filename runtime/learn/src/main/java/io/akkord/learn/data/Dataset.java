@@ -1,0 +1,213 @@
+package io.akkord.learn.data;
+
+import io.akkord.api.GraphId;
+import io.akkord.api.Parts;
+import io.akkord.api.Session;
+import io.akkord.api.Task;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Examples that are checked, counted and stored in partitions, so that every task of every training reads the same. It only names
+ * them: it is small, and travels as a value. A task that returns tasks passes the one it was given on as it is.
+ *
+ * @param stored the layout before the transforms
+ * @param gap where the first number is missing, if one may be
+ * @param isWeighted whether the rows have weights
+ */
+public record Dataset(
+        Layout stored,
+        Target target,
+        List<Partition> partitions,
+        List<Transform> transforms,
+        Optional<String> gap,
+        boolean isWeighted) {
+
+    public Dataset {
+        partitions = List.copyOf(partitions);
+        transforms = List.copyOf(transforms);
+    }
+
+    /** Of the rows that its tasks give. */
+    public Layout layout() {
+        return transforms.isEmpty()
+                ? stored
+                : transforms.get(transforms.size() - 1).layout();
+    }
+
+    public long count() {
+        return partitions.stream().mapToLong(Partition::count).sum();
+    }
+
+    /** The rows of each class; one number if there are no classes. */
+    public List<Long> counts() {
+        return countsOf(partitions);
+    }
+
+    /** What its numbers take in memory. */
+    public long bytes() {
+        return count() * (layout().width() + 2) * Double.BYTES;
+    }
+
+    /** The examples of each partition. */
+    public List<Task<Examples>> tasks() {
+        Task<Dataset> self = Task.literal(this);
+        return partitions.stream()
+                .map(partition -> partition.read(target))
+                .map(read -> transforms.isEmpty() ? read : Task.combine(Dataset::transformed, self, read))
+                .toList();
+    }
+
+    /** All examples in one task. */
+    public Task<Examples> whole() {
+        List<Task<Examples>> all = tasks();
+        return all.size() == 1 ? all.get(0) : Task.gather(all).map(Examples::joined);
+    }
+
+    /**
+     * The examples, dealt at random into so many piles. Each has the classes in the proportions of the whole, however the rows were
+     * sorted, and no pile has two rows more than another. Within a pile rows keep their order.
+     */
+    public List<Task<Examples>> dealt(int piles, long seed) {
+        if (piles < 1 || piles > count()) {
+            throw new LearnException(count() + " rows cannot be dealt into " + piles + " piles; give 1 to " + count());
+        }
+        if (piles == 1) {
+            return List.of(whole());
+        }
+        List<Task<Examples>> all = tasks();
+        List<Ranks> ranks = ranks();
+        List<Task<Parts<Examples>>> hands = IntStream.range(0, all.size())
+                .mapToObj(i -> Task.combine(Deal::apply, Task.literal(new Deal(ranks.get(i), piles, seed)), all.get(i)))
+                .toList();
+        return Parts.exchange(hands, piles).stream()
+                .map(pile -> pile.map(Examples::joined))
+                .toList();
+    }
+
+    /** Sets a share of the rows of each class aside, at random, but leaves one to learn from. */
+    public Split split(double testShare, long seed) {
+        requireShare(testShare);
+        List<Long> to = counts().stream()
+                .map(rows -> Math.max(0, Math.min(rows - 1, Math.round(rows * testShare))))
+                .toList();
+        return around(seed, Collections.nCopies(to.size(), 0L), to);
+    }
+
+    /** Splits for cross-validation: each row is in the test of one, and each test has the classes in the proportions of the whole. */
+    public List<Split> folds(int folds, long seed) {
+        if (folds < 2 || folds > count()) {
+            throw new LearnException(
+                    "there are to be " + folds + " folds of " + count() + " rows; give 2 to " + count());
+        }
+        int single = counts().indexOf(1L);
+        if (single >= 0) {
+            throw new LearnException("the class \"" + target.classes().get(single)
+                    + "\" has one row, so one fold would lack it; drop the row, or give more of its class");
+        }
+        return IntStream.range(0, folds)
+                .mapToObj(fold -> around(seed, rowsBefore(fold, folds), rowsBefore(fold + 1, folds)))
+                .toList();
+    }
+
+    /** Rows are dealt to the folds in turn, class after class: how many of each class the earlier folds get. */
+    private List<Long> rowsBefore(int fold, int folds) {
+        List<Long> before = new ArrayList<>();
+        long first = 0;
+        for (long rows : counts()) {
+            long end = first + rows;
+            before.add(
+                    (end / folds - first / folds) * fold + Math.min(end % folds, fold) - Math.min(first % folds, fold));
+            first = end;
+        }
+        return before;
+    }
+
+    /** A share of the rows of each class, rounded up. With the same seed a larger share has all rows of a smaller one. */
+    public Dataset sample(double share, long seed) {
+        if (share == 1) {
+            return this;
+        }
+        requireShare(share);
+        List<Long> to =
+                counts().stream().map(rows -> (long) Math.ceil(rows * share)).toList();
+        return cut(seed, Collections.nCopies(to.size(), 0L), to, true);
+    }
+
+    private static void requireShare(double share) {
+        if (!(share > 0 && share < 1)) {
+            throw new LearnException("the share is " + share + "; give one between 0 and 1, such as 0.2");
+        }
+    }
+
+    private Split around(long seed, List<Long> from, List<Long> to) {
+        return new Split(cut(seed, from, to, false), cut(seed, from, to, true));
+    }
+
+    private Dataset cut(long seed, List<Long> from, List<Long> to, boolean inside) {
+        List<Ranks> ranks = ranks();
+        List<Partition> left = IntStream.range(0, partitions.size())
+                .mapToObj(i -> partitions.get(i).after(new Cut(ranks.get(i), seed, from, to, inside)))
+                .filter(partition -> partition.count() > 0)
+                .toList();
+        if (left.isEmpty()) {
+            throw new LearnException("of " + count() + " rows none would be left; give more rows, or a larger share");
+        }
+        return new Dataset(stored, target, left, transforms, gap, isWeighted);
+    }
+
+    private List<Ranks> ranks() {
+        List<Long> total = counts();
+        List<Ranks> ranks = new ArrayList<>();
+        List<Long> before = countsOf(List.of());
+        for (Partition partition : partitions) {
+            ranks.add(new Ranks(before, total));
+            before = plus(before, partition);
+        }
+        return ranks;
+    }
+
+    private List<Long> countsOf(List<Partition> some) {
+        List<Long> counts = Collections.nCopies(target.strata(), 0L);
+        for (Partition partition : some) {
+            counts = plus(counts, partition);
+        }
+        return counts;
+    }
+
+    private static List<Long> plus(List<Long> counts, Partition partition) {
+        return IntStream.range(0, counts.size())
+                .mapToObj(stratum -> counts.get(stratum) + partition.rows().get(stratum))
+                .toList();
+    }
+
+    /** The same rows after one more step. */
+    public Dataset with(Transform next) {
+        List<Transform> all =
+                Stream.concat(transforms.stream(), Stream.of(next)).toList();
+        return new Dataset(stored, target, partitions, all, next.fills() ? Optional.empty() : gap, isWeighted);
+    }
+
+    /** For workers. */
+    public Examples transformed(Examples examples) {
+        Rows rows = examples.rows();
+        for (Transform transform : transforms) {
+            rows = transform.apply(rows);
+        }
+        return examples.with(rows);
+    }
+
+    /** Deletes the stored rows, also for the datasets that were split off. Graphs that have read them keep them. */
+    public void delete(Session session) {
+        partitions.stream().map(Partition::graph).distinct().map(GraphId::new).forEach(session::delete);
+    }
+
+    /** Checks for whoever is to be fitted to it, who is named in the errors, as in "a forest". */
+    public Needs neededBy(String learner) {
+        return new Needs(this, learner);
+    }
+}

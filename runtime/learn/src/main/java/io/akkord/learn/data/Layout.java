@@ -1,0 +1,87 @@
+package io.akkord.learn.data;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The features of each row: numbers, and texts that a preparation has yet to turn into numbers.
+ *
+ * @param shape of the numbers: one axis, or channels, height and width of an image
+ * @param names of the numbers; none if they go by their position, as {@code x0}, {@code x1} and so on
+ * @param texts the names of the texts
+ */
+public record Layout(List<Integer> shape, List<String> names, List<String> texts) {
+
+    public Layout {
+        shape = List.copyOf(shape);
+        names = List.copyOf(names);
+        texts = List.copyOf(texts);
+        if (shape.isEmpty() || shape.stream().anyMatch(length -> length < 0)) {
+            throw new LearnException("the shape of a row is " + shape + "; give one or more lengths of 0 or more");
+        }
+        if (!names.isEmpty() && names.size() != product(shape)) {
+            throw new LearnException(
+                    "there are " + names.size() + " names for " + product(shape) + " numbers; give one for each");
+        }
+        Set<String> seen = new HashSet<>();
+        Stream.concat(names.stream(), texts.stream())
+                .filter(name -> !seen.add(name))
+                .findFirst()
+                .ifPresent(name -> {
+                    throw new LearnException("two features are called \"" + name + "\"; rename one");
+                });
+    }
+
+    /** Numbers without names. */
+    public static Layout ofShape(int... shape) {
+        return new Layout(IntStream.of(shape).boxed().toList(), List.of(), List.of());
+    }
+
+    public static Layout of(List<String> numbers, List<String> texts) {
+        return new Layout(List.of(numbers.size()), numbers, texts);
+    }
+
+    /** How many numbers a row has. */
+    public int width() {
+        return product(shape);
+    }
+
+    private static int product(List<Integer> shape) {
+        return shape.stream().reduce(1, Math::multiplyExact);
+    }
+
+    /** The name of a number, from 0. */
+    public String name(int column) {
+        return names.isEmpty() ? "x" + column : names.get(column);
+    }
+
+    /** The names of all numbers, whether given or by position. */
+    public List<String> numbers() {
+        return IntStream.range(0, width()).mapToObj(this::name).toList();
+    }
+
+    /** Refuses rows of another layout, and names the first difference. Numbers without names fit any names. */
+    public void requireSameAs(Layout given) {
+        boolean bothNamed = !names.isEmpty() && !given.names.isEmpty();
+        boolean bothShaped = shape.size() > 1 && given.shape.size() > 1;
+        if (width() != given.width() || (bothShaped && !shape.equals(given.shape))) {
+            throw misfit("numbers of shape " + given.shape, shape.toString());
+        }
+        for (int column = 0; bothNamed && column < names.size(); column++) {
+            if (!names.get(column).equals(given.names.get(column))) {
+                throw misfit("\"" + given.name(column) + "\" as number " + (column + 1), "\"" + name(column) + "\"");
+            }
+        }
+        if (!texts.equals(given.texts)) {
+            throw misfit("the texts " + given.texts, texts.toString());
+        }
+    }
+
+    private static LearnException misfit(String given, String fitted) {
+        return new LearnException("the rows have " + given + ", but those that it was fitted to had " + fitted
+                + "; give the same features in the same order");
+    }
+}

@@ -1,0 +1,127 @@
+package io.akkord.learn.data;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.function.DoublePredicate;
+import java.util.stream.IntStream;
+
+/**
+ * The features of some rows, as a {@link Layout} describes them. The array is shared, not copied: leave it alone.
+ *
+ * @param numbers row after row; NaN where a value is missing
+ * @param texts column after column; empty strings where a value is missing
+ */
+public record Rows(int count, int width, double[] numbers, List<List<String>> texts) {
+
+    public Rows {
+        texts = texts.stream().map(List::copyOf).toList();
+        if (count < 0 || width < 0 || numbers.length != (long) count * width) {
+            throw new LearnException(numbers.length + " numbers are not " + count + " rows of " + width + " each");
+        }
+        for (List<String> column : texts) {
+            if (column.size() != count) {
+                throw new LearnException("a column has " + column.size() + " texts for " + count + " rows");
+            }
+        }
+    }
+
+    /** Numbers only, row after row. */
+    public static Rows of(int count, int width, double[] numbers) {
+        return new Rows(count, width, numbers, List.of());
+    }
+
+    /** Numbers only, an array for each row. */
+    public static Rows of(double[]... rows) {
+        int width = rows.length == 0 ? 0 : rows[0].length;
+        double[] numbers = allocate(rows.length, width);
+        for (int row = 0; row < rows.length; row++) {
+            if (rows[row].length != width) {
+                throw new LearnException("row " + (row + 1) + " has " + rows[row].length + " numbers, the first has "
+                        + width + "; give as many in each, with NaN for what is missing");
+            }
+            System.arraycopy(rows[row], 0, numbers, row * width, width);
+        }
+        return of(rows.length, width, numbers);
+    }
+
+    /** Room for the numbers of so many rows. */
+    public static double[] allocate(long count, int width) {
+        if (count * width > Integer.MAX_VALUE / Double.BYTES) {
+            throw new LearnException(
+                    count + " rows of " + width
+                            + " numbers are more than the 2 GiB that one task takes; give smaller partitions, or fewer features");
+        }
+        return new double[(int) count * width];
+    }
+
+    public double at(int row, int column) {
+        return numbers[row * width + Objects.checkIndex(column, width)];
+    }
+
+    /** A copy of the numbers of one row. */
+    public double[] row(int row) {
+        return Arrays.copyOfRange(numbers, Objects.checkIndex(row, count) * width, (row + 1) * width);
+    }
+
+    /** These rows, in this order. */
+    public Rows pick(int[] rows) {
+        double[] picked = allocate(rows.length, width);
+        for (int i = 0; i < rows.length; i++) {
+            System.arraycopy(numbers, rows[i] * width, picked, i * width, width);
+        }
+        List<List<String>> words = texts.stream()
+                .map(column -> IntStream.of(rows).mapToObj(column::get).toList())
+                .toList();
+        return new Rows(rows.length, width, picked, words);
+    }
+
+    /** One after the other; there must be at least one. */
+    public static Rows joined(List<Rows> pieces) {
+        Rows first = pieces.get(0);
+        long count = pieces.stream().mapToLong(Rows::count).sum();
+        double[] all = allocate(count, first.width);
+        int at = 0;
+        for (Rows piece : pieces) {
+            System.arraycopy(piece.numbers, 0, all, at, piece.numbers.length);
+            at += piece.numbers.length;
+        }
+        List<List<String>> words = IntStream.range(0, first.texts.size())
+                .mapToObj(column -> pieces.stream()
+                        .flatMap(piece -> piece.texts.get(column).stream())
+                        .toList())
+                .toList();
+        return new Rows(Math.toIntExact(count), first.width, all, words);
+    }
+
+    /** Refuses rows with more or fewer features than the layout has, and infinite numbers. */
+    public void requireFit(Layout layout) {
+        if (texts.size() != layout.texts().size() || (count > 0 && width != layout.width())) {
+            throw new LearnException("the rows have " + width + " numbers and " + texts.size() + " texts; give "
+                    + layout.width() + " numbers and " + layout.texts().size() + " texts");
+        }
+        first(Double::isInfinite).ifPresent(at -> {
+            throw new LearnException(
+                    "\"" + layout.name(at % width) + "\" is " + numbers[at] + " in a row; give finite numbers");
+        });
+    }
+
+    /** Refuses missing numbers, for models that cannot do without. */
+    public void requireComplete(Layout layout) {
+        first(Double::isNaN).ifPresent(at -> {
+            throw new LearnException("\"" + layout.name(at % width)
+                    + "\" is missing in a row, and this model needs every value; fit it after Prepare.impute()");
+        });
+    }
+
+    /** Where among the numbers the first of a kind stands. */
+    OptionalInt first(DoublePredicate kind) {
+        for (int at = 0; at < numbers.length; at++) {
+            if (kind.test(numbers[at])) {
+                return OptionalInt.of(at);
+            }
+        }
+        return OptionalInt.empty();
+    }
+}

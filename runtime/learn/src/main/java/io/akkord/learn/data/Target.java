@@ -1,0 +1,55 @@
+package io.akkord.learn.data;
+
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * What is to be predicted.
+ *
+ * @param classes their names, in the order of their indices; none unless the kind is {@link Kind#CLASSES}
+ */
+public record Target(Kind kind, String name, List<String> classes) {
+
+    /** Nothing: the rows are to be clustered, or predicted. */
+    public static final Target NONE = new Target(Kind.NONE, "", List.of());
+
+    /** Which kind of label a row has. */
+    public enum Kind {
+        CLASSES,
+        NUMBER,
+        NONE
+    }
+
+    public Target {
+        classes = List.copyOf(classes);
+    }
+
+    /** Classification, into the classes that the data has. */
+    public static Target classes(String name) {
+        return new Target(Kind.CLASSES, name, List.of());
+    }
+
+    /** Regression. */
+    public static Target number(String name) {
+        return new Target(Kind.NUMBER, name, List.of());
+    }
+
+    public boolean hasClasses() {
+        return kind == Kind.CLASSES;
+    }
+
+    /** The same with these classes, each once: by their values if all are whole numbers, else as strings are ordered. */
+    Target among(Collection<String> names) {
+        boolean numeric = names.stream().allMatch(each -> each.matches("-?\\d{1,18}"));
+        Comparator<String> order = numeric
+                ? Comparator.<String>comparingLong(Long::parseLong).thenComparing(Comparator.naturalOrder())
+                : Comparator.naturalOrder();
+        return new Target(kind, name, names.stream().distinct().sorted(order).toList());
+    }
+
+    /** Into how many groups rows fall that a split keeps in proportion. */
+    int strata() {
+        return Math.max(1, classes.size());
+    }
+}

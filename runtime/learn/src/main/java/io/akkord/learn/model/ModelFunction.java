@@ -1,0 +1,52 @@
+package io.akkord.learn.model;
+
+import io.akkord.learn.data.Layout;
+import io.akkord.learn.data.Rows;
+import io.akkord.learn.data.Target;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Function;
+
+/** A model as a function from rows to predictions. Safe for use by several threads; close it when none uses it any more. */
+public final class ModelFunction implements Function<Rows, Predictions>, AutoCloseable {
+
+    private final Layout layout;
+    private final Target target;
+    private final Predictor predictor;
+    private final ReadWriteLock use = new ReentrantReadWriteLock();
+    private boolean closed;
+
+    ModelFunction(Layout layout, Target target, Predictor predictor) {
+        this.layout = layout;
+        this.target = target;
+        this.predictor = predictor;
+    }
+
+    @Override
+    public Predictions apply(Rows rows) {
+        rows.requireFit(layout);
+        use.readLock().lock();
+        try {
+            if (closed) {
+                throw new IllegalStateException("the model's function is closed; ask the model for a new one");
+            }
+            return rows.count() == 0 ? Predictions.of(target, new double[0]) : predictor.predict(rows);
+        } finally {
+            use.readLock().unlock();
+        }
+    }
+
+    /** Waits for calls that are under way: native code must not lose its memory meanwhile. */
+    @Override
+    public void close() {
+        use.writeLock().lock();
+        try {
+            if (!closed) {
+                closed = true;
+                predictor.close();
+            }
+        } finally {
+            use.writeLock().unlock();
+        }
+    }
+}
