@@ -13,6 +13,7 @@ import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -40,6 +41,13 @@ record Manifest(String id, Set<String> parts, Set<String> doomed) {
         return new StringBuilder(part.name())
                 .insert(end, "-" + tag(folder) + part.attempt())
                 .toString();
+    }
+
+    static String untagged(String name) {
+        Matcher tagged = TAGGED.matcher(name);
+        return tagged.matches()
+                ? name.substring(0, tagged.start(1) - 1) + Objects.requireNonNullElse(tagged.group(2), "")
+                : name;
     }
 
     /** The folder that a file was written as a part of. */

@@ -96,6 +96,11 @@ public record OutputFolder(String url, boolean overwrite, String id) {
         return Storage.guarded().list(folder.url);
     }
 
+    /** The name that a file was written under, without the tag that it got in a store that cannot rename. */
+    public static String untagged(String name) {
+        return Manifest.untagged(name);
+    }
+
     private Committer committer() throws IOException {
         Storage storage = Storage.guarded();
         Location target = LocalStore.real(storage.locate(url));

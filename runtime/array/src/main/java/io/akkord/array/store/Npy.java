@@ -77,7 +77,7 @@ public final class Npy {
     }
 
     /** A file in memory. */
-    static Block parse(byte[] bytes, String name) throws IOException {
+    public static Block parse(byte[] bytes, String name) throws IOException {
         StoredBytes file = StoredBytes.of(bytes);
         NpyHeader header = NpyHeader.read(file, name);
         int length = bytes.length - header.length();
@@ -114,7 +114,8 @@ public final class Npy {
         return path;
     }
 
-    static Storage.Content content(Block block) {
+    /** The bytes of the file of a block. */
+    public static Storage.Content content(Block block) {
         ElementCode code = ElementCode.of(block.dtype());
         return file -> {
             file.write(NpyHeader.bytes(code, block.shape()));

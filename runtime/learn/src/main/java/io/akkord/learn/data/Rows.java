@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.function.DoublePredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The features of some rows, as a {@link Layout} describes them. The array is shared, not copied: leave it alone.
@@ -75,6 +76,15 @@ public record Rows(int count, int width, double[] numbers, List<List<String>> te
                 .map(column -> IntStream.of(rows).mapToObj(column::get).toList())
                 .toList();
         return new Rows(rows.length, width, picked, words);
+    }
+
+    /** In their order, in pieces of at most so many rows, each made when it is asked for. */
+    public Stream<Rows> slices(int most) {
+        return count <= most
+                ? Stream.of(this)
+                : IntStream.iterate(0, first -> first < count, first -> first + most)
+                        .mapToObj(first -> pick(IntStream.range(first, Math.min(count, first + most))
+                                .toArray()));
     }
 
     /** One after the other; there must be at least one. */

@@ -1,5 +1,7 @@
 package io.akkord.learn.data;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -33,6 +35,15 @@ public record Target(Kind kind, String name, List<String> classes) {
     /** Regression. */
     public static Target number(String name) {
         return new Target(Kind.NUMBER, name, List.of());
+    }
+
+    /** What a class or a category is called that is given as a finite number: {@code 3}, {@code 0.25}, alike on every JDK. */
+    public static String nameOf(double number) {
+        return number == (long) number
+                ? Long.toString((long) number)
+                : new BigDecimal(number, new MathContext(15))
+                        .stripTrailingZeros()
+                        .toPlainString();
     }
 
     public boolean hasClasses() {

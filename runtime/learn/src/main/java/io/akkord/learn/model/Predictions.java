@@ -2,6 +2,8 @@ package io.akkord.learn.model;
 
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Target;
+import java.util.Arrays;
+import java.util.List;
 
 /**
  * What a model says of some rows. The arrays are shared, not copied: leave them alone.
@@ -28,6 +30,21 @@ public record Predictions(Target target, double[] values, double[] probabilities
             values[row] = best;
         }
         return new Predictions(target, values, probabilities);
+    }
+
+    /** One after the other; there must be at least one. */
+    public static Predictions joined(List<Predictions> pieces) {
+        if (pieces.size() == 1) {
+            return pieces.get(0);
+        }
+        return new Predictions(
+                pieces.get(0).target,
+                pieces.stream()
+                        .flatMapToDouble(piece -> Arrays.stream(piece.values))
+                        .toArray(),
+                pieces.stream()
+                        .flatMapToDouble(piece -> Arrays.stream(piece.probabilities))
+                        .toArray());
     }
 
     public int count() {

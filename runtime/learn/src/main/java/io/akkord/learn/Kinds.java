@@ -1,0 +1,28 @@
+package io.akkord.learn;
+
+import io.akkord.learn.data.Transform;
+import io.akkord.learn.model.Model;
+import io.akkord.learn.prepare.fitted.Filling;
+import io.akkord.learn.prepare.fitted.Indicators;
+import io.akkord.learn.prepare.fitted.Scaling;
+import io.akkord.learn.prepare.fitted.WordCounts;
+import java.util.List;
+
+/** All that a folder of a model can hold. A file gives only the name of a kind, never that of a class; names stay for ever. */
+final class Kinds {
+
+    /** A {@link #model} each. */
+    static final List<Kind<? extends Model>> MODELS = List.of();
+
+    static final List<Kind<? extends Transform>> STEPS = List.of(
+            new Kind<>("scale", Scaling.class, Scaling::write, Scaling::read),
+            new Kind<>("impute", Filling.class, Filling::write, Filling::read),
+            new Kind<>("one-hot", Indicators.class, Indicators::write, Indicators::read),
+            new Kind<>("words", WordCounts.class, WordCounts::write, WordCounts::read));
+
+    private Kinds() {}
+
+    static <M extends Model> Kind<M> model(String name, Class<M> type, Kind.Reading<M> reading) {
+        return new Kind<>(name, type, Model::write, reading);
+    }
+}

@@ -1,0 +1,49 @@
+package io.akkord.learn;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.akkord.array.Block;
+import io.akkord.array.store.Npy;
+import io.akkord.learn.model.ModelWriter;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.util.Map;
+
+/** Takes a model or one of its steps. */
+final class PartWriter implements ModelWriter {
+
+    private final String prefix;
+    private final Map<String, byte[]> files;
+    private final ObjectNode settings = Description.JSON.createObjectNode();
+
+    private PartWriter(String prefix, Map<String, byte[]> files) {
+        this.prefix = prefix;
+        this.files = files;
+    }
+
+    /** Adds its files, and gives its settings. */
+    static JsonNode write(Kind<?> kind, Object part, String prefix, Map<String, byte[]> files) throws IOException {
+        PartWriter out = new PartWriter(prefix, files);
+        kind.write(part, out);
+        return out.settings;
+    }
+
+    @Override
+    public void setting(String name, Object value) {
+        settings.set(name, Description.JSON.valueToTree(value));
+    }
+
+    @Override
+    public void file(String name, byte[] content) {
+        if (name.equals(Description.FILE) || files.putIfAbsent(prefix + name, content) != null) {
+            throw new IllegalArgumentException("a model has two files " + name + "; give one another name");
+        }
+    }
+
+    @Override
+    public void array(String name, double[] values, int... shape) throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        Npy.content(Block.of(values, shape)).writeTo(bytes);
+        file(name + ".npy", bytes.toByteArray());
+    }
+}

@@ -1,0 +1,73 @@
+package io.akkord.learn;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.akkord.learn.data.Layout;
+import io.akkord.learn.data.LearnException;
+import io.akkord.learn.data.Transform;
+import io.akkord.learn.model.Model;
+import io.akkord.learn.prepare.PreparedModel;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** A model as the content of its folder. */
+record SavedModel(Description description, Map<String, byte[]> files) {
+
+    static SavedModel of(Model whole) throws IOException {
+        PreparedModel prepared =
+                whole instanceof PreparedModel it ? it : new PreparedModel(whole.layout(), List.of(), whole);
+        Map<String, byte[]> files = new TreeMap<>();
+        List<Description.Step> steps = new ArrayList<>();
+        for (Transform step : prepared.steps()) {
+            Kind<?> kind = Kind.of(step, Kinds.STEPS);
+            String prefix = Description.prefixOfStep(steps.size());
+            steps.add(new Description.Step(kind.name(), PartWriter.write(kind, step, prefix, files)));
+        }
+        Kind<?> kind = Kind.of(prepared.model(), Kinds.MODELS);
+        JsonNode settings = PartWriter.write(kind, prepared.model(), "", files);
+        Map<String, String> checksums = new TreeMap<>();
+        files.forEach((name, content) -> checksums.put(name, Description.checksum(content)));
+        return new SavedModel(
+                new Description(
+                        Description.FORMAT,
+                        Description.VERSION,
+                        kind.name(),
+                        whole.layout(),
+                        whole.target(),
+                        settings,
+                        steps,
+                        checksums),
+                files);
+    }
+
+    /** @param url of its folder, for errors */
+    Model toModel(String url) {
+        Layout layout = description.layout();
+        List<Transform> steps = new ArrayList<>();
+        for (Description.Step saved : description.preparation()) {
+            PartReader in = reader(layout, saved.settings(), Description.prefixOfStep(steps.size()));
+            Transform step = read(saved.kind(), Kinds.STEPS, in, url);
+            steps.add(step);
+            layout = step.layout();
+        }
+        Model model = read(description.kind(), Kinds.MODELS, reader(layout, description.settings(), ""), url);
+        return steps.isEmpty() ? model : new PreparedModel(description.layout(), steps, model);
+    }
+
+    private PartReader reader(Layout layout, JsonNode settings, String prefix) {
+        return new PartReader(layout, description.target(), settings, prefix, files);
+    }
+
+    private static <T> T read(String name, List<Kind<? extends T>> known, PartReader in, String url) {
+        Kind<? extends T> kind = Kind.named(name, known)
+                .orElseThrow(() -> new LearnException(url + " has the kind \"" + name
+                        + "\", and this Akkord knows only " + Kind.names(known) + "; use a newer one"));
+        try {
+            return kind.reading().read(in);
+        } catch (IOException | LearnException | IllegalArgumentException e) {
+            throw Description.damaged(url, String.valueOf(e.getMessage()));
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package io.akkord.learn.prepare;
+
+import java.util.List;
+
+/**
+ * The usual preparations.
+ *
+ * <pre>{@code
+ * Learner learner = Prepare.steps(Prepare.impute(), Prepare.scale(), Prepare.oneHot("city")).then(Svm.rbf());
+ * }</pre>
+ */
+public final class Prepare {
+
+    private Prepare() {}
+
+    /** Gives each number the mean 0 and the deviation 1. What is missing stays so. */
+    public static Scale scale() {
+        return new Scale();
+    }
+
+    /** Puts the mean of its feature in place of each number that is missing. */
+    public static Impute impute() {
+        return new Impute();
+    }
+
+    /** Replaces each of these texts or numbers by a feature for each of its values. */
+    public static OneHot oneHot(String... columns) {
+        return new OneHot(List.of(columns), 1000);
+    }
+
+    /** Replaces a text by how often it has each of the 1,000 most frequent words. */
+    public static Words words(String column) {
+        return new Words(column, 1000);
+    }
+
+    /** One after the other: each is fitted to what those before it give. */
+    public static Steps steps(Preparation... steps) {
+        return new Steps(List.of(steps));
+    }
+}

@@ -1,0 +1,84 @@
+package io.akkord.learn.prepare;
+
+import io.akkord.learn.data.Layout;
+import io.akkord.learn.data.Rows;
+import io.akkord.learn.data.Target;
+import io.akkord.learn.data.Transform;
+import io.akkord.learn.model.Model;
+import io.akkord.learn.model.ModelFunction;
+import io.akkord.learn.model.ModelWriter;
+import io.akkord.learn.model.Predictions;
+import io.akkord.learn.model.Predictor;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * A model with the steps that its rows go through first.
+ *
+ * @param layout of the rows before the steps
+ */
+public record PreparedModel(Layout layout, List<Transform> steps, Model model) implements Model {
+
+    /** A step may make thousands of numbers of one text, so it is given only as many rows as become so many numbers. */
+    private static final int NUMBERS_AT_ONCE = 4 << 20;
+
+    public PreparedModel {
+        steps = List.copyOf(steps);
+    }
+
+    /** For workers. */
+    public static Model of(Layout layout, Transform first, Model model) {
+        if (model instanceof PreparedModel rest) {
+            List<Transform> all =
+                    Stream.concat(Stream.of(first), rest.steps.stream()).toList();
+            return new PreparedModel(layout, all, rest.model);
+        }
+        return new PreparedModel(layout, List.of(first), model);
+    }
+
+    @Override
+    public Target target() {
+        return model.target();
+    }
+
+    /** Of the features that the steps give. */
+    @Override
+    public Map<String, Double> importance() {
+        return model.importance();
+    }
+
+    /** Of the model alone: each step is saved as a kind of its own. */
+    @Override
+    public void write(ModelWriter out) throws IOException {
+        model.write(out);
+    }
+
+    @Override
+    public Predictor predictor() {
+        int widest = steps.stream().mapToInt(step -> step.layout().width()).reduce(1, Math::max);
+        ModelFunction function = model.function();
+        return new Predictor() {
+            @Override
+            public Predictions predict(Rows rows) {
+                return Predictions.joined(rows.slices(Math.max(1, NUMBERS_AT_ONCE / widest))
+                        .map(slice -> function.apply(prepared(slice)))
+                        .toList());
+            }
+
+            @Override
+            public void close() {
+                function.close();
+            }
+        };
+    }
+
+    private Rows prepared(Rows raw) {
+        Rows rows = raw;
+        for (Transform step : steps) {
+            rows = step.apply(rows);
+        }
+        return rows;
+    }
+}

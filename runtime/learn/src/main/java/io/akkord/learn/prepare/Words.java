@@ -1,0 +1,39 @@
+package io.akkord.learn.prepare;
+
+import io.akkord.api.Task;
+import io.akkord.learn.data.Dataset;
+import io.akkord.learn.data.LearnException;
+import io.akkord.learn.data.Transform;
+import io.akkord.learn.prepare.fitted.Feature;
+import io.akkord.learn.prepare.fitted.Frequencies;
+import io.akkord.learn.prepare.fitted.WordCounts;
+import java.util.List;
+
+/**
+ * See {@link Prepare#words}. A word is two or more letters, digits or underscores, in lower case. The features are called as
+ * {@code review:good}.
+ *
+ * @param vocabulary how many words count: the most frequent in the training, of equal ones the first in the alphabet
+ */
+public record Words(String column, int vocabulary) implements Preparation {
+
+    public Words {
+        if (vocabulary < 1) {
+            throw new LearnException("the vocabulary is to have " + vocabulary + " words; give 1 or more");
+        }
+    }
+
+    public Words withVocabulary(int words) {
+        return new Words(column, words);
+    }
+
+    @Override
+    public Task<Transform> fit(Dataset data) {
+        Task<Feature> text = Task.literal(Feature.ofText(data.layout(), column));
+        List<Task<Frequencies>> counted = data.tasks().stream()
+                .map(examples -> Task.combine(Frequencies::of, text, examples))
+                .toList();
+        Task<Frequencies> all = Task.reduce(counted, 8, Frequencies::plus);
+        return Task.combine(WordCounts::of, Task.literal(data), text, Task.literal(vocabulary), all);
+    }
+}

@@ -1,0 +1,50 @@
+package io.akkord.learn.prepare.fitted;
+
+import io.akkord.learn.data.Examples;
+import io.akkord.learn.data.LearnException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The values that some features have, each once and sorted. */
+public record Categories(List<Feature> features, int most, List<List<String>> values) {
+
+    public Categories {
+        features = List.copyOf(features);
+        values = values.stream().map(List::copyOf).toList();
+    }
+
+    public static Categories none(List<Feature> features, int most) {
+        return new Categories(features, most, Collections.nCopies(features.size(), List.of()));
+    }
+
+    /** For workers. */
+    public Categories seenIn(Examples examples) {
+        return with(column -> IntStream.range(0, examples.count())
+                .mapToObj(row -> features.get(column).in(examples.rows(), row)));
+    }
+
+    /** For workers. */
+    public Categories plus(Categories other) {
+        return with(column -> other.values.get(column).stream());
+    }
+
+    private Categories with(IntFunction<Stream<String>> more) {
+        List<List<String>> all = new ArrayList<>();
+        for (int column = 0; column < features.size(); column++) {
+            all.add(Stream.concat(values.get(column).stream(), more.apply(column))
+                    .distinct()
+                    .sorted()
+                    .toList());
+            if (all.get(column).size() > most) {
+                throw new LearnException("\"" + features.get(column).name() + "\" has more than " + most
+                        + " different values; leave it out if it only names the row, take Prepare.words for prose, or"
+                        + " allow more by withMostCategories");
+            }
+        }
+        return new Categories(features, most, all);
+    }
+}

@@ -1,0 +1,45 @@
+package io.akkord.learn.prepare.fitted;
+
+import io.akkord.learn.data.Examples;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** How often each word occurs. */
+public record Frequencies(Map<String, Long> counts) {
+
+    private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{M}\\p{N}_]{2,}");
+
+    static Stream<String> wordsOf(String text) {
+        return WORD.matcher(text.toLowerCase(Locale.ROOT)).results().map(MatchResult::group);
+    }
+
+    /** For workers. */
+    public static Frequencies of(Feature text, Examples examples) {
+        return new Frequencies(examples.rows().texts().get(text.index()).stream()
+                .flatMap(Frequencies::wordsOf)
+                .collect(Collectors.groupingBy(word -> word, Collectors.counting())));
+    }
+
+    /** For workers. */
+    public Frequencies plus(Frequencies other) {
+        Map<String, Long> sum = new HashMap<>(counts);
+        other.counts.forEach((word, count) -> sum.merge(word, count, Long::sum));
+        return new Frequencies(sum);
+    }
+
+    /** In the order of the alphabet. */
+    List<String> mostFrequent(int words) {
+        return counts.entrySet().stream()
+                .sorted(Map.Entry.<String, Long>comparingByValue().reversed().thenComparing(Map.Entry.comparingByKey()))
+                .limit(words)
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+    }
+}

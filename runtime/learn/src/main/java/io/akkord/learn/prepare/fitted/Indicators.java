@@ -1,0 +1,76 @@
+package io.akkord.learn.prepare.fitted;
+
+import io.akkord.learn.data.Dataset;
+import io.akkord.learn.data.Layout;
+import io.akkord.learn.data.LearnException;
+import io.akkord.learn.data.Rows;
+import io.akkord.learn.data.Transform;
+import io.akkord.learn.model.ModelReader;
+import io.akkord.learn.model.ModelWriter;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Has a number for each category of some features: 1 in the rows that are of it.
+ *
+ * @param categories of each feature, sorted
+ */
+public record Indicators(Layout input, List<Feature> features, List<List<String>> categories) implements Transform {
+
+    public Indicators {
+        features = List.copyOf(features);
+        categories = categories.stream().map(Replacement::requireSorted).toList();
+        if (features.size() != categories.size()) {
+            throw new LearnException(
+                    "there are categories for " + categories.size() + " of " + features.size() + " features");
+        }
+    }
+
+    /** For workers. */
+    public static Transform of(Dataset data, Categories seen) {
+        return new Indicators(data.layout(), seen.features(), seen.values());
+    }
+
+    @Override
+    public Layout layout() {
+        return new Replacement(input, features)
+                .layout(IntStream.range(0, features.size()).boxed().flatMap(i -> categories.get(i).stream()
+                        .map(value -> features.get(i).name() + "=" + value)));
+    }
+
+    @Override
+    public Rows apply(Rows rows) {
+        int added = categories.stream().mapToInt(List::size).sum();
+        Rows wide = new Replacement(input, features).widened(rows, added);
+        int first = wide.width() - added;
+        for (int i = 0; i < features.size(); i++) {
+            for (int row = 0; row < rows.count(); row++) {
+                int category = Collections.binarySearch(
+                        categories.get(i), features.get(i).in(rows, row));
+                if (category >= 0) {
+                    wide.numbers()[row * wide.width() + first + category] = 1;
+                }
+            }
+            first += categories.get(i).size();
+        }
+        return wide;
+    }
+
+    public void write(ModelWriter out) {
+        out.setting("columns", features.stream().map(Feature::name).toList());
+        out.setting("categories", categories);
+    }
+
+    public static Indicators read(ModelReader in) {
+        return new Indicators(
+                in.layout(),
+                Stream.of(in.setting("columns", String[].class))
+                        .map(name -> Feature.of(in.layout(), name))
+                        .toList(),
+                Stream.of(in.setting("categories", String[][].class))
+                        .map(List::of)
+                        .toList());
+    }
+}
