@@ -1,0 +1,164 @@
+package io.akkord.learn.evaluate;
+
+import io.akkord.api.Task;
+import io.akkord.learn.data.Dataset;
+import io.akkord.learn.data.LearnException;
+import io.akkord.learn.data.Target;
+import io.akkord.learn.model.Model;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * How a model did on some rows, each counted by its weight. It consists of sums, so its size does not grow with the rows. A metric that
+ * does not fit the model is a {@link LearnException}; one that the rows leave undefined is NaN.
+ *
+ * @param target with the classes of the model, then those that only the rows have
+ * @param confusion without classes if the target is a number
+ * @param curves one for each class; none if the model gives no probabilities
+ * @param residuals of no weight if the target has classes
+ */
+public record Evaluation(
+        Target target, long count, ConfusionMatrix confusion, List<Curve> curves, Residuals residuals) {
+    static final int FAN_IN = 8;
+
+    public Evaluation {
+        curves = List.copyOf(curves);
+    }
+
+    /** Predicts each partition where it lies. Classes are matched by name, so the rows may be of any dataset with the model's features. */
+    public static Task<Evaluation> of(Task<Model> model, Dataset test) {
+        Task<Judge> judge = Task.literal(Judge.of(test));
+        List<Task<Evaluation>> parts = test.tasks().stream()
+                .map(examples -> Task.combine(Judge::evaluate, judge, model, examples))
+                .toList();
+        return Task.reduce(parts, FAN_IN, Evaluation::plus).checkpointed();
+    }
+
+    public static Task<Evaluation> of(Model model, Dataset test) {
+        return of(Task.literal(model), test);
+    }
+
+    /** Of the rows of both. */
+    public Evaluation plus(Evaluation other) {
+        if (!target.equals(other.target) || curves.size() != other.curves.size()) {
+            throw new LearnException("one evaluation is of " + target + " with " + curves.size()
+                    + " curves, the other of " + other.target + " with " + other.curves.size()
+                    + "; add those of the same kind of model and data");
+        }
+        List<Curve> both = IntStream.range(0, curves.size())
+                .mapToObj(i -> curves.get(i).plus(other.curves.get(i)))
+                .toList();
+        return new Evaluation(
+                target, count + other.count, confusion.plus(other.confusion), both, residuals.plus(other.residuals));
+    }
+
+    /** The share of rows whose class was predicted. */
+    public double accuracy() {
+        return classes(Metric.ACCURACY).accuracy();
+    }
+
+    /** The mean recall of the classes that the rows have. */
+    public double balancedAccuracy() {
+        return classes(Metric.BALANCED_ACCURACY).balancedAccuracy();
+    }
+
+    /** The mean over the classes that occur or are predicted; that of one class is told by {@link #confusion()}. */
+    public double precision() {
+        return classes(Metric.PRECISION).mean(confusion::precision);
+    }
+
+    /** A mean, as {@link #precision()}. */
+    public double recall() {
+        return classes(Metric.RECALL).mean(confusion::recall);
+    }
+
+    /** A mean, as {@link #precision()}. */
+    public double f1() {
+        return classes(Metric.F1).mean(confusion::f1);
+    }
+
+    /** The mean of the negative logarithm of the probability of the true class. */
+    public double logLoss() {
+        return curves(Metric.LOG_LOSS).stream().mapToDouble(Curve::loss).sum() / confusion.total();
+    }
+
+    /** The area under the ROC curve; with more than two classes the mean of each that the rows have against the rest. */
+    public double rocAuc() {
+        return telling(Metric.ROC_AUC).stream()
+                .mapToDouble(Curve::rocAuc)
+                .average()
+                .orElse(Double.NaN);
+    }
+
+    /** The root of the mean squared error. */
+    public double rmse() {
+        return Math.sqrt(numbers(Metric.RMSE).squared() / residuals.weight());
+    }
+
+    /** The mean absolute error. */
+    public double mae() {
+        return numbers(Metric.MAE).absolute() / residuals.weight();
+    }
+
+    /** The share of the labels' variance that is explained: 1 at best, 0 for predicting their mean. */
+    public double rSquared() {
+        return numbers(Metric.R_SQUARED).variation() == 0
+                ? Double.NaN
+                : 1 - residuals.squared() / residuals.variation();
+    }
+
+    /** The curves that {@link #rocAuc()} is the mean of, as a picture. */
+    public String rocSvg() {
+        return CurvePicture.roc(telling(Metric.ROC_AUC));
+    }
+
+    /** Precision over recall of each class that the rows have, as a picture. */
+    public String precisionRecallSvg() {
+        return CurvePicture.precisionRecall(defined(curves(Metric.ROC_AUC)));
+    }
+
+    /** Of two classes the curve of one is the mirror image of the other's. */
+    private List<Curve> telling(Metric metric) {
+        return defined(curves(metric).subList(curves.size() == 2 ? 1 : 0, curves.size()));
+    }
+
+    private static List<Curve> defined(List<Curve> some) {
+        return some.stream().filter(curve -> !Double.isNaN(curve.rocAuc())).toList();
+    }
+
+    private ConfusionMatrix classes(Metric metric) {
+        metric.requireFit(target);
+        return confusion;
+    }
+
+    private Residuals numbers(Metric metric) {
+        metric.requireFit(target);
+        return residuals;
+    }
+
+    private List<Curve> curves(Metric metric) {
+        metric.requireFit(target);
+        if (curves.isEmpty()) {
+            throw new LearnException(
+                    metric + " needs probabilities, and this kind of model gives none; take accuracy or F1");
+        }
+        return curves;
+    }
+
+    /** The metrics that it has. */
+    public List<Metric> metrics() {
+        return Stream.of(Metric.values())
+                .filter(metric -> metric.fits(target) && !(metric.needsProbabilities() && curves.isEmpty()))
+                .toList();
+    }
+
+    @Override
+    public String toString() {
+        return metrics().stream()
+                .map(metric -> String.format(Locale.ROOT, "%n%-17s  %s", metric, Metric.text(metric.of(this))))
+                .collect(Collectors.joining("", String.format(Locale.ROOT, "%-17s  %,d", "rows", count), ""));
+    }
+}
