@@ -6,13 +6,14 @@ import io.akkord.learn.prepare.fitted.Filling;
 import io.akkord.learn.prepare.fitted.Indicators;
 import io.akkord.learn.prepare.fitted.Scaling;
 import io.akkord.learn.prepare.fitted.WordCounts;
+import io.akkord.learn.tree.TreeModel;
 import java.util.List;
 
 /** All that a folder of a model can hold. A file gives only the name of a kind, never that of a class; names stay for ever. */
 final class Kinds {
 
     /** A {@link #model} each. */
-    static final List<Kind<? extends Model>> MODELS = List.of();
+    static final List<Kind<? extends Model>> MODELS = List.of(model("trees", TreeModel.class, TreeModel::read));
 
     static final List<Kind<? extends Transform>> STEPS = List.of(
             new Kind<>("scale", Scaling.class, Scaling::write, Scaling::read),

@@ -1,0 +1,112 @@
+package io.akkord.learn.tree;
+
+import io.akkord.api.StableHash;
+import io.akkord.api.Task;
+import io.akkord.learn.data.Dataset;
+import io.akkord.learn.data.Examples;
+import io.akkord.learn.fitting.Piles;
+import io.akkord.learn.fitting.Require;
+import io.akkord.learn.model.Learner;
+import io.akkord.learn.model.Model;
+import io.akkord.learn.tree.lightgbm.Growth;
+import io.akkord.learn.tree.lightgbm.Stretch;
+import io.akkord.learn.tree.lightgbm.Tree;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Gradient boosting, for classes or a number: each round adds a tree that corrects the earlier ones, and with more than two classes one
+ * for each. Rows may have weights and missing values. Rounds follow each other in stretches, a checkpointed task each. Data beyond one
+ * pile is dealt into piles, which the stretches take in turn: stochastic gradient boosting with a pile as the sample.
+ */
+public record Boosting(int rounds, double rate, Growth growth, int stretch, long pileBytes, long seed)
+        implements Learner {
+
+    private static final double USUAL_RATE = 0.1;
+    private static final int USUAL_LEAVES = 31;
+    private static final int USUAL_LEAF_ROWS = 20;
+    private static final int USUAL_STRETCH = 50;
+
+    /** So that no pile has the late, fine corrections for itself. */
+    private static final int LEAST_TURNS_OF_A_PILE = 3;
+
+    public Boosting {
+        Require.atLeast("the number of rounds", rounds, 1);
+        Require.share("the learning rate", rate);
+        Require.atLeast("the number of rounds in a stretch", stretch, 1);
+        Piles.check(pileBytes);
+    }
+
+    /** With a learning rate of 0.1, and trees of at most 31 leaves with 20 rows or more. */
+    public static Boosting ofRounds(int rounds) {
+        return new Boosting(
+                rounds, USUAL_RATE, Growth.of(USUAL_LEAVES, USUAL_LEAF_ROWS), USUAL_STRETCH, Piles.USUAL_BYTES, 0);
+    }
+
+    /** The share of its correction that a round applies. */
+    public Boosting withRate(double value) {
+        return new Boosting(rounds, value, growth, stretch, pileBytes, seed);
+    }
+
+    /** The most splits between the root and a leaf; any number unless given. */
+    public Boosting withDepth(int depth) {
+        return with(growth.withDepth(depth));
+    }
+
+    /** The most leaves of a tree. */
+    public Boosting withLeaves(int leaves) {
+        return with(growth.withLeaves(leaves));
+    }
+
+    /** The fewest rows that a leaf has. */
+    public Boosting withLeafRows(int rows) {
+        return with(growth.withLeafRows(rows));
+    }
+
+    /** The share of the features that a split chooses from; all unless given. */
+    public Boosting withFeatureShare(double share) {
+        return with(growth.withFeatureShare(share));
+    }
+
+    /** The most rounds of one task, and so the most that a kill loses; 50 unless given. */
+    public Boosting withStretch(int most) {
+        return new Boosting(rounds, rate, growth, most, pileBytes, seed);
+    }
+
+    /** The most {@linkplain Dataset#bytes() bytes} of data that one task holds; 32 MiB unless given. */
+    public Boosting withPileBytes(long bytes) {
+        return new Boosting(rounds, rate, growth, stretch, bytes, seed);
+    }
+
+    public Boosting withSeed(long value) {
+        return new Boosting(rounds, rate, growth, stretch, pileBytes, value);
+    }
+
+    private Boosting with(Growth other) {
+        return new Boosting(rounds, rate, other, stretch, pileBytes, seed);
+    }
+
+    @Override
+    public Task<Model> fit(Dataset data) {
+        data.neededBy("boosting").numbers().labels();
+        List<Task<Examples>> piles = data.dealt(Piles.count(data, pileBytes, rounds, "rounds"), seed);
+        int turns = piles.size();
+        int stretches = (int) Math.max(
+                Piles.needed(rounds, stretch), turns == 1 ? 1 : Math.min(rounds, LEAST_TURNS_OF_A_PILE * turns));
+        List<Task<List<Tree>>> grown =
+                new ArrayList<>(List.of(piles.get(0).map(Stretch::prior).checkpointed()));
+        List<Task<double[]>> scores = new ArrayList<>();
+        for (int i = 0; i < stretches; i++) {
+            Task<Examples> pile = piles.get(i % turns);
+            // A pile keeps its scores from its last turn, and gets only the trees that came since.
+            Task<double[]> before = i < turns ? Task.literal(new double[0]) : scores.get(i - turns);
+            scores.add(Task.combine(
+                    Stretch::scores, pile, before, Task.gather(grown.subList(Math.max(0, i + 1 - turns), i + 1))));
+            Stretch next = new Stretch(
+                    growth.unlessGiven(1), rate, Piles.piece(rounds, stretches, i), StableHash.draw(seed, i));
+            grown.add(Task.combine(Stretch::grow, Task.literal(next), pile, scores.get(i))
+                    .checkpointed());
+        }
+        return TreeModel.of(data, false, grown);
+    }
+}

@@ -1,0 +1,81 @@
+package io.akkord.learn.tree.lightgbm;
+
+import io.akkord.learn.data.Examples;
+import io.akkord.learn.data.Rows;
+import io.akkord.learn.fitting.Logits;
+import java.util.List;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+
+/** Some rounds of boosting on one pile, which go on from the scores that all earlier trees give its rows. */
+public record Stretch(Growth growth, double rate, int rounds, long seed) {
+
+    /** A few rows that the model is sure of and wrong about would get a Newton step without bounds. */
+    private static final String BOUNDED_STEPS = " max_delta_step=10";
+
+    /** For workers: the round before the first, whose trees are one leaf each. */
+    public static List<Tree> prior(Examples pile) {
+        if (pile.classes().isEmpty()) {
+            return List.of(Tree.leaf(Sizes.meanLabel(pile), pile.count()));
+        }
+        double[] weights = new double[pile.classes().size()];
+        for (int row = 0; row < pile.count(); row++) {
+            weights[pile.stratum(row)] += pile.weight(row);
+        }
+        return DoubleStream.of(Logits.prior(weights))
+                .mapToObj(score -> Tree.leaf(score, pile.count()))
+                .toList();
+    }
+
+    /**
+     * For workers.
+     *
+     * @param before none at first
+     */
+    public static double[] scores(Examples pile, double[] before, List<List<Tree>> since) {
+        double[] scores = before.length == 0
+                ? Rows.allocate(pile.count(), Logits.outputs(pile.classes().size()))
+                : before.clone();
+        Tree.addUp(since.stream().flatMap(List::stream).toList(), pile.rows(), scores);
+        return scores;
+    }
+
+    /** For workers. */
+    public List<Tree> grow(Examples pile, double[] scores) {
+        int classes = pile.classes().size();
+        if (classes == 0) {
+            double[] residuals = IntStream.range(0, pile.count())
+                    .mapToDouble(row -> pile.labels()[row] - scores[row])
+                    .toArray();
+            double unit = Sizes.unit(residuals);
+            double[] labels =
+                    DoubleStream.of(residuals).map(residual -> residual / unit).toArray();
+            return boost("regression", pile, labels, new double[pile.count()]).stream()
+                    .map(tree -> tree.times(unit))
+                    .toList();
+        }
+        return boost(
+                (classes == 2 ? "binary" : "multiclass num_class=" + classes) + BOUNDED_STEPS,
+                pile,
+                pile.labels(),
+                scores);
+    }
+
+    private List<Tree> boost(String objective, Examples pile, double[] labels, double[] scores) {
+        String parameters = growth.parameters(pile.count()) + " min_data_in_leaf=" + growth.leafRows()
+                + " learning_rate=" + rate + " objective=" + objective;
+        try (Booster booster = new Booster(pile.rows(), parameters, seed)) {
+            booster.set("label", row -> labels[row]);
+            if (pile.weights().length > 0) {
+                double[] weights = Sizes.weights(pile);
+                booster.set("weight", row -> weights[row]);
+            }
+            booster.startAt(scores);
+            int done = 0;
+            while (done < rounds && booster.round()) {
+                done++;
+            }
+            return done == 0 ? List.of() : booster.treesFrom(0);
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package io.akkord.learn.tree.lightgbm;
+
+import java.util.BitSet;
+import java.util.Map;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** One tree in LightGBM's text: lines of {@code key=value}. */
+final class TreeText {
+
+    private static final int MISSING_LEFT = 2;
+    private static final int KNOWS_MISSING = 8;
+
+    private final Map<String, String> lines;
+
+    private TreeText(Map<String, String> lines) {
+        this.lines = lines;
+    }
+
+    static String write(Tree tree) {
+        int[] decisions = IntStream.range(0, tree.splits())
+                .map(split -> KNOWS_MISSING | (tree.missingLeft()[split] ? MISSING_LEFT : 0))
+                .toArray();
+        return "num_leaves=" + tree.values().length + "\nnum_cat=0\n"
+                + line("split_feature", tree.features())
+                + line("split_gain", tree.gains())
+                + line("threshold", tree.thresholds())
+                + line("decision_type", decisions)
+                + line("left_child", tree.left())
+                + line("right_child", tree.right())
+                + line("leaf_value", tree.values())
+                + line("leaf_count", tree.rows())
+                + line("internal_count", rowsOfSplits(tree))
+                + "is_linear=0\nshrinkage=1\n";
+    }
+
+    /** LightGBM explains predictions by them. */
+    private static int[] rowsOfSplits(Tree tree) {
+        int[] rows = new int[tree.splits()];
+        IntUnaryOperator of = node -> node < 0 ? tree.rows()[~node] : rows[node];
+        for (int split = rows.length - 1; split >= 0; split--) {
+            rows[split] = of.applyAsInt(tree.left()[split]) + of.applyAsInt(tree.right()[split]);
+        }
+        return rows;
+    }
+
+    private static String line(String key, int[] values) {
+        return IntStream.of(values).mapToObj(Integer::toString).collect(Collectors.joining(" ", key + "=", "\n"));
+    }
+
+    private static String line(String key, double[] values) {
+        return DoubleStream.of(values)
+                .mapToObj(value -> Double.toString(value).replace("Infinity", "inf"))
+                .collect(Collectors.joining(" ", key + "=", "\n"));
+    }
+
+    static Map<String, String> lines(String block) {
+        return block.lines()
+                .map(line -> line.split("=", 2))
+                .collect(Collectors.toMap(
+                        line -> line[0], line -> line.length == 1 ? "" : line[1], (first, second) -> second));
+    }
+
+    /** @throws IllegalArgumentException if it is no tree over so many numbers */
+    static Tree read(String block, int width) {
+        return new TreeText(lines(block)).tree(width);
+    }
+
+    private Tree tree(int width) {
+        require(!"1".equals(lines.get("is_linear")), "has linear leaves");
+        int leaves = whole("num_leaves", 1)[0];
+        double[] values = numbers("leaf_value", leaves);
+        require(leaves > 0 && DoubleStream.of(values).allMatch(Double::isFinite), "has no finite leaf_value");
+        if (leaves == 1) {
+            return Tree.leaf(values[0], lines.getOrDefault("leaf_count", "").isEmpty() ? 0 : whole("leaf_count", 1)[0]);
+        }
+        int splits = leaves - 1;
+        int[] features = whole("split_feature", splits);
+        require(
+                IntStream.of(features).allMatch(column -> 0 <= column && column < width),
+                "splits by a feature that the rows lack");
+        double[] thresholds = numbers("threshold", splits);
+        Tree tree = new Tree(
+                features,
+                thresholds,
+                missingLeft(thresholds),
+                whole("left_child", splits),
+                whole("right_child", splits),
+                numbers("split_gain", splits),
+                values,
+                whole("leaf_count", leaves));
+        requireOneParentEach(tree);
+        return tree;
+    }
+
+    /** Where a feature had no missing value, LightGBM takes one for 0. */
+    private boolean[] missingLeft(double[] thresholds) {
+        int[] decisions = whole("decision_type", thresholds.length);
+        boolean[] left = new boolean[decisions.length];
+        for (int split = 0; split < left.length; split++) {
+            int decision = decisions[split];
+            require((decision & ~(MISSING_LEFT | KNOWS_MISSING)) == 0, "has the decision_type " + decision);
+            left[split] = (decision & KNOWS_MISSING) == 0 ? 0 <= thresholds[split] : (decision & MISSING_LEFT) != 0;
+        }
+        return left;
+    }
+
+    private static void requireOneParentEach(Tree tree) {
+        int leaves = tree.values().length;
+        BitSet seen = new BitSet();
+        for (int split = 0; split < tree.splits(); split++) {
+            for (int child : new int[] {tree.left()[split], tree.right()[split]}) {
+                boolean exists = child < 0 ? ~child < leaves : split < child && child < tree.splits();
+                require(exists && !seen.get(child + leaves), "has children that make no tree");
+                seen.set(child + leaves);
+            }
+        }
+    }
+
+    private int[] whole(String key, int count) {
+        return words(key, count).mapToInt(Integer::parseInt).toArray();
+    }
+
+    private double[] numbers(String key, int count) {
+        double[] numbers = words(key, count)
+                .mapToDouble(word -> Double.parseDouble(word.replace("inf", "Infinity")))
+                .toArray();
+        require(DoubleStream.of(numbers).noneMatch(Double::isNaN), "has NaN as " + key);
+        return numbers;
+    }
+
+    private Stream<String> words(String key, int count) {
+        String line = lines.getOrDefault(key, "");
+        String[] words = line.isEmpty() ? new String[0] : line.split(" ");
+        require(words.length == count, "has " + words.length + " of " + key + " in place of " + count);
+        return Stream.of(words);
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new IllegalArgumentException("a tree " + otherwise);
+        }
+    }
+}

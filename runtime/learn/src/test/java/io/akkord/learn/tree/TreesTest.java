@@ -1,0 +1,264 @@
+package io.akkord.learn.tree;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import io.akkord.api.Session;
+import io.akkord.execution.inline.InlineSession;
+import io.akkord.learn.Models;
+import io.akkord.learn.Python;
+import io.akkord.learn.data.Dataset;
+import io.akkord.learn.data.Examples;
+import io.akkord.learn.data.Layout;
+import io.akkord.learn.data.LearnException;
+import io.akkord.learn.data.Made;
+import io.akkord.learn.data.Rows;
+import io.akkord.learn.data.Target;
+import io.akkord.learn.fitting.Trials;
+import io.akkord.learn.model.Learner;
+import io.akkord.learn.model.Model;
+import io.akkord.learn.model.Predictions;
+import io.akkord.learn.tree.lightgbm.Grove;
+import io.akkord.learn.tree.lightgbm.Growth;
+import io.akkord.learn.tree.lightgbm.ModelText;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.function.Function;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class TreesTest {
+
+    private static final Rows ROWS = Made.rows(2000, 4, 1);
+    private static final Rows OTHERS = Made.rows(1000, 4, 2);
+    private static final long THIRD_OF_THE_BYTES = 2000 * 6 * 8 / 3;
+
+    private final Session session = new InlineSession();
+
+    static List<Learner> learners() {
+        return List.of(
+                Forest.ofTrees(15),
+                Forest.ofTrees(15).withPileBytes(THIRD_OF_THE_BYTES),
+                Boosting.ofRounds(60),
+                Boosting.ofRounds(60).withPileBytes(THIRD_OF_THE_BYTES));
+    }
+
+    private TreeModel fit(Learner learner, Dataset data) {
+        return (TreeModel) session.compute(learner.fit(data));
+    }
+
+    @ParameterizedTest
+    @MethodSource("learners")
+    void twoClassesAreLearntFromTheFeaturesThatMatter(Learner learner) {
+        Model model = fit(learner, Made.classes(session, ROWS, 3, Trials::disc));
+
+        assertThat(Trials.accuracy(model, OTHERS, Trials::disc)).isGreaterThan(0.95);
+        assertThat(model.importance().get("x0") + model.importance().get("x1")).isGreaterThan(0.8);
+    }
+
+    @ParameterizedTest
+    @MethodSource("learners")
+    void severalClassesGetProbabilitiesThatAddUpToOne(Learner learner) {
+        Model model = fit(learner, Made.classes(session, ROWS, 3, Trials::thirds));
+
+        assertThat(Trials.accuracy(model, OTHERS, Trials::thirds)).isGreaterThan(0.92);
+        assertThat(DoubleStream.of(model.predict(OTHERS).probabilities()).sum())
+                .isCloseTo(OTHERS.count(), within(1e-9));
+    }
+
+    @ParameterizedTest
+    @MethodSource("learners")
+    void numbersAreLearntWhateverTheirOffsetAndUnit(Learner learner) {
+        ToDoubleFunction<double[]> truth = row -> 1e-50 * (1e9 + Trials.wave(row));
+
+        Model model = fit(learner, Made.numbers(session, ROWS, 3, truth));
+
+        assertThat(Trials.error(model, OTHERS, truth)).isLessThan(0.13e-50);
+    }
+
+    @ParameterizedTest
+    @MethodSource("learners")
+    void theModelDoesNotDependOnHowRowsAreCutIntoPartitions(Learner learner) {
+        assertThat(fit(learner, Made.classes(session, ROWS, 5, Trials::disc)).text())
+                .isEqualTo(fit(learner, Made.classes(session, ROWS, 1, Trials::disc))
+                        .text());
+    }
+
+    @ParameterizedTest
+    @MethodSource("learners")
+    void thatAValueIsMissingIsLearntFrom(Learner learner) {
+        Function<double[], String> truth = row -> Double.isNaN(row[0]) ? "unknown" : "known";
+
+        Model model = fit(learner, Made.classes(session, withGaps(ROWS), 2, truth));
+
+        assertThat(Trials.accuracy(model, withGaps(OTHERS), truth)).isGreaterThan(0.99);
+    }
+
+    private static Rows withGaps(Rows rows) {
+        return Rows.of(
+                rows.count(),
+                rows.width(),
+                DoubleStream.of(rows.numbers())
+                        .map(x -> Math.abs(x) < 0.2 ? Double.NaN : x)
+                        .toArray());
+    }
+
+    @ParameterizedTest
+    @MethodSource("learners")
+    void rowsThatLookAlikeShareTheProbabilityByTheirWeights(Learner learner) {
+        List<String> names = IntStream.range(0, 2000)
+                .mapToObj(row -> row % 2 == 0 ? "light" : "heavy")
+                .toList();
+        double[] weights = IntStream.range(0, 2000)
+                .mapToDouble(row -> row % 2 == 0 ? 1e-9 : 3e-9)
+                .toArray();
+        double[] halves =
+                IntStream.range(0, 2000).mapToDouble(row -> row / 1000).toArray();
+        Examples all = Examples.ofClasses(Rows.of(2000, 1, halves), names).weighted(weights);
+
+        Model model = fit(learner, Made.of(session, Target.classes("kind"), all, 2));
+
+        assertThat(model.predict(Rows.of(new double[] {1})).probability(0, "heavy"))
+                .isCloseTo(0.75, within(0.02));
+    }
+
+    @ParameterizedTest
+    @MethodSource("learners")
+    void aClassThatMostPilesLackDisturbsNoOther(Learner learner) {
+        Function<double[], String> truth = row -> row[0] == ROWS.at(0, 0) ? "single" : Trials.disc(row);
+
+        assertThat(Trials.accuracy(fit(learner, Made.classes(session, ROWS, 2, truth)), OTHERS, truth))
+                .isGreaterThan(0.94);
+    }
+
+    @Test
+    void twoRowsWithoutADifferenceGiveTheMean() {
+        Examples two = Examples.ofNumbers(Rows.of(2, 1, new double[2]), new double[] {1, 3});
+        Dataset data = Made.of(session, Target.number("amount"), two, 1);
+
+        assertThat(fit(Boosting.ofRounds(5), data).predict(two.rows()).values()).containsExactly(2, 2);
+        assertThat(fit(Forest.ofTrees(50), data).predict(two.rows()).values()[0])
+                .isCloseTo(2, within(0.4));
+    }
+
+    @Test
+    void boostingInStretchesPredictsWhatOneStretchDoes() {
+        Dataset data = Made.classes(session, ROWS, 1, Trials::thirds);
+
+        TreeModel stretched = fit(Boosting.ofRounds(12).withStretch(5), data);
+
+        assertThat(stretched.trees()).hasSize(3 * 13);
+        assertThat(stretched.predict(ROWS).probabilities())
+                .containsExactly(fit(Boosting.ofRounds(12), data).predict(ROWS).probabilities(), within(1e-6));
+    }
+
+    @Test
+    void aForestHasAsManyTreesAsWereAskedForAndNoneIsDeeper() {
+        Forest forest = Forest.ofTrees(37).withDepth(2).withPileBytes(THIRD_OF_THE_BYTES);
+
+        assertThat(fit(forest, Made.classes(session, ROWS, 1, Trials::disc)).trees())
+                .hasSize(37)
+                .allMatch(tree -> tree.splits() <= 3);
+    }
+
+    @Test
+    void pilesThatNoTreeWouldSeeAreRefused() {
+        Dataset data = Made.classes(session, ROWS, 1, Trials::disc);
+
+        assertThatThrownBy(() ->
+                        Forest.ofTrees(2).withPileBytes(THIRD_OF_THE_BYTES).fit(data))
+                .isInstanceOf(LearnException.class)
+                .hasMessageContaining("give at least 3 trees");
+    }
+
+    @Test
+    void badSettingsAreRefusedAtOnce() {
+        assertThatThrownBy(() -> Forest.ofTrees(9).withDepth(0)).hasMessage("the depth of a tree is 0; give 1 or more");
+        assertThatThrownBy(() -> Boosting.ofRounds(9).withRate(Double.NaN))
+                .hasMessageStartingWith("the learning rate is NaN");
+    }
+
+    @Test
+    void anInterruptEndsTheGrowing() {
+        Examples pile =
+                session.compute(Made.classes(session, ROWS, 1, Trials::disc).whole());
+        Grove endless = new Grove(Growth.of(8, 1).unlessGiven(1), Integer.MAX_VALUE, 0);
+
+        Thread.currentThread().interrupt();
+        try {
+            assertThatThrownBy(() -> endless.grow(pile)).isInstanceOf(CancellationException.class);
+        } finally {
+            Thread.interrupted();
+        }
+    }
+
+    @Test
+    void lightGbmAndALoadedModelPredictTheSameWhateverFeaturesAreCalled(@TempDir Path folder) throws Exception {
+        Layout layout = Layout.of(List.of("a b", "a_b", "{\"größe\":\nTree=1}", ""), List.of());
+        Function<double[], String> two = row -> Double.isNaN(row[2]) ? "in" : Trials.disc(row);
+        Rows asked = withGaps(OTHERS);
+        List<Object> arguments =
+                new ArrayList<>(List.of(Trials.csv(folder.resolve("rows.csv"), Examples.unlabelled(asked))));
+        List<double[]> ours = new ArrayList<>();
+        for (Dataset data : List.of(
+                Made.classes(session, withGaps(ROWS), 1, two),
+                Made.classes(session, ROWS, 1, Trials::thirds),
+                Made.numbers(session, ROWS, 1, Trials::wave))) {
+            for (Learner learner : List.of(
+                    Forest.ofTrees(12).withDepth(6), Boosting.ofRounds(6).withStretch(4))) {
+                TreeModel fitted = fit(learner, data);
+                Model named = new TreeModel(layout, fitted.target(), fitted.isForest(), fitted.trees());
+                String saved =
+                        Models.save(named, folder.resolve("model" + ours.size()).toString());
+                assertThat(asLightGbm(Models.load(saved).predict(asked))).isEqualTo(asLightGbm(fitted.predict(asked)));
+                arguments.add(saved);
+                ours.add(asLightGbm(fitted.predict(asked)));
+            }
+        }
+
+        List<String> theirs = Python.run("lightgbm_predicts.py", arguments.toArray());
+
+        assertThat(theirs).hasSameSizeAs(ours);
+        for (int i = 0; i < ours.size(); i++) {
+            assertThat(Trials.numbers(theirs.get(i))).as("model " + i).containsExactly(ours.get(i), within(1e-12));
+        }
+    }
+
+    private static double[] asLightGbm(Predictions said) {
+        return switch (said.target().classes().size()) {
+            case 0 -> said.values();
+            case 2 -> IntStream.range(0, said.count())
+                    .mapToDouble(row -> said.probabilities()[2 * row + 1])
+                    .toArray();
+            default -> said.probabilities();
+        };
+    }
+
+    @Test
+    void aDamagedTextIsRefused() {
+        TreeModel model = fit(Forest.ofTrees(2).withDepth(3), Made.classes(session, ROWS, 1, Trials::disc));
+        String text = model.text();
+
+        assertThat(List.of(
+                        "",
+                        text.substring(0, text.length() / 2),
+                        text.replace("average_output\n", ""),
+                        text.replaceFirst("left_child=\\d+", "left_child=0"),
+                        text.replaceFirst("split_feature=\\d+", "split_feature=4"),
+                        text.replaceFirst("num_leaves=\\d+", "num_leaves=2000000000"),
+                        text.replaceFirst("decision_type=\\d+", "decision_type=1"),
+                        text.replaceFirst("leaf_value=\\S+", "leaf_value=x")))
+                .allSatisfy(damaged -> assertThatThrownBy(
+                                () -> new ModelText(model.layout(), model.target(), true).read(damaged))
+                        .isInstanceOf(LearnException.class)
+                        .hasMessageContaining("is damaged"));
+    }
+}
