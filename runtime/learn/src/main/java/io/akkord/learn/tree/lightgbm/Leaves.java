@@ -107,7 +107,7 @@ final class Leaves {
         int[] left = new int[splits];
         int[] right = new int[splits];
         boolean[] missingLeft = new boolean[splits];
-        keep.applyAsInt(0);
+        (differs[0] ? kept : leaves).add(0);
         for (int i = 0; i < kept.size(); i++) {
             left[i] = keep.applyAsInt(left(kept.get(i)));
             right[i] = keep.applyAsInt(right(kept.get(i)));
