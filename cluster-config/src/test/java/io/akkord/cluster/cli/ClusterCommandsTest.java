@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.GraphDamagedException;
 import io.akkord.api.GraphStatus.State;
+import io.akkord.api.Standing;
 import io.akkord.api.TaskFailedException;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.settings.HostPort;
@@ -87,6 +88,24 @@ class ClusterCommandsTest {
         assertThat(run.code()).isEqualTo(ExitCode.NOT_FOUND);
         assertThat(run.out()).isEmpty();
         assertThat(run.err()).contains("no graph \"brave-oter\"", "Maybe you mean brave-otter");
+    }
+
+    @Test
+    void statusListsStandingsByRoundThenMeritThenNumber() throws Exception {
+        cluster.graph("plain").state(State.RUNNING, 3, 10).result("standing-0", "of another kind");
+        cluster.graph("contest")
+                .state(State.RUNNING, 3, 10)
+                .result("standing-0", new Standing(1, 0.5, "weak"))
+                .result("standing-10", new Standing(1, 0.9, "equal,\nbut later"))
+                .result("standing-9", new Standing(1, 0.9, "strong"))
+                .result("standing-11", new Standing(2, 0.1, "finalist"));
+
+        assertThat(run("status", "contest").lines())
+                .endsWith("   1  finalist", "   2  strong", "   3  equal, but later", "   4  weak");
+        JsonNode json =
+                new ObjectMapper().readTree(run("status", "contest", "--json").out());
+        assertThat(json.at("/standings/1/merit").asDouble()).isEqualTo(0.9);
+        assertThat(run("status", "plain", "--json").out()).contains("RUNNING").doesNotContain("standings");
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.akkord.api.GraphStatus;
 import io.akkord.api.OpenGraph;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.api.TaskStatus;
 import io.akkord.cluster.node.ClusterAccess;
 import io.akkord.core.explain.Explanation;
 import java.util.ArrayDeque;
@@ -140,6 +141,13 @@ final class FakeCluster implements ClusterAccess, Session {
             public CompletionStage<Map<String, Object>> result() {
                 Map<String, Object> results = graphs.get(id.value()).results;
                 return results.isEmpty() ? new CompletableFuture<>() : CompletableFuture.completedFuture(results);
+            }
+
+            @Override
+            public CompletionStage<List<TaskStatus>> tasks() {
+                return CompletableFuture.completedFuture(graphs.get(id.value()).results.keySet().stream()
+                        .map(key -> new TaskStatus(key, TaskStatus.State.COMPLETED, Optional.empty()))
+                        .toList());
             }
 
             @Override

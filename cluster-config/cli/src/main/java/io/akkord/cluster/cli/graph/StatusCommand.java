@@ -10,7 +10,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-@Command(name = "status", description = "Show the state of a graph.")
+@Command(name = "status", description = "Show the state of a graph, and the standings of a search.")
 public final class StatusCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -29,7 +29,12 @@ public final class StatusCommand implements Callable<Integer> {
     public Integer call() {
         try (ClusterAccess access = cluster.connect(context)) {
             GraphStatus status = Answers.status(access, graph.id());
-            StatusView.print(status, cluster.json(), context.terminal());
+            Standings standings = Standings.of(status, access.session().attach(graph.id()));
+            context.terminal()
+                    .data(
+                            cluster.json()
+                                    ? standings.addTo(StatusView.json(status))
+                                    : StatusView.text(status) + standings.text());
             return ExitCode.OK;
         }
     }
