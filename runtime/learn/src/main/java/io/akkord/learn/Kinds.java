@@ -1,11 +1,13 @@
 package io.akkord.learn;
 
 import io.akkord.learn.data.Transform;
+import io.akkord.learn.linear.LinearModel;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.prepare.fitted.Filling;
 import io.akkord.learn.prepare.fitted.Indicators;
 import io.akkord.learn.prepare.fitted.Scaling;
 import io.akkord.learn.prepare.fitted.WordCounts;
+import io.akkord.learn.svm.SvmModel;
 import io.akkord.learn.tree.TreeModel;
 import java.util.List;
 
@@ -13,7 +15,10 @@ import java.util.List;
 final class Kinds {
 
     /** A {@link #model} each. */
-    static final List<Kind<? extends Model>> MODELS = List.of(model("trees", TreeModel.class, TreeModel::read));
+    static final List<Kind<? extends Model>> MODELS = List.of(
+            model("trees", TreeModel.class, TreeModel::read),
+            model("linear", LinearModel.class, LinearModel::read),
+            model("svm", SvmModel.class, SvmModel::read));
 
     static final List<Kind<? extends Transform>> STEPS = List.of(
             new Kind<>("scale", Scaling.class, Scaling::write, Scaling::read),

@@ -1,0 +1,72 @@
+package io.akkord.learn.linear;
+
+import io.akkord.api.Task;
+import io.akkord.learn.data.Dataset;
+import io.akkord.learn.data.Target;
+import io.akkord.learn.fitting.Piles;
+import io.akkord.learn.fitting.Require;
+import io.akkord.learn.linear.solve.Descent;
+import io.akkord.learn.linear.solve.LogLoss;
+import io.akkord.learn.linear.solve.Passes;
+import io.akkord.learn.model.Learner;
+import io.akkord.learn.model.Model;
+import io.akkord.learn.prepare.fitted.Moments;
+
+/**
+ * Logistic regression, multinomial for more than two classes. Rows may have weights. It minimises the log loss times the cost plus half
+ * the sum of the squared coefficients, as scikit-learn does, by passes over all partitions; the optimum is that of the whole data. If it
+ * is not reached, the training fails.
+ */
+public record LogisticRegression(double cost, double tolerance, int passes, long pileBytes) implements Learner {
+
+    private static final double USUAL_TOLERANCE = 1e-7;
+    private static final int USUAL_PASSES = 5000;
+
+    /** A pass over so little takes less time than its tasks would. */
+    private static final long USUAL_PILE_BYTES = 4 << 20;
+
+    public LogisticRegression {
+        Require.positive("the cost", cost);
+        Require.positive("the tolerance", tolerance);
+        Require.atLeast("the number of passes", passes, 1);
+        Piles.check(pileBytes);
+    }
+
+    /** @param cost scikit-learn's {@code C}, commonly 1; a lower one gives smaller coefficients */
+    public static LogisticRegression ofCost(double cost) {
+        return new LogisticRegression(cost, USUAL_TOLERANCE, USUAL_PASSES, USUAL_PILE_BYTES);
+    }
+
+    /** The steepest slope of the mean loss, over standardised features, that counts as flat; 1e-7 unless given. */
+    public LogisticRegression withTolerance(double value) {
+        return new LogisticRegression(cost, value, passes, pileBytes);
+    }
+
+    /** The most passes over the data; 5,000 unless given. */
+    public LogisticRegression withPasses(int most) {
+        return new LogisticRegression(cost, tolerance, most, pileBytes);
+    }
+
+    /** Up to so many {@linkplain Dataset#bytes() bytes} of data all passes are one task; 4 MiB unless given. */
+    public LogisticRegression withPileBytes(long bytes) {
+        return new LogisticRegression(cost, tolerance, passes, bytes);
+    }
+
+    @Override
+    public Task<Model> fit(Dataset data) {
+        data.neededBy("logistic regression").numbers().everyValue().labels(Target.Kind.CLASSES);
+        Task<Dataset> given = Task.literal(data);
+        Task<LogLoss> loss =
+                Task.combine(LogLoss::of, Task.literal(cost), Task.literal(data.counts()), Moments.ofAll(data));
+        Task<Descent> start = Task.combine(Descent::start, loss, Task.literal(tolerance), Task.literal(passes));
+        Task<Descent> end = data.bytes() <= pileBytes
+                ? Task.combine(Descent::finish, start, data.whole())
+                : Task.flatMap(Passes::from, given, start);
+        return Task.combine(LogisticRegression::model, given, end).checkpointed();
+    }
+
+    /** For workers. */
+    public static Model model(Dataset data, Descent end) {
+        return new LinearModel(data.layout(), data.target(), end.coefficients(), end.intercepts(), true);
+    }
+}

@@ -1,0 +1,48 @@
+package io.akkord.learn.svm;
+
+import io.akkord.learn.data.Dataset;
+import io.akkord.learn.data.Layout;
+import io.akkord.learn.data.Target;
+import io.akkord.learn.model.Model;
+import io.akkord.learn.model.ModelReader;
+import io.akkord.learn.model.ModelWriter;
+import io.akkord.learn.model.Predictor;
+import io.akkord.learn.svm.solve.Machine;
+import io.akkord.learn.svm.solve.MachineText;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+
+/**
+ * A vector machine with a kernel.
+ *
+ * @param text as libsvm saves and loads it; labels are the indices of the classes, and features count from 1
+ */
+public record SvmModel(Layout layout, Target target, String text) implements Model {
+
+    private static final String FILE = "libsvm.txt";
+
+    /** For workers. */
+    public static Model of(Dataset data, String text) {
+        return new SvmModel(data.layout(), data.target(), text);
+    }
+
+    @Override
+    public void write(ModelWriter out) throws IOException {
+        out.file(FILE, text.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public static SvmModel read(ModelReader in) throws IOException {
+        String text = new String(in.file(FILE), StandardCharsets.UTF_8);
+        MachineText.check(text, in.layout(), in.target());
+        return new SvmModel(in.layout(), in.target(), text);
+    }
+
+    @Override
+    public Predictor predictor() {
+        Machine machine = new Machine(text);
+        return rows -> {
+            rows.requireComplete(layout);
+            return machine.predict(rows, target);
+        };
+    }
+}
