@@ -119,7 +119,7 @@ record ImagePaths(List<String> images, List<String> leftOut) {
                 : List.of(glob.replace("/**/", "{/,/**/}"));
     }
 
-    private static boolean isImage(String file) {
+    static boolean isImage(String file) {
         String name = file.toLowerCase(Locale.ROOT);
         return ENDINGS.stream().anyMatch(name::endsWith) && !isOfMacOs(file);
     }

@@ -41,6 +41,11 @@ public final class Images {
         return new ImageBag(sources, List.of());
     }
 
+    /** Whether a file is called like an image that can be read. */
+    public static boolean isImage(String file) {
+        return ImagePaths.isImage(file);
+    }
+
     /**
      * Decodes one image, here and now.
      *

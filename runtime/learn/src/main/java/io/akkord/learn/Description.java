@@ -58,6 +58,9 @@ record Description(
     static Description parse(byte[] bytes, String url) throws IOException {
         try {
             JsonNode tree = JSON.readTree(bytes);
+            if (tree.isMissingNode()) {
+                throw damaged(url, FILE + " is empty");
+            }
             if (!tree.path("format").asText().equals(FORMAT)) {
                 throw new LearnException(
                         url + " has a " + FILE + " of another program; give a folder that Akkord has saved");

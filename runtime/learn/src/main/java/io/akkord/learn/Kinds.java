@@ -4,6 +4,7 @@ import io.akkord.learn.data.Transform;
 import io.akkord.learn.linear.LinearModel;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.prepare.fitted.Filling;
+import io.akkord.learn.prepare.fitted.ImageDescription;
 import io.akkord.learn.prepare.fitted.Indicators;
 import io.akkord.learn.prepare.fitted.Scaling;
 import io.akkord.learn.prepare.fitted.WordCounts;
@@ -24,7 +25,8 @@ final class Kinds {
             new Kind<>("scale", Scaling.class, Scaling::write, Scaling::read),
             new Kind<>("impute", Filling.class, Filling::write, Filling::read),
             new Kind<>("one-hot", Indicators.class, Indicators::write, Indicators::read),
-            new Kind<>("words", WordCounts.class, WordCounts::write, WordCounts::read));
+            new Kind<>("words", WordCounts.class, WordCounts::write, WordCounts::read),
+            new Kind<>("image-features", ImageDescription.class, ImageDescription::write, ImageDescription::read));
 
     private Kinds() {}
 

@@ -34,6 +34,11 @@ public final class TableTasks {
         return query.partitions(RecordSink.of(type, query.columns()));
     }
 
+    /** For libraries, which read the partitions in ways of their own. */
+    public Query query() {
+        return table.plan();
+    }
+
     Task<Batch> fetch(Query query) {
         return Batch.joined(query.partitions(new Batch.Fetch(Long.MAX_VALUE, table.runner.resultBytes())));
     }

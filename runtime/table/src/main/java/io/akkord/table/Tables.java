@@ -110,6 +110,11 @@ public final class Tables {
         return new Table(runner, new Relation.Scan(source));
     }
 
+    /** For libraries: the rows that tasks give, which run with each query. */
+    public Table from(TableFacts facts, List<Task<Partition>> partitions) {
+        return new Table(runner, new Relation.Computed(facts, partitions));
+    }
+
     /** A row for each record, and a column for each component. The records are read now, and travel with each query. */
     public Table of(List<? extends Record> records) {
         if (records.isEmpty()) {
@@ -149,7 +154,7 @@ public final class Tables {
     private Table computed(Class<?> type, List<Column> columns, long rows, List<Task<Partition>> partitions) {
         TableFacts facts =
                 new TableFacts("records of " + type.getSimpleName(), columns, rows, List.of(), true, List.of());
-        return new Table(runner, new Relation.Computed(facts, partitions));
+        return from(facts, partitions);
     }
 
     /**

@@ -37,6 +37,18 @@ class AllowListTest {
     }
 
     @Test
+    void learningBringsTablesButNoOperationOfArraysOrImagesAsTheseReachAnyLocalFile() {
+        AllowList list = AllowList.of(List.of("io.akkord.learn.**"));
+        assertThat(List.of(
+                        "io.akkord.table.plan.Planner",
+                        "io.akkord.storage.StoredFile",
+                        "io.akkord.image.feature.Feature$Hog"))
+                .allMatch(list::mayLoad);
+        assertThat(List.of("io.akkord.array.store.Npy", "io.akkord.image.ImageTasks", "io.akkord.storage.Storage"))
+                .noneMatch(list::mayLoad);
+    }
+
+    @Test
     void anEmptyListAllowsNothingButArithmetic() {
         AllowList list = AllowList.of(List.of());
         assertThat(list.mayLoad("java.lang.Runtime")).isFalse();

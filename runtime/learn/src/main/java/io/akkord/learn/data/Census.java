@@ -1,6 +1,8 @@
 package io.akkord.learn.data;
 
+import io.akkord.api.StableHash;
 import java.util.DoubleSummaryStatistics;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -17,6 +19,7 @@ import java.util.stream.DoubleStream;
  */
 public record Census(
         int count,
+        long digest,
         Map<String, Integer> classes,
         double least,
         double most,
@@ -47,12 +50,23 @@ public record Census(
         DoubleSummaryStatistics labels = DoubleStream.of(examples.labels()).summaryStatistics();
         return new Census(
                 rows.count(),
+                digestOf(examples),
                 classes,
                 labels.getMin(),
                 labels.getMax(),
                 examples.weights().length > 0,
                 find(layout, rows, Double::isNaN, "is missing", ""),
                 flaw);
+    }
+
+    private static long digestOf(Examples examples) {
+        long digest = StableHash.of(List.of(examples.classes(), examples.rows().texts()));
+        for (double[] values : List.of(examples.rows().numbers(), examples.labels(), examples.weights())) {
+            for (double value : values) {
+                digest = StableHash.draw(digest, Double.doubleToLongBits(value));
+            }
+        }
+        return digest;
     }
 
     private static Optional<Finding> find(Layout layout, Rows rows, DoublePredicate kind, String what, String advice) {

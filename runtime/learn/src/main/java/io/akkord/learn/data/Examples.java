@@ -50,6 +50,17 @@ public record Examples(Rows rows, List<String> classes, double[] labels, double[
         return new Examples(rows, List.copyOf(indices.keySet()), labels, new double[0]);
     }
 
+    /** With labels that are given as numbers, whether they are meant as such or {@linkplain Target#nameOf name} classes. */
+    public static Examples of(Rows rows, Target target, double[] labels) {
+        return target.hasClasses()
+                ? ofClasses(
+                        rows,
+                        DoubleStream.of(labels)
+                                .mapToObj(label -> Double.isFinite(label) ? Target.nameOf(label) : "")
+                                .toList())
+                : ofNumbers(rows, labels);
+    }
+
     public Examples weighted(double[] each) {
         return new Examples(rows, classes, labels, each);
     }

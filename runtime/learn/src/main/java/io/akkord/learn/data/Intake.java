@@ -7,6 +7,7 @@ import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -35,24 +36,30 @@ public final class Intake {
 
     /** Of examples that tasks give. They are computed now, by the graph of this name, and stay as long as it does. */
     public Dataset computed(String graph, List<Task<Examples>> partitions) {
-        Task<Layout> features = Task.literal(layout);
-        Task<Target> labels = Task.literal(target);
-        List<Task<Census>> counting = IntStream.range(0, partitions.size())
-                .mapToObj(i -> partitions.get(i).withKey(key(i)).checkpointed())
-                .map(stored -> Task.combine(Census::of, features, labels, stored))
+        List<Task<Stored>> all = IntStream.range(0, partitions.size())
+                .mapToObj(i -> Stored.storing(layout, target, Integer.toString(i), partitions.get(i)))
                 .toList();
-        GraphHandle<List<Census>> storing = session.submit(graph, Task.gather(counting));
+        return computed(graph, Task.gather(all), none -> {});
+    }
+
+    /**
+     * As {@link #computed(String, List)}, for a graph that finds out how many partitions there are.
+     *
+     * @param listener is told what was left out
+     */
+    public Dataset computed(String graph, Task<List<Stored>> partitions, Consumer<String> listener) {
+        GraphHandle<List<Stored>> storing = session.submit(graph, partitions);
         try {
-            return of(storing.await(), i -> new Awaited.Result(storing.id(), key(i), Examples.class.getName()));
+            List<Stored> all = storing.await();
+            all.forEach(each -> each.leftOut().forEach(listener));
+            return of(
+                    all.stream().map(Stored::census).toList(),
+                    i -> new Awaited.Result(storing.id(), all.get(i).key(), Examples.class.getName()));
         } catch (LearnException | TaskFailedException refused) {
             // Whoever mends the data and tries again must not be given the same refusal from the journal.
             session.delete(storing.id());
             throw refused;
         }
-    }
-
-    private static String key(int partition) {
-        return "partition-" + partition;
     }
 
     private Dataset of(List<Census> counted, IntFunction<Awaited.Result> places) {
@@ -83,7 +90,7 @@ public final class Intake {
                         .map(name -> census.classes().getOrDefault(name, 0))
                         .toList()
                 : List.of(census.count());
-        return new Partition(place.graph().value(), place.key(), List.of(), rows);
+        return new Partition(place.graph().value(), place.key(), census.digest(), List.of(), rows);
     }
 
     private static void requireSomethingToLearn(List<Census> filled, Target found) {

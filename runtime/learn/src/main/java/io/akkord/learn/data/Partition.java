@@ -9,9 +9,10 @@ import java.util.stream.Stream;
  * A stored piece of a dataset, and which of its rows count.
  *
  * @param graph that holds the {@link Examples} under the key
+ * @param digest of those: a training on other rows under the same name is so other work
  * @param rows how many of each class are left after the cuts
  */
-public record Partition(String graph, String key, List<Cut> cuts, List<Integer> rows) {
+public record Partition(String graph, String key, long digest, List<Cut> cuts, List<Integer> rows) {
 
     public Partition {
         cuts = List.copyOf(cuts);
@@ -24,7 +25,7 @@ public record Partition(String graph, String key, List<Cut> cuts, List<Integer> 
 
     Partition after(Cut cut) {
         return new Partition(
-                graph, key, Stream.concat(cuts.stream(), Stream.of(cut)).toList(), cut.kept(rows));
+                graph, key, digest, Stream.concat(cuts.stream(), Stream.of(cut)).toList(), cut.kept(rows));
     }
 
     Task<Examples> read(Target target) {

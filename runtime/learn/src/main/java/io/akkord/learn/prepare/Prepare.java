@@ -1,5 +1,6 @@
 package io.akkord.learn.prepare;
 
+import io.akkord.image.feature.Feature;
 import java.util.List;
 
 /**
@@ -31,6 +32,11 @@ public final class Prepare {
     /** Replaces a text by how often it has each of the 1,000 most frequent words. */
     public static Words words(String column) {
         return new Words(column, 1000);
+    }
+
+    /** Replaces the pixels of an image by numbers that describe it, such as histograms of its colours and gradients. */
+    public static ImageFeatures imageFeatures(Feature... features) {
+        return new ImageFeatures(List.of(features));
     }
 
     /** One after the other: each is fitted to what those before it give. */

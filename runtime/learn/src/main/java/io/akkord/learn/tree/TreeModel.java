@@ -37,14 +37,16 @@ public record TreeModel(Layout layout, Target target, boolean isForest, List<Tre
     }
 
     static Task<Model> of(Dataset data, boolean isForest, List<Task<List<Tree>>> grown) {
-        TreeModel bare = new TreeModel(data.layout(), data.target(), isForest, List.of());
-        return Task.combine(TreeModel::with, Task.literal(bare), Task.gather(grown));
+        return Task.combine(TreeModel::joined, Task.literal(data), Task.literal(isForest), Task.gather(grown));
     }
 
     /** For workers. */
-    public Model with(List<List<Tree>> grown) {
+    public static Model joined(Dataset data, boolean isForest, List<List<Tree>> grown) {
         return new TreeModel(
-                layout, target, isForest, grown.stream().flatMap(List::stream).toList());
+                data.layout(),
+                data.target(),
+                isForest,
+                grown.stream().flatMap(List::stream).toList());
     }
 
     /** What LightGBM reads. */

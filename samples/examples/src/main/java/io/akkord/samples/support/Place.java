@@ -17,7 +17,7 @@ import java.util.List;
 public record Place(Session session, Runnable end) implements AutoCloseable {
 
     /** What the processes of samples may run. */
-    public static final String ALLOWED = "io.akkord.samples.**,io.akkord.image.**,io.akkord.table.**";
+    public static final String ALLOWED = "io.akkord.samples.**,io.akkord.image.**,io.akkord.learn.**";
 
     /** What they run of arrays. */
     public static final String ALLOWED_ARRAYS = "io.akkord.array.**";

@@ -1,0 +1,57 @@
+package io.akkord.learn.data;
+
+import io.akkord.image.raster.Raster;
+import java.util.Arrays;
+import java.util.List;
+
+/** How an image is a row: channel after channel, line after line, each sample from 0 to 1. */
+public record Pixels(int channels, int height, int width) {
+
+    private static final double WHITE = 255;
+
+    public Pixels {
+        if ((channels != 1 && channels != 3) || height < 1 || width < 1) {
+            throw new LearnException("images are to have " + channels + " channels of " + width + " x " + height
+                    + " pixels; give 1 or 3 channels, and sides of 1 or more");
+        }
+    }
+
+    /** Refuses rows that are no images. */
+    public static Pixels of(Layout layout) {
+        List<Integer> shape = layout.shape();
+        if (shape.size() != 3 || !layout.texts().isEmpty()) {
+            throw new LearnException(
+                    "rows of the shape " + shape + " are no images, which have channels, height and width");
+        }
+        if (!layout.names().isEmpty()) {
+            throw new LearnException("the pixels are columns such as \"" + layout.name(0)
+                    + "\", in a range that is not known; give them so");
+        }
+        return new Pixels(shape.get(0), shape.get(1), shape.get(2));
+    }
+
+    public Layout layout() {
+        return Layout.ofShape(channels, height, width);
+    }
+
+    /** Of an image of this size; a grey one has the same in each channel. */
+    public double[] row(Raster image) {
+        double[] row = new double[channels * height * width];
+        Arrays.setAll(
+                row,
+                at -> image.sample(at % width, at / width % height, at / width / height % image.channels()) / WHITE);
+        return row;
+    }
+
+    public Raster image(double[] row) {
+        byte[] samples = new byte[row.length];
+        for (int at = 0; at < row.length; at++) {
+            if (!(row[at] >= 0 && row[at] <= 1)) {
+                throw new LearnException("a pixel is " + row[at]
+                        + "; give samples from 0 to 1, and scale only after they are described");
+            }
+            samples[at % (height * width) * channels + at / (height * width)] = (byte) Math.round(row[at] * WHITE);
+        }
+        return new Raster(width, height, channels, samples);
+    }
+}

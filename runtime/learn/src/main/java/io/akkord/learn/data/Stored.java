@@ -1,0 +1,48 @@
+package io.akkord.learn.data;
+
+import io.akkord.api.Task;
+import java.util.List;
+
+/**
+ * A partition that a graph has made durable under a key.
+ *
+ * @param leftOut what did not become a row of it, and why
+ */
+public record Stored(String key, Census census, List<String> leftOut) {
+
+    public Stored {
+        leftOut = List.copyOf(leftOut);
+    }
+
+    /** @param number tells it from the other partitions of the graph */
+    public static Task<Stored> storing(Layout layout, Target target, String number, Task<Examples> examples) {
+        return storing(Task.literal(layout), Task.literal(target), number, examples);
+    }
+
+    /** The same where many partitions share a layout with long names. */
+    public static Task<Stored> storing(
+            Task<Layout> layout, Task<Target> target, String number, Task<Examples> examples) {
+        String key = "partition-" + number;
+        return Task.combine(
+                Stored::of,
+                Task.literal(key),
+                layout,
+                target,
+                examples.withKey(key).checkpointed());
+    }
+
+    /** For workers. */
+    public static Stored of(String key, Layout layout, Target target, Examples examples) {
+        return new Stored(key, Census.of(layout, target, examples), List.of());
+    }
+
+    /** For workers. */
+    public Stored without(List<String> reasons) {
+        return new Stored(key, census, reasons);
+    }
+
+    /** For workers. */
+    public static List<Stored> joined(List<List<Stored>> pieces) {
+        return pieces.stream().flatMap(List::stream).toList();
+    }
+}
