@@ -68,6 +68,7 @@
     <javacpp.version>1.5.13</javacpp.version>
     <pytorch.version>2.10.0-1.5.13</pytorch.version>
     <onnxruntime.version>1.29.0</onnxruntime.version>
+    <jna.version>5.17.0</jna.version>
     <lightgbm.version>4.3.0-1</lightgbm.version>
     <libsvm.version>3.35</libsvm.version>
     <liblinear.version>2.44</liblinear.version>
@@ -81,6 +82,7 @@
     <aircompressor.version>2.0.3</aircompressor.version>
     <!-- Set by the profiles of platforms below. -->
     <native.platform>linux-x86_64</native.platform>
+    <pytorch.platform>${native.platform}</pytorch.platform>
     <opendal.platform>linux-x86_64</opendal.platform>
     <jspecify.version>1.0.0</jspecify.version>
     <!-- The starter is compiled with the older one, and runs with both. -->
@@ -284,7 +286,7 @@
         <groupId>org.bytedeco</groupId>
         <artifactId>pytorch</artifactId>
         <version>${pytorch.version}</version>
-        <classifier>${native.platform}</classifier>
+        <classifier>${pytorch.platform}</classifier>
         <exclusions>
           <exclusion>
             <groupId>*</groupId>
@@ -296,6 +298,11 @@
         <groupId>com.microsoft.onnxruntime</groupId>
         <artifactId>onnxruntime</artifactId>
         <version>${onnxruntime.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>net.java.dev.jna</groupId>
+        <artifactId>jna</artifactId>
+        <version>${jna.version}</version>
       </dependency>
       <dependency>
         <groupId>io.github.metarank</groupId>
@@ -601,6 +608,18 @@
         <postgresql-server.platform>darwin-amd64</postgresql-server.platform>
         <native.platform>macosx-x86_64</native.platform>
         <opendal.platform>osx-x86_64</opendal.platform>
+      </properties>
+    </profile>
+    <profile>
+      <!-- libtorch for CUDA in place of that for processors. A program that depends on Akkord can only give the property. -->
+      <id>gpu</id>
+      <activation>
+        <property>
+          <name>akkord.gpu</name>
+        </property>
+      </activation>
+      <properties>
+        <pytorch.platform>linux-x86_64-gpu</pytorch.platform>
       </properties>
     </profile>
     <profile>

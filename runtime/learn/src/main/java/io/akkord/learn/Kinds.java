@@ -3,6 +3,7 @@ package io.akkord.learn;
 import io.akkord.learn.data.Transform;
 import io.akkord.learn.linear.LinearModel;
 import io.akkord.learn.model.Model;
+import io.akkord.learn.onnx.OnnxModel;
 import io.akkord.learn.prepare.fitted.Filling;
 import io.akkord.learn.prepare.fitted.ImageDescription;
 import io.akkord.learn.prepare.fitted.Indicators;
@@ -18,6 +19,7 @@ final class Kinds {
     /** A {@link #model} each. */
     static final List<Kind<? extends Model>> MODELS = List.of(
             model("trees", TreeModel.class, TreeModel::read),
+            model("onnx", OnnxModel.class, OnnxModel::read),
             model("linear", LinearModel.class, LinearModel::read),
             model("svm", SvmModel.class, SvmModel::read));
 

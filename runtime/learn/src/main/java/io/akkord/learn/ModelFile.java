@@ -2,6 +2,7 @@ package io.akkord.learn;
 
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.model.Model;
+import io.akkord.learn.onnx.OnnxModel;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import java.io.IOException;
@@ -18,6 +19,7 @@ final class ModelFile {
     private static final Pattern PICKLE_BYTES = Pattern.compile("(?s)\\x80[\\x02-\\x05]|PK\\x03\\x04.*\\.pkl");
 
     private static final int HEAD_BYTES = 512;
+    private static final int MOST_BYTES = Integer.MAX_VALUE - 8;
 
     private ModelFile() {}
 
@@ -28,7 +30,14 @@ final class ModelFile {
                     file.name() + " is a file of PyTorch or a pickle, which can run any code when it is loaded;"
                             + " export the model as ONNX, and give that");
         }
-        throw new LearnException(file.name() + " is no model; give the folder that one was saved to");
+        if (!file.name().endsWith(".onnx")) {
+            throw new LearnException(
+                    file.name() + " is no model; give the folder that one was saved to, or an .onnx file");
+        }
+        if (file.size() > MOST_BYTES) {
+            throw new LearnException(file.name() + " has " + file.size() + " bytes; give a model of less than 2 GiB");
+        }
+        return OnnxModel.of(storage.read(file, 0, (int) file.size()));
     }
 
     private static boolean isNamedAsPickle(String name) {

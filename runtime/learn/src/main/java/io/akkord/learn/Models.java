@@ -43,7 +43,7 @@ public final class Models {
                 .effect();
     }
 
-    /** Of a folder that was saved, or its {@code model.json}. */
+    /** Of a folder that was saved, its {@code model.json}, or an {@code .onnx} file of another tool. */
     public static Model load(String url) {
         String place = Storage.absolute(url).replaceFirst("/model\\.json$", "");
         try {

@@ -1,0 +1,57 @@
+package io.akkord.learn.onnx;
+
+import ai.onnxruntime.OrtEnvironment;
+import ai.onnxruntime.OrtException;
+import ai.onnxruntime.OrtLoggingLevel;
+import ai.onnxruntime.OrtSession;
+import com.sun.jna.NativeLibrary;
+import com.sun.jna.Platform;
+import io.akkord.learn.data.LearnException;
+import org.jspecify.annotations.Nullable;
+
+/** Loads ONNX Runtime, so that it tells nobody of its use, and opens models for one thread a call. */
+final class OnnxRuntime {
+    private static @Nullable OrtEnvironment loaded;
+
+    private OnnxRuntime() {}
+
+    static synchronized OrtEnvironment environment() throws OrtException {
+        if (loaded == null) {
+            try {
+                forbidTelemetry();
+                // What fails is thrown as well as logged.
+                OrtEnvironment environment = OrtEnvironment.getEnvironment(OrtLoggingLevel.ORT_LOGGING_LEVEL_FATAL);
+                environment.setTelemetry(false);
+                loaded = environment;
+            } catch (LinkageError missing) {
+                throw new LearnException(
+                        "ONNX Runtime does not load here (" + missing + "); it runs on Linux, and on macOS for ARM",
+                        missing);
+            }
+        }
+        return loaded;
+    }
+
+    /** Its own switch comes too late: at its start it reports to its maker, unless this variable of the process is set. */
+    private static void forbidTelemetry() {
+        if (Platform.isWindows()) {
+            return;
+        }
+        Object[] arguments = {"ORT_DISABLE_TELEMETRY", "1", 1};
+        if (NativeLibrary.getProcess().getFunction("setenv").invokeInt(arguments) != 0) {
+            throw new LearnException(
+                    "the telemetry of ONNX Runtime cannot be turned off, so it is not started; free some memory");
+        }
+    }
+
+    static OrtSession open(byte[] model) throws OrtException {
+        OrtEnvironment environment = environment();
+        try (OrtSession.SessionOptions options = new OrtSession.SessionOptions()) {
+            options.setIntraOpNumThreads(1);
+            options.setInterOpNumThreads(1);
+            // Its own format would pass by the check for other files.
+            options.addConfigEntry("session.load_model_format", "ONNX");
+            return environment.createSession(model, options);
+        }
+    }
+}

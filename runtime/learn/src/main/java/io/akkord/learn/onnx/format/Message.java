@@ -1,0 +1,54 @@
+package io.akkord.learn.onnx.format;
+
+import java.io.ByteArrayOutputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.LongStream;
+
+/** A message of Protocol Buffers that is being written. For one thread. */
+final class Message {
+    static final int VARINT = 0;
+    static final int FIXED_64 = 1;
+    static final int DELIMITED = 2;
+    static final int FIXED_32 = 5;
+    static final int TYPE_BITS = 3;
+
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+
+    Message number(int field, long value) {
+        varint(field << TYPE_BITS | VARINT);
+        varint(value);
+        return this;
+    }
+
+    Message numbers(int field, long... values) {
+        LongStream.of(values).forEach(value -> number(field, value));
+        return this;
+    }
+
+    Message text(int field, String value) {
+        return bytes(field, value.getBytes(StandardCharsets.UTF_8));
+    }
+
+    Message message(int field, Message value) {
+        return bytes(field, value.toBytes());
+    }
+
+    Message bytes(int field, byte[] value) {
+        varint(field << TYPE_BITS | DELIMITED);
+        varint(value.length);
+        out.writeBytes(value);
+        return this;
+    }
+
+    byte[] toBytes() {
+        return out.toByteArray();
+    }
+
+    private void varint(long value) {
+        long rest = value;
+        for (; (rest & ~0x7FL) != 0; rest >>>= 7) {
+            out.write((int) (rest & 0x7F) | 0x80);
+        }
+        out.write((int) rest);
+    }
+}

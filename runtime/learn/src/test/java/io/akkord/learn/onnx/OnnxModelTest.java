@@ -1,0 +1,121 @@
+package io.akkord.learn.onnx;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import com.sun.jna.NativeLibrary;
+import com.sun.jna.Platform;
+import io.akkord.learn.Models;
+import io.akkord.learn.Python;
+import io.akkord.learn.data.Layout;
+import io.akkord.learn.data.LearnException;
+import io.akkord.learn.data.Made;
+import io.akkord.learn.data.Rows;
+import io.akkord.learn.data.Target;
+import io.akkord.learn.model.Model;
+import io.akkord.learn.model.Predictions;
+import io.akkord.learn.onnx.format.OnnxWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.DoubleStream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class OnnxModelTest {
+    /** A network of each kind of layer, as its module exports it: 144 numbers to 3 classes. */
+    private static final String NETWORK = "src/test/resources/all-layers.onnx";
+
+    @TempDir
+    Path folder;
+
+    @BeforeAll
+    static void assumeOnnxRuntime() {
+        boolean isIntelMac = Platform.isMac() && Platform.isIntel();
+        Assumptions.assumeFalse(isIntelMac, "there is no ONNX Runtime for this platform");
+    }
+
+    /** Of 2 x + y. */
+    private static byte[] sum() {
+        OnnxWriter out = new OnnxWriter(List.of(2));
+        out.add("MatMul", out.constant(new float[] {2, 1}, 0, 2, 1));
+        return out.finish("value", 1);
+    }
+
+    private OnnxModel load(String name) {
+        return (OnnxModel) Models.load(folder.resolve(name).toString());
+    }
+
+    @Test
+    void theToolsOfOnnxAcceptASavedNetworkAndPredictTheSame() throws Exception {
+        Model model = ((OnnxModel) Models.load(NETWORK)).withClasses(List.of("c", "a", "b"));
+        Rows rows = Made.rows(500, 144, 1);
+        Path saved = Path.of(Models.save(model, folder.resolve("model").toString()));
+        Predictions ours = load("model").predict(rows);
+        assertThat(ours.target().classes()).containsExactly("c", "a", "b");
+
+        Path numbers = Files.write(
+                folder.resolve("rows"),
+                DoubleStream.of(rows.numbers()).mapToObj(Double::toString).toList());
+        double[] theirs = Python.run("onnx_predicts.py", saved.resolve("model.onnx"), numbers).stream()
+                .mapToDouble(Double::parseDouble)
+                .toArray();
+        assertThat(ours.probabilities()).containsExactly(theirs, within(1e-6));
+    }
+
+    @Test
+    void filesOfOtherToolsAreRunOrRefusedByTheirCause() throws Exception {
+        Python.run("onnx_exports.py", folder);
+        Rows rows = Rows.of(new double[] {1, 0}, new double[] {0, -2});
+
+        for (String name : List.of("one-row.onnx", "doubles.onnx")) {
+            assertThatThrownBy(() -> load(name).predict(rows))
+                    .hasMessage(
+                            "the ONNX model gives [1.0, 2.0], which are no probabilities; if they are logits, call withSoftmax()");
+            Predictions predicted = load(name).withSoftmax().predict(rows);
+            assertThat(predicted.values()).containsExactly(1, 0);
+            assertThat(predicted.probability(1, "1")).isCloseTo(1 / (1 + Math.exp(2)), within(1e-9));
+        }
+        assertThatThrownBy(() -> load("two-inputs.onnx")).hasMessageContaining("has the inputs [x, mask]");
+        assertThatThrownBy(() -> load("external.onnx")).hasMessageContaining("keeps weights in other files");
+    }
+
+    @Test
+    void oneOutputIsANumberAndRowsThatItCannotTakeAreRefused() {
+        OnnxModel model = OnnxModel.of(sum());
+        assertThat(model.predict(Rows.of(new double[] {3, 4})).values()).containsExactly(10);
+
+        assertThatThrownBy(() -> model.predict(Rows.of(new double[] {3, Double.NaN})))
+                .hasMessageContaining("\"x1\" is missing");
+        assertThatThrownBy(() -> model.predict(Rows.of(new double[] {3, 1e40})))
+                .hasMessageContaining("beyond the 32 bits");
+        assertThatThrownBy(() -> model.predict(Rows.of(new double[] {3e38, 0}))).hasMessageContaining("not finite");
+        assertThatThrownBy(() -> model.withClasses(List.of("a", "b"))).hasMessageContaining("has 0 classes");
+    }
+
+    @Test
+    void aFileThatIsCutOffAnywhereOrBelongsToAnotherDescriptionIsRefused() {
+        byte[] whole = sum();
+        for (int length = 0; length < whole.length; length++) {
+            byte[] cut = Arrays.copyOf(whole, length);
+            assertThatThrownBy(() -> OnnxModel.of(cut)).isInstanceOf(LearnException.class);
+        }
+        Target classes = new Target(Target.Kind.CLASSES, "kind", List.of("a", "b"));
+        assertThatThrownBy(new OnnxModel(Layout.ofShape(2), classes, whole, false)::function)
+                .hasMessageContaining("gives 1 numbers a row");
+        assertThatThrownBy(new OnnxModel(Layout.ofShape(3), Target.number("y"), whole, false)::function)
+                .hasMessageContaining("shape [3]");
+    }
+
+    @Test
+    void onnxRuntimeFindsItsTelemetryForbidden() {
+        OnnxModel.of(sum());
+        Object[] name = {"ORT_DISABLE_TELEMETRY"};
+        assertThat(NativeLibrary.getProcess().getFunction("getenv").invokeString(name, false))
+                .isEqualTo("1");
+    }
+}
