@@ -1,0 +1,162 @@
+package io.akkord.learn.network;
+
+import io.akkord.api.StableHash;
+import io.akkord.image.kernel.Kernel;
+import io.akkord.image.kernel.Picture;
+import io.akkord.image.raster.ImageStep;
+import io.akkord.image.raster.Raster;
+import io.akkord.learn.data.Layout;
+import io.akkord.learn.data.LearnException;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Changes each image by chance whenever a step takes it, so that a network learns what does not depend on such changes. The changes are
+ * {@link ImageStep}s, which know 256 levels from black to white; what comes from outside of an image is black.
+ *
+ * @param white the sample that stands for it; black is 0
+ * @param shift in pixels along each axis, at most
+ * @param crop the least share of height and width that is kept, and brought back to the whole size
+ * @param degrees to either side, at most
+ * @param brightness by which share it goes up or down, at most
+ */
+public record Augmentation(double white, boolean flips, int shift, double crop, double degrees, double brightness) {
+    private static final int WHITE = 255;
+
+    private enum Draw {
+        FLIP,
+        RIGHT,
+        DOWN,
+        CROP,
+        CROP_LEFT,
+        CROP_TOP,
+        ANGLE,
+        BRIGHTNESS
+    }
+
+    public Augmentation {
+        Require.finiteAboveZero("sample of white", white);
+        Require.that(shift >= 0 && shift <= 1000, "shift", shift, "0 to 1000 pixels");
+        Require.that(crop > 0 && crop <= 1, "share that a crop keeps", crop, "one above 0, up to 1");
+        Require.that(degrees >= 0 && degrees <= 180, "angle", degrees, "0 to 180 degrees");
+        Require.belowOne("change of brightness", brightness);
+    }
+
+    /** No change yet, for images whose samples go from 0 to this one, such as 1 or 255. */
+    public static Augmentation ofSamplesUpTo(double white) {
+        return new Augmentation(white, false, 0, 1, 0, 0);
+    }
+
+    /** Mirrors half of the images, left to right. */
+    public Augmentation withFlips() {
+        return new Augmentation(white, true, shift, crop, degrees, brightness);
+    }
+
+    public Augmentation withShifts(int pixels) {
+        return new Augmentation(white, flips, pixels, crop, degrees, brightness);
+    }
+
+    public Augmentation withCrops(double leastShare) {
+        return new Augmentation(white, flips, shift, leastShare, degrees, brightness);
+    }
+
+    public Augmentation withRotations(double mostDegrees) {
+        return new Augmentation(white, flips, shift, crop, mostDegrees, brightness);
+    }
+
+    public Augmentation withBrightness(double mostShare) {
+        return new Augmentation(white, flips, shift, crop, degrees, mostShare);
+    }
+
+    static void requireImages(Layout layout) {
+        List<Integer> shape = layout.shape();
+        boolean isImage = shape.size() == 3 && (shape.get(0) == 1 || shape.get(0) == 3);
+        Require.that(isImage, "shape of a row", shape, "images to augment: 1 or 3 channels, height and width");
+    }
+
+    /** Changes the features in place. */
+    void apply(Batch batch, List<Integer> shape) {
+        for (int row = 0; row < batch.count(); row++) {
+            // Dropout has the draws from 0 up.
+            long seed = StableHash.draw(batch.seeds()[row], -1);
+            int first = row * (int) Architecture.size(shape);
+            Raster image = framed(batch.features(), first, shape);
+            write(changed(image, steps(seed, shape.get(2), shape.get(1))), batch.features(), first);
+        }
+    }
+
+    /** For an image of this size within its frame. */
+    private List<ImageStep> steps(long seed, int width, int height) {
+        List<ImageStep> steps = new ArrayList<>();
+        steps.add(
+                new ImageStep.Crop(upTo(2 * shift, seed, Draw.RIGHT), upTo(2 * shift, seed, Draw.DOWN), width, height));
+        if (flips && upTo(1, seed, Draw.FLIP) == 1) {
+            steps.add(new ImageStep.Flip(false));
+        }
+        if (degrees > 0) {
+            steps.add(new ImageStep.Rotate(degrees * Chance.signed(seed, Draw.ANGLE.ordinal())));
+        }
+        if (crop < 1) {
+            double share = 1 - (1 - crop) * Chance.uniform(seed, Draw.CROP.ordinal());
+            int columns = (int) Math.ceil(width * share);
+            int rows = (int) Math.ceil(height * share);
+            int left = upTo(width - columns, seed, Draw.CROP_LEFT);
+            steps.add(new ImageStep.Crop(left, upTo(height - rows, seed, Draw.CROP_TOP), columns, rows));
+            steps.add(new ImageStep.Resize(width, height, ImageStep.Filter.LINEAR));
+        }
+        if (brightness > 0) {
+            steps.add(new ImageStep.Brightness(1 + brightness * Chance.signed(seed, Draw.BRIGHTNESS.ordinal())));
+        }
+        return steps;
+    }
+
+    private static int upTo(int most, long seed, Draw draw) {
+        return StableHash.spread(StableHash.draw(seed, draw.ordinal()), most + 1);
+    }
+
+    private static Raster changed(Raster image, List<ImageStep> steps) {
+        Picture picture = Kernel.best().of(image);
+        try {
+            for (ImageStep step : steps) {
+                picture = picture.apply(step);
+            }
+            return picture.raster();
+        } finally {
+            picture.close();
+        }
+    }
+
+    /** With a black frame as wide as the greatest shift, out of which a shift is a crop. */
+    private Raster framed(float[] samples, int first, List<Integer> shape) {
+        int channels = shape.get(0);
+        Raster framed = Raster.black(shape.get(2) + 2 * shift, shape.get(1) + 2 * shift, channels);
+        int at = first;
+        for (int channel = 0; channel < channels; channel++) {
+            for (int y = shift; y < framed.height() - shift; y++) {
+                for (int x = shift; x < framed.width() - shift; x++) {
+                    framed.pixels()[(y * framed.width() + x) * channels + channel] = level(samples[at++]);
+                }
+            }
+        }
+        return framed;
+    }
+
+    private byte level(float sample) {
+        if (sample < 0 || sample > (float) white) {
+            throw new LearnException("a sample of an image is " + sample + ", but the augmentation is for 0 to " + white
+                    + "; give its true white, and scale images by Layer.scale(factor), not before");
+        }
+        return (byte) Math.round(sample * WHITE / white);
+    }
+
+    private void write(Raster image, float[] samples, int first) {
+        int at = first;
+        for (int channel = 0; channel < image.channels(); channel++) {
+            for (int y = 0; y < image.height(); y++) {
+                for (int x = 0; x < image.width(); x++) {
+                    samples[at++] = (float) (image.sample(x, y, channel) * white / WHITE);
+                }
+            }
+        }
+    }
+}

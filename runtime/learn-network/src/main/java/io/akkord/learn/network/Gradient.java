@@ -1,0 +1,12 @@
+package io.akkord.learn.network;
+
+/** Of the loss of some rows of a batch, by each weight. Those of all its rows add up to that of the batch. For workers. */
+public record Gradient(float[] values, double loss, int rows) {
+    public Gradient plus(Gradient other) {
+        float[] sum = new float[values.length];
+        for (int i = 0; i < sum.length; i++) {
+            sum[i] = values[i] + other.values[i];
+        }
+        return new Gradient(sum, loss + other.loss, rows + other.rows);
+    }
+}

@@ -1,0 +1,94 @@
+package io.akkord.learn.network;
+
+import io.akkord.api.Task;
+import io.akkord.learn.data.Dataset;
+import io.akkord.learn.model.Learner;
+import io.akkord.learn.model.Model;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * A neural network, for classes or a number. The layers are the hidden ones: a dense layer with an output for each class, or one for
+ * the number, follows by itself. What it fits is an {@link OnnxModel}, which needs no libtorch.
+ *
+ * @param loss none for that which fits the target: cross-entropy, or squared
+ * @param batch the rows of one step, at most
+ * @param shards into how many tasks each step is cut. The weights depend on it in their last bits, and never on the number of workers
+ * @param seed of the first weights, the order of rows, dropout and augmentation
+ */
+public record Network(
+        List<Layer> layers,
+        Optimiser optimiser,
+        Optional<Loss> loss,
+        int epochs,
+        int batch,
+        int shards,
+        Optional<Augmentation> augmentation,
+        Device device,
+        long seed)
+        implements Learner {
+
+    private static final int MOST_SHARDS = 256;
+
+    public Network {
+        layers = List.copyOf(layers);
+        Require.positive("number of epochs", epochs);
+        Require.positive("size of a batch", batch);
+        Require.that(shards >= 1 && shards <= MOST_SHARDS, "number of shards", shards, "1 to " + MOST_SHARDS);
+    }
+
+    /** With Adam at a rate of 0.001, for 200 epochs of batches of 200 rows, in one shard. */
+    public static Network of(Layer... layers) {
+        return new Network(
+                List.of(layers), Optimiser.adam(0.001), Optional.empty(), 200, 200, 1, Optional.empty(), Device.ANY, 0);
+    }
+
+    /** A multilayer perceptron: dense layers of so many units, each with a ReLU. */
+    public static Network dense(int... units) {
+        Stream<Layer> hidden = IntStream.of(units).boxed().flatMap(each -> Stream.of(Layer.dense(each), Layer.relu()));
+        return of(Stream.concat(Stream.of(Layer.flatten()), hidden).toArray(Layer[]::new));
+    }
+
+    public Network withOptimiser(Optimiser value) {
+        return new Network(layers, value, loss, epochs, batch, shards, augmentation, device, seed);
+    }
+
+    public Network withLoss(Loss value) {
+        return new Network(layers, optimiser, Optional.of(value), epochs, batch, shards, augmentation, device, seed);
+    }
+
+    public Network withEpochs(int value) {
+        return new Network(layers, optimiser, loss, value, batch, shards, augmentation, device, seed);
+    }
+
+    public Network withBatch(int rows) {
+        return new Network(layers, optimiser, loss, epochs, rows, shards, augmentation, device, seed);
+    }
+
+    public Network withShards(int value) {
+        return new Network(layers, optimiser, loss, epochs, batch, value, augmentation, device, seed);
+    }
+
+    public Network withAugmentation(Augmentation value) {
+        return new Network(layers, optimiser, loss, epochs, batch, shards, Optional.of(value), device, seed);
+    }
+
+    public Network withDevice(Device value) {
+        return new Network(layers, optimiser, loss, epochs, batch, shards, augmentation, value, seed);
+    }
+
+    public Network withSeed(long value) {
+        return new Network(layers, optimiser, loss, epochs, batch, shards, augmentation, device, value);
+    }
+
+    @Override
+    public Task<Model> fit(Dataset data) {
+        data.neededBy("a network").numbers().everyValue().labels();
+        loss.ifPresent(given -> data.neededBy("the loss " + given.kind()).labels(given.labels()));
+        augmentation.ifPresent(given -> Augmentation.requireImages(data.layout()));
+        Architecture.of(layers, data.layout().shape(), Plan.outputs(data.target()));
+        return Training.of(this, data);
+    }
+}

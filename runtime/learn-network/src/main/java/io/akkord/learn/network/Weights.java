@@ -1,0 +1,4 @@
+package io.akkord.learn.network;
+
+/** A network as it is at one step: what a gradient is computed of. For workers. */
+public record Weights(Plan plan, float[] values) {}

@@ -1,0 +1,182 @@
+package io.akkord.learn.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import io.akkord.api.Session;
+import io.akkord.api.Task;
+import io.akkord.execution.inline.InlineSession;
+import io.akkord.learn.data.Dataset;
+import io.akkord.learn.data.Examples;
+import io.akkord.learn.data.Rows;
+import io.akkord.learn.data.Split;
+import io.akkord.learn.evaluate.Evaluation;
+import io.akkord.learn.model.Model;
+import io.akkord.learn.model.Predictions;
+import io.akkord.learn.onnx.OnnxModel;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+class NetworkTest {
+    private static final Network SMALL =
+            Network.dense(16).withOptimiser(Optimiser.adam(0.03)).withBatch(50).withEpochs(30);
+    private static final Examples DISC =
+            Drawn.classes(Drawn.rows(400, 2), row -> Math.hypot(row[0] - 0.5, row[1] - 0.5) < 0.4);
+
+    private final Session session = new InlineSession();
+
+    @BeforeAll
+    static void assumeLibtorch() {
+        Drawn.assumeLibtorch();
+    }
+
+    @AfterEach
+    void close() {
+        session.close();
+    }
+
+    private OnnxModel fit(Network network, Examples examples, int... shape) {
+        return (OnnxModel) session.compute(network.fit(Drawn.dataset(session, examples, 2, shape)));
+    }
+
+    /** What a network makes of rows that it cannot tell apart. */
+    private double constant(Loss loss, Examples examples) {
+        Optimiser optimiser = Optimiser.adam(0.05).withDecay(Optimiser.Decay.COSINE);
+        Network network = Network.of().withOptimiser(optimiser).withLoss(loss).withEpochs(300);
+        return fit(network, examples, 1).predict(Rows.of(new double[] {0})).values()[0];
+    }
+
+    @Test
+    void itLearnsClassesThatNoLineSeparates() {
+        Dataset data = Drawn.dataset(session, DISC, 2, 2);
+        Split split = data.split(0.25, 1);
+        Evaluation evaluation =
+                session.compute(Evaluation.of(SMALL.withEpochs(60).fit(split.training()), split.test()));
+        assertThat(evaluation.accuracy()).isGreaterThan(0.9);
+    }
+
+    @Test
+    void itLearnsANumberOfAnySize() {
+        Examples prices = Drawn.numbers(Drawn.rows(400, 2), row -> 3e6 + 1e5 * row[0] * row[1]);
+        Predictions predicted = fit(SMALL, prices, 2).predict(Rows.of(new double[] {0.5, 0.8}));
+        assertThat(predicted.values()[0]).isCloseTo(3.04e6, within(4e3));
+    }
+
+    @Test
+    void eachLossFindsItsOwnMiddleByTheWeightsOfTheRows() {
+        Examples skewed = Examples.ofNumbers(Rows.of(5, 1, new double[5]), new double[] {0, 0, 10, 20, 170});
+        assertThat(constant(Loss.squared(), skewed)).isCloseTo(40, within(0.5));
+        assertThat(constant(Loss.absolute(), skewed)).isCloseTo(10, within(0.5));
+        // Four errors within the threshold balance the one beyond it: 4 m - 30 = 30.
+        assertThat(constant(Loss.huber(30), skewed)).isCloseTo(15, within(0.5));
+        assertThat(constant(Loss.squared(), skewed.weighted(new double[] {1, 1, 1, 1, 6})))
+                .isCloseTo(105, within(0.5));
+    }
+
+    @Test
+    void shardsChangeOnlyTheLastBitsAlsoWithDropoutAndMoreOfThemThanRows() {
+        Network network = Network.of(Layer.dense(8), Layer.tanh(), Layer.dropout(0.3))
+                .withOptimiser(Optimiser.sgd(0.1))
+                .withBatch(7)
+                .withEpochs(2);
+        Examples few = DISC.pick(IntStream.range(0, 60).toArray());
+        double[] whole = fit(network, few, 2).predict(few.rows()).probabilities();
+        for (int shards : new int[] {3, 30}) {
+            assertThat(fit(network.withShards(shards), few, 2)
+                            .predict(few.rows())
+                            .probabilities())
+                    .containsExactly(whole, within(1e-5));
+        }
+    }
+
+    @Test
+    void trainingsAtTheSameTimeGiveTheSameWeightsAndAnotherSeedOthers() {
+        Network network =
+                Network.of(Layer.dense(64), Layer.relu(), Layer.dropout(0.5)).withEpochs(20);
+        Task<Model> training = network.fit(Drawn.dataset(session, DISC, 2, 2));
+        Set<String> digests = IntStream.range(0, 3)
+                .parallel()
+                .mapToObj(each -> ((OnnxModel) session.compute(training)).digest())
+                .collect(Collectors.toSet());
+        assertThat(digests)
+                .hasSize(1)
+                .doesNotContain(fit(network.withSeed(1), DISC, 2).digest());
+    }
+
+    @Test
+    void manyPartitionsThatAreSortedByClassAreLearntWindowByWindow() {
+        Rows line = Rows.of(
+                700,
+                1,
+                IntStream.range(0, 700).mapToDouble(row -> row / 350.0 - 1).toArray());
+        Dataset sorted = Drawn.dataset(session, Drawn.classes(line, row -> (int) (row[0] * 2 + 2)), 70, 1);
+        Task<Model> model = SMALL.withEpochs(8).withBatch(20).fit(sorted);
+        assertThat(session.compute(Evaluation.of(model, sorted)).accuracy()).isGreaterThan(0.9);
+    }
+
+    @Test
+    void flipsTeachWhatOnlyMirroredImagesShow() {
+        // A stroke at the left edge, which is upright or lies.
+        double[] upright = {1, 0, 0, 1, 0, 0, 1, 0, 0};
+        double[] lying = {1, 1, 1, 0, 0, 0, 0, 0, 0};
+        Examples strokes = Examples.ofClasses(Rows.of(upright, lying), List.of("upright", "lying"));
+        Network flipping = SMALL.withEpochs(100)
+                .withAugmentation(Augmentation.ofSamplesUpTo(1).withFlips());
+        Rows mirrored = Rows.of(new double[] {0, 0, 1, 0, 0, 1, 0, 0, 1});
+        assertThat(fit(flipping, strokes, 1, 3, 3).predict(mirrored).probability(0, "upright"))
+                .isGreaterThan(0.99);
+    }
+
+    @Test
+    void aTrainingThatDivergesSaysWhatToChange() {
+        Examples raw = Drawn.numbers(Drawn.rows(100, 2), row -> row[0]);
+        for (int shards : new int[] {1, 2}) {
+            assertThatThrownBy(() ->
+                            fit(Network.of().withOptimiser(Optimiser.sgd(1e6)).withShards(shards), raw, 2))
+                    .hasMessageContaining("the training diverges: the loss is Infinity in step")
+                    .hasMessageContaining("give a lower rate than 1000000.0");
+        }
+    }
+
+    @Test
+    void whatDoesNotFitIsRefusedBeforeAnythingRuns() {
+        Dataset flat = Drawn.dataset(session, DISC, 1, 2);
+        Dataset images = Drawn.dataset(session, DISC, 1, 1, 1, 2);
+        assertThatThrownBy(() -> Network.of(Layer.relu(), Layer.dense(4)).fit(images))
+                .hasMessage("layer 2, Dense[units=4], gets numbers of shape [1, 1, 2]; put Layer.flatten() before it");
+        assertThatThrownBy(() -> Network.of(Layer.convolution(4, 3)).fit(flat))
+                .hasMessageContaining("which are no image");
+        assertThatThrownBy(() -> Network.of(Layer.maxPooling(2)).fit(images))
+                .hasMessageContaining("smaller than its window");
+        assertThatThrownBy(() -> Network.of(Layer.reshape(3)).fit(flat))
+                .hasMessageContaining("give a shape of as many");
+        assertThatThrownBy(() -> Network.dense(100_000, 100_000).fit(flat))
+                .hasMessageContaining("more than 100000000 weights");
+        assertThatThrownBy(() -> SMALL.withLoss(Loss.squared()).fit(flat))
+                .hasMessage("the loss SQUARED needs a number, but \"kind\" was given as classes");
+        assertThatThrownBy(() ->
+                        SMALL.withAugmentation(Augmentation.ofSamplesUpTo(1)).fit(flat))
+                .hasMessageContaining("images to augment");
+        assertThatThrownBy(() -> Layer.dropout(1))
+                .hasMessage("the share of a dropout is 1.0; give one from 0 up, below 1");
+    }
+
+    @Test
+    void onlyTheTasksThatComputeGradientsAskForAGpu() {
+        Dataset data = Drawn.dataset(session, DISC, 1, 2);
+        Network network = SMALL.withDevice(Device.GPU).withShards(2).withBatch(400);
+        Progress start = Progress.start(network, data, Totals.of(DISC));
+        Task<?> update = new Visit(0, 1, 0).rest(DISC, start);
+        assertThat(update.options().resources()).isEmpty();
+        assertThat(update.inputs().get(1).inputs())
+                .hasSize(2)
+                .allSatisfy(shard -> assertThat(shard.options().resources()).isEqualTo(Map.of("gpu", 1)));
+    }
+}
