@@ -1,9 +1,12 @@
 package io.akkord.learn;
 
+import io.akkord.learn.cluster.Clusters;
 import io.akkord.learn.data.Transform;
 import io.akkord.learn.linear.LinearModel;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.onnx.OnnxModel;
+import io.akkord.learn.neighbours.Neighbourhood;
+import io.akkord.learn.prepare.PrincipalComponents;
 import io.akkord.learn.prepare.fitted.Filling;
 import io.akkord.learn.prepare.fitted.ImageDescription;
 import io.akkord.learn.prepare.fitted.Indicators;
@@ -21,14 +24,17 @@ final class Kinds {
             model("trees", TreeModel.class, TreeModel::read),
             model("onnx", OnnxModel.class, OnnxModel::read),
             model("linear", LinearModel.class, LinearModel::read),
-            model("svm", SvmModel.class, SvmModel::read));
+            model("svm", SvmModel.class, SvmModel::read),
+            model("k-means", Clusters.class, Clusters::read),
+            model("neighbours", Neighbourhood.class, Neighbourhood::read));
 
     static final List<Kind<? extends Transform>> STEPS = List.of(
             new Kind<>("scale", Scaling.class, Scaling::write, Scaling::read),
             new Kind<>("impute", Filling.class, Filling::write, Filling::read),
             new Kind<>("one-hot", Indicators.class, Indicators::write, Indicators::read),
             new Kind<>("words", WordCounts.class, WordCounts::write, WordCounts::read),
-            new Kind<>("image-features", ImageDescription.class, ImageDescription::write, ImageDescription::read));
+            new Kind<>("image-features", ImageDescription.class, ImageDescription::write, ImageDescription::read),
+            new Kind<>("pca", PrincipalComponents.class, PrincipalComponents::write, PrincipalComponents::read));
 
     private Kinds() {}
 

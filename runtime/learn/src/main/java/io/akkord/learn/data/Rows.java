@@ -66,6 +66,19 @@ public record Rows(int count, int width, double[] numbers, List<List<String>> te
         return Arrays.copyOfRange(numbers, Objects.checkIndex(row, count) * width, (row + 1) * width);
     }
 
+    /** The square of the Euclidean distance from one of its rows to one of others of the same width. */
+    public double squaredDistance(int row, Rows others, int other) {
+        double sum = 0;
+        for (int column = 0; column < width; column++) {
+            double distance = numbers[row * width + column] - others.numbers[other * width + column];
+            sum += distance * distance;
+        }
+        if (sum == Double.POSITIVE_INFINITY) {
+            throw new LearnException("two rows are too far apart to be compared; give numbers below 1e150");
+        }
+        return sum;
+    }
+
     /** These rows, in this order. */
     public Rows pick(int[] rows) {
         double[] picked = allocate(rows.length, width);

@@ -39,6 +39,11 @@ public final class Prepare {
         return new ImageFeatures(List.of(features));
     }
 
+    /** Replaces the numbers by so many principal components. Scale them first, unless they have one unit. */
+    public static Pca pca(int components) {
+        return new Pca(components);
+    }
+
     /** One after the other: each is fitted to what those before it give. */
     public static Steps steps(Preparation... steps) {
         return new Steps(List.of(steps));

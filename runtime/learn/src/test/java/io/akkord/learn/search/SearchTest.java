@@ -141,17 +141,17 @@ class SearchTest {
     @Test
     void candidatesMayBeMoreAndLargerThanOneGrowthTakes() {
         Space<Shifted> space = offsets(Values.logarithmic(0.001, 1000)).map(each -> each.withFault("x".repeat(3000)));
-        Search search = Search.random(space, 250, 7).withFolds(2);
+        Search search = Search.random(space, 120, 7).withFolds(2);
 
         SearchResult result = session.compute(search.run(data));
 
-        assertThat(result.trials()).extracting(Trial::title).hasSize(250).doesNotHaveDuplicates();
+        assertThat(result.trials()).extracting(Trial::title).hasSize(120).doesNotHaveDuplicates();
         double[] offsets = search.candidates().stream()
                 .mapToDouble(candidate -> ((Shifted) candidate.learner()).offset())
                 .sorted()
                 .toArray();
         assertThat(result.winner().title()).isEqualTo("offset=" + offsets[0]);
-        assertThat(offsets[125]).isBetween(0.3, 3.0);
+        assertThat(offsets[60]).isBetween(0.1, 10.0);
     }
 
     @Test

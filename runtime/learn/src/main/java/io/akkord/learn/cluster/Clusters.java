@@ -1,0 +1,61 @@
+package io.akkord.learn.cluster;
+
+import io.akkord.learn.cluster.lloyd.Nearest;
+import io.akkord.learn.data.Layout;
+import io.akkord.learn.data.Rows;
+import io.akkord.learn.data.Target;
+import io.akkord.learn.model.Model;
+import io.akkord.learn.model.ModelReader;
+import io.akkord.learn.model.ModelWriter;
+import io.akkord.learn.model.Predictions;
+import io.akkord.learn.model.Predictor;
+import java.io.IOException;
+import java.util.stream.IntStream;
+
+/**
+ * Predicts the nearest centre of a row, as the class {@code cluster-0}, {@code cluster-1} and so on; of equally near ones the first.
+ *
+ * @param inertia the weighted sum of the squared distances of the training rows from their centres
+ * @param hasConverged false if the iterations ran out before
+ */
+public record Clusters(Layout layout, Rows centres, double inertia, boolean hasConverged) implements Model {
+    @Override
+    public Target target() {
+        return new Target(
+                Target.Kind.CLASSES,
+                "cluster",
+                IntStream.range(0, centres.count())
+                        .mapToObj(i -> "cluster-" + i)
+                        .toList());
+    }
+
+    @Override
+    public Predictor predictor() {
+        Target target = target();
+        return rows -> {
+            rows.requireComplete(layout);
+            return Predictions.of(
+                    target,
+                    IntStream.range(0, rows.count())
+                            .mapToDouble(row -> Nearest.of(rows, row, centres).centre())
+                            .toArray());
+        };
+    }
+
+    @Override
+    public void write(ModelWriter out) throws IOException {
+        out.array("centres", centres.numbers(), centres.count(), centres.width());
+        out.setting("inertia", inertia);
+        out.setting("converged", hasConverged);
+    }
+
+    public static Clusters read(ModelReader in) throws IOException {
+        int count = in.target().classes().size();
+        int width = in.layout().width();
+        return new Clusters(
+                in.layout(),
+                Rows.of(count, width, in.array("centres", count, width)),
+                in.setting("inertia", Double.class),
+                in.setting("converged", Boolean.class));
+    }
+}
