@@ -1,19 +1,24 @@
 package io.akkord.bag.exchange;
 
 import io.akkord.api.StableHash;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A map from keys to numbers. Finding a key in a {@link HashMap} follows four pointers, which takes most of the time of a count. So
- * whole numbers and short strings of Latin-1 are packed into two words, and stand in the slots of a table with linear probing themselves.
+ * whole numbers and short strings of Latin-1 are packed into two words. These stand in the order in which they came, which keeps
+ * the frequent ones in few lines of the cache, and a table with linear probing has their places.
  */
 final class KeyNumbers {
     static final int ABSENT = -1;
 
-    /** A slot has the two words and the number. The second word has a kind in its highest byte, and is 0 only in a free slot. */
-    private static final int SLOT = 3;
+    /** An entry has the two words and the number. The second word has a kind in its highest byte. */
+    private static final int ENTRY = 3;
+
+    /** No entry stands at this place. */
+    private static final int FREE = 0;
 
     private static final int KIND_SHIFT = Long.SIZE - Byte.SIZE;
     private static final int LONGEST_TEXT = 2 * Long.BYTES - 1;
@@ -24,11 +29,12 @@ final class KeyNumbers {
     private static final long TEXT = 3;
 
     private static final int FIRST_SLOTS = 64;
+    private static final long ODD = 0x9E3779B97F4A7C15L;
 
     private final Map<@Nullable Object, Integer> others = new HashMap<>();
-    private long[] slots = new long[FIRST_SLOTS * SLOT];
-    private int mask = FIRST_SLOTS - 1;
-    private int taken;
+    private int[] slots = new int[FIRST_SLOTS];
+    private long[] entries = new long[FIRST_SLOTS / 2 * ENTRY];
+    private int end = ENTRY;
 
     /** The key that was packed last. */
     private long low;
@@ -39,8 +45,8 @@ final class KeyNumbers {
         if (!pack(key)) {
             return others.getOrDefault(key, ABSENT);
         }
-        int at = find(low, high);
-        return slots[at + 1] == 0 ? ABSENT : (int) slots[at + 2];
+        int at = slots[find(low, high)];
+        return at == FREE ? ABSENT : (int) entries[at + 2];
     }
 
     /** @param key is absent, and never changes */
@@ -49,10 +55,13 @@ final class KeyNumbers {
             others.put(key, number);
             return;
         }
-        if (++taken > mask / 2) {
+        if (end == entries.length) {
             grow();
         }
-        place(low, high, number);
+        slots[find(low, high)] = end;
+        entries[end++] = low;
+        entries[end++] = high;
+        entries[end++] = number;
     }
 
     private boolean pack(@Nullable Object key) {
@@ -84,29 +93,20 @@ final class KeyNumbers {
 
     /** The slot of these words, or the free one where they belong. */
     private int find(long first, long second) {
-        for (int slot = (int) StableHash.mix(first + StableHash.mix(second)); ; slot++) {
-            int at = (slot & mask) * SLOT;
-            if ((slots[at] == first && slots[at + 1] == second) || slots[at + 1] == 0) {
-                return at;
+        int mask = slots.length - 1;
+        for (int slot = (int) StableHash.mix(first + second * ODD) & mask; ; slot = (slot + 1) & mask) {
+            int at = slots[slot];
+            if (at == FREE || (entries[at] == first && entries[at + 1] == second)) {
+                return slot;
             }
         }
     }
 
-    private void place(long first, long second, long number) {
-        int at = find(first, second);
-        slots[at] = first;
-        slots[at + 1] = second;
-        slots[at + 2] = number;
-    }
-
     private void grow() {
-        long[] before = slots;
-        slots = new long[Math.multiplyExact(2, before.length)];
-        mask = 2 * mask + 1;
-        for (int at = 0; at < before.length; at += SLOT) {
-            if (before[at + 1] != 0) {
-                place(before[at], before[at + 1], before[at + 2]);
-            }
+        entries = Arrays.copyOf(entries, Math.multiplyExact(2, entries.length));
+        slots = new int[2 * slots.length];
+        for (int at = ENTRY; at < end; at += ENTRY) {
+            slots[find(entries[at], entries[at + 1])] = at;
         }
     }
 }
