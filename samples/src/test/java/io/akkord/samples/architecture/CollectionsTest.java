@@ -27,18 +27,19 @@ class CollectionsTest {
     private static final String STORAGE = "io.akkord.storage..";
     private static final String BAG = "io.akkord.bag..";
     private static final String TABLE = "io.akkord.table..";
+    private static final String LEARN = "io.akkord.learn..";
 
     private static final Map<String, String[]> ARROWS = Map.of(
             STORAGE, new String[] {API, STORAGE},
             ARRAY, new String[] {API, STORAGE, ARRAY},
             IMAGE, new String[] {API, STORAGE, ARRAY, IMAGE},
             BAG, new String[] {API, STORAGE, BAG},
-            TABLE, new String[] {API, STORAGE, ARRAY, BAG, TABLE});
+            TABLE, new String[] {API, STORAGE, ARRAY, BAG, TABLE},
+            LEARN, new String[] {API, STORAGE, ARRAY, IMAGE, BAG, TABLE, LEARN});
 
     private static final JavaClasses COLLECTIONS = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages(
-                    "io.akkord.storage", "io.akkord.array", "io.akkord.image", "io.akkord.bag", "io.akkord.table");
+            .importPackages(ARROWS.keySet().stream().map(tree -> tree.replace("..", "")).toList());
 
     @Test
     void enoughClassesWereImported() {
