@@ -168,7 +168,7 @@ class DistancesTest {
 
     @Test
     void tooManyRowsToKeepAreRefusedBeforeAnyIsRead() {
-        Partition large = new Partition("nowhere", "none", List.of(), List.of(2_000_000));
+        Partition large = new Partition("nowhere", "none", 0, List.of(), List.of(2_000_000));
         Dataset data =
                 new Dataset(Layout.ofShape(20), Target.number("y"), List.of(large), List.of(), Optional.empty(), false);
 
