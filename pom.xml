@@ -31,6 +31,7 @@
     <module>cluster-config/all</module>
     <module>cluster-config/spring</module>
     <module>cluster-config/sql</module>
+    <module>cluster-config/predict</module>
     <module>samples/examples</module>
     <module>samples/benchmarks</module>
     <module>samples/chaos</module>
@@ -149,6 +150,11 @@
       <dependency>
         <groupId>io.akkord</groupId>
         <artifactId>akkord-sql</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.akkord</groupId>
+        <artifactId>akkord-predict</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -31,6 +31,11 @@
       <artifactId>akkord-sql</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-predict</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <!-- What the launcher and its nodes log with. -->
     <dependency>
       <groupId>io.akkord</groupId>

@@ -1,5 +1,7 @@
 package io.akkord.samples.command;
 
+import io.akkord.samples.learn.PhotographsCommand;
+import io.akkord.samples.learn.BoostingCommand;
 import io.akkord.cluster.cli.command.CommandGroup;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.samples.arrays.MatmulCommand;
@@ -23,7 +25,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "run",
         description =
-                "Run a sample: matmul, svd, stats, large-image, words, tpch, large-join, crawl, search, nested, limit, drill or failover.")
+                "Run a sample: matmul, svd, stats, large-image, words, tpch, large-join, boosting, photographs, crawl, search, nested, limit, drill or failover.")
 final class RunCommand implements Runnable {
 
     @Spec
@@ -39,6 +41,8 @@ final class RunCommand implements Runnable {
                 .add("words", () -> new WordsCommand(terminal))
                 .add("tpch", () -> new TpchCommand(terminal))
                 .add("large-join", () -> new LargeJoinCommand(terminal))
+                .add("boosting", () -> new BoostingCommand(terminal))
+                .add("photographs", () -> new PhotographsCommand(terminal))
                 .add("crawl", () -> new CrawlCommand(terminal))
                 .add("search", () -> new SearchCommand(terminal))
                 .add("nested", () -> new NestedCommand(terminal))

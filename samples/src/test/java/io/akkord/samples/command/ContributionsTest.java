@@ -24,6 +24,8 @@ class ContributionsTest {
                         "words",
                         "tpch",
                         "large-join",
+                        "boosting",
+                        "photographs",
                         "crawl",
                         "search",
                         "nested",

@@ -1,5 +1,7 @@
 package io.akkord.cluster.sql;
 
+import io.akkord.cluster.cli.output.ExitCode;
+import io.akkord.api.AkkordException;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import io.akkord.api.Session;
@@ -18,7 +20,7 @@ import java.util.concurrent.TimeUnit;
  * The session of one command, of which nothing stays. When the process is told to end, the command's thread is interrupted and waited
  * for: so it cancels its graph and takes back its half-written file, while the session is still there.
  */
-final class CommandSession implements AutoCloseable {
+public final class CommandSession implements AutoCloseable {
 
     private static final String DIRECTORY = "akkord.directory";
 
@@ -32,12 +34,32 @@ final class CommandSession implements AutoCloseable {
     private volatile Runnable end = () -> {};
     private volatile boolean isEnding;
 
-    CommandSession() {
+    private CommandSession() {
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
+    /** What a command does in its session. */
+    public interface Work {
+        void run(Session session) throws IOException;
+    }
+
+    /** Gives the exit code. What fails after the process was told to end needs no message. */
+    public static int run(ClusterOptions options, Connector connector, Work work) throws IOException {
+        try (CommandSession session = new CommandSession()) {
+            try {
+                work.run(session.open(options, connector));
+                return ExitCode.OK;
+            } catch (AkkordException failed) {
+                if (session.isEnding) {
+                    return ExitCode.INTERRUPTED;
+                }
+                throw failed;
+            }
+        }
+    }
+
     /** On the cluster, if one is named; else in this JVM, with a journal in a temporary folder. */
-    Session open(ClusterOptions options, Connector connector) {
+    private Session open(ClusterOptions options, Connector connector) {
         Config config = options.config().withValue("akka.jvm-shutdown-hooks", ConfigValueFactory.fromAnyRef(false));
         if (!options.addresses().isEmpty()) {
             ClusterAccess cluster = connector.connect(config, options.addresses());
@@ -53,11 +75,6 @@ final class CommandSession implements AutoCloseable {
                                         folder.path().resolve("node").toString())));
         end = node::close;
         return node.akkord();
-    }
-
-    /** Whether the process has been told to end, so that what fails now needs no message. */
-    boolean isEnding() {
-        return isEnding;
     }
 
     private void endWithTheProcess() {

@@ -52,13 +52,12 @@ final class Interpreter {
     public record View(String name) {}
 
     private final Map<String, Table> views = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    private final Set<String> toldGuesses = new HashSet<>();
     private final Tables tables;
     private final List<String> values;
     private final ResultWriter writer;
 
     Interpreter(Session session, List<String> values, ResultWriter writer) {
-        this.tables = Tables.in(session).onGuess(this::tell);
+        this.tables = Tables.in(session).onGuess(writer.guesses());
         this.values = values;
         this.writer = writer;
     }
@@ -85,9 +84,7 @@ final class Interpreter {
         try {
             carryOut(statement);
         } catch (TableException | IOException | IllegalArgumentException failed) {
-            String message = String.valueOf(failed.getMessage());
-            String printable = Printable.lines(message);
-            throw printable.equals(message) ? new TableException(message, failed) : new TableException(printable);
+            throw ResultWriter.printable(failed);
         }
     }
 
@@ -154,12 +151,6 @@ final class Interpreter {
     /** The engine converts a text to the type of what it is compared with, and would round 9.5 beside whole numbers. */
     private static Object typed(String value) {
         return FRACTION.matcher(value).matches() ? new BigDecimal(value) : value;
-    }
-
-    private void tell(String guess) {
-        if (toldGuesses.add(guess)) {
-            writer.remark("guessed: " + guess);
-        }
     }
 
     private static String unquoted(String word) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that say what becomes of rows. */
-final class ResultOptions {
+public final class ResultOptions {
 
     private static final int SHOWN_ROWS = 100;
 
@@ -28,18 +28,18 @@ final class ResultOptions {
     @Option(
             names = "--out",
             paramLabel = "FILE",
-            description = "Write the last query to a file or URL, whole or not at all: .parquet, .csv, .tsv, .json or"
+            description = "Write the rows to a file or URL, whole or not at all: .parquet, .csv, .tsv, .json or"
                     + " .jsonl; texts also with .gz, .zst, .bz2 or .xz.")
     private @Nullable String out;
 
     @Option(names = "--overwrite", description = "Replace a file that is there.")
     private boolean overwrite;
 
-    ResultWriter writer(Terminal terminal, boolean json) {
+    public ResultWriter writer(Terminal terminal, boolean json) {
         if (csv && json) {
             throw new SettingsException("there is --csv and --json; give one of them");
         } else if (rows != null && (csv || json)) {
-            throw new SettingsException("--rows is for tables, as CSV and JSON have all rows; say LIMIT in the query");
+            throw new SettingsException("--rows is for tables, as CSV and JSON have all rows; leave it out, or say LIMIT in a query");
         } else if (rows != null && rows < 0) {
             throw new SettingsException("--rows is " + rows + "; give 0 or more");
         }
@@ -62,6 +62,11 @@ final class ResultOptions {
             throw new SettingsException(
                     "--out " + file + " is " + named + " by its ending; leave out " + (csv ? "--csv" : "--json"));
         }
+    }
+
+    /** The file to write, if rows are not to be printed. */
+    public Optional<String> out() {
+        return Optional.ofNullable(out);
     }
 
     /** The statements, of which the last writes the file, if there is one. */

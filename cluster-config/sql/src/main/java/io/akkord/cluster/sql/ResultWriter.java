@@ -1,5 +1,8 @@
 package io.akkord.cluster.sql;
 
+import java.util.function.Consumer;
+import java.util.HashSet;
+import java.util.Set;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.storage.Storage;
 import io.akkord.table.Table;
@@ -16,9 +19,9 @@ import java.util.Optional;
  *
  * @param format of standard output; none for a table of at most so many rows
  */
-record ResultWriter(Terminal terminal, Optional<OutputFormat> format, int rows, boolean overwrites) {
+public record ResultWriter(Terminal terminal, Optional<OutputFormat> format, int rows, boolean overwrites) {
 
-    void print(Table table) throws IOException {
+    public void print(Table table) throws IOException {
         if (format.isEmpty()) {
             terminal.data(table.toText(rows));
             return;
@@ -33,7 +36,7 @@ record ResultWriter(Terminal terminal, Optional<OutputFormat> format, int rows, 
         terminal.data(Printable.lines(text.stripTrailing()));
     }
 
-    void write(Table table, String file) throws IOException {
+    public void write(Table table, String file) throws IOException {
         if (!overwrites && Storage.unguarded().find(file).isPresent()) {
             throw new TableException(file + " exists; take another name, or give --overwrite");
         }
@@ -43,5 +46,22 @@ record ResultWriter(Terminal terminal, Optional<OutputFormat> format, int rows, 
 
     void remark(String line) {
         terminal.say(Printable.line(line));
+    }
+
+    /** Tells each guess about files once. */
+    public Consumer<String> guesses() {
+        Set<String> told = new HashSet<>();
+        return guess -> {
+            if (told.add(guess)) {
+                remark("guessed: " + guess);
+            }
+        };
+    }
+
+    /** With a message that a terminal can show, whatever data it cites. */
+    public static TableException printable(Exception failed) {
+        String message = String.valueOf(failed.getMessage());
+        String printable = Printable.lines(message);
+        return printable.equals(message) ? new TableException(message, failed) : new TableException(printable);
     }
 }

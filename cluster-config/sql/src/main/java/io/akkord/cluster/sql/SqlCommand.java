@@ -70,17 +70,7 @@ final class SqlCommand implements Callable<Integer> {
     }
 
     private int run(ResultWriter writer, Consumer<Interpreter> work) throws IOException {
-        try (CommandSession session = new CommandSession()) {
-            try {
-                work.accept(new Interpreter(session.open(cluster, context.connector()), values, writer));
-                return ExitCode.OK;
-            } catch (AkkordException failed) {
-                if (session.isEnding()) {
-                    return ExitCode.INTERRUPTED;
-                }
-                throw failed;
-            }
-        }
+        return CommandSession.run(cluster, context.connector(), session -> work.accept(new Interpreter(session, values, writer)));
     }
 
     private List<String> statements(String script) {

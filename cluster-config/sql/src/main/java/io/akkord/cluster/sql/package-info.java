@@ -1,2 +1,2 @@
-/** The command {@code akkord sql}. Nobody imports it: the command line finds it as a service. For the thread of the command. */
+/** The command {@code akkord sql}. The command line finds it as a service; {@code akkord predict} shares its session and its output. For the thread of the command. */
 package io.akkord.cluster.sql;

@@ -1,0 +1,89 @@
+package io.akkord.cluster.predict;
+
+import io.akkord.api.Session;
+import io.akkord.cluster.cli.command.ClusterOptions;
+import io.akkord.cluster.cli.command.CommandContext;
+import io.akkord.cluster.sql.CommandSession;
+import io.akkord.cluster.sql.ResultOptions;
+import io.akkord.cluster.sql.ResultWriter;
+import io.akkord.learn.Inference;
+import io.akkord.learn.Models;
+import io.akkord.learn.data.LearnException;
+import io.akkord.learn.model.Model;
+import io.akkord.table.Table;
+import io.akkord.table.Tables;
+import io.akkord.table.schema.TableException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "predict",
+        resourceBundle = "io.akkord.cluster.sql.options",
+        description = {
+            "Predict with a saved model: akkord predict MODEL rows.csv",
+            "The rows come back in their order, with the column prediction. Features are found by their names."
+        })
+final class PredictCommand implements Callable<Integer> {
+
+    private final CommandContext context;
+
+    @Mixin
+    private final ClusterOptions cluster = new ClusterOptions();
+
+    @Mixin
+    private final ResultOptions results = new ResultOptions();
+
+    @Parameters(index = "0", paramLabel = "MODEL", description = "The folder of a model, an .onnx file, or LightGBM's text; by path or URL.")
+    private String place = "";
+
+    @Parameters(index = "1", paramLabel = "FILE", description = "CSV, JSON or Parquet, also a folder, a pattern or read_csv('FILE', OPTION = VALUE); .npy; an image, or a folder of them.")
+    private String file = "";
+
+    @Option(names = "--probabilities", description = "Add a column for each class.")
+    private boolean probabilities;
+
+    @Option(names = "--keep", split = ",", paramLabel = "COLUMN", description = "Of the file's columns give only these. Default: all.")
+    private List<String> kept = new ArrayList<>();
+
+    PredictCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        ResultWriter writer = results.writer(context.terminal(), cluster.json());
+        try {
+            Model model = Models.load(place);
+            return CommandSession.run(cluster, context.connector(), session -> give(predicted(session, model, writer), writer));
+        } catch (LearnException | TableException | IOException | UncheckedIOException | IllegalArgumentException failed) {
+            throw ResultWriter.printable(failed);
+        }
+    }
+
+    private Table predicted(Session session, Model model, ResultWriter writer) throws IOException {
+        Inference plain = Inference.of(session, model);
+        Table all = new InputFile(file, model.layout())
+                .predicted(probabilities ? plain.withProbabilities() : plain, Tables.in(session).onGuess(writer.guesses()));
+        if (kept.isEmpty()) {
+            return all;
+        }
+        Stream<String> added = all.columns().stream().dropWhile(column -> !column.equals("prediction"));
+        return all.select(Stream.concat(kept.stream(), added).distinct().toArray(String[]::new));
+    }
+
+    private void give(Table table, ResultWriter writer) throws IOException {
+        if (results.out().isPresent()) {
+            writer.write(table, results.out().get());
+        } else {
+            writer.print(table);
+        }
+    }
+}
