@@ -3,6 +3,7 @@ package io.akkord.learn;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.onnx.OnnxModel;
+import io.akkord.learn.tree.TreeModel;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import java.io.IOException;
@@ -19,7 +20,6 @@ final class ModelFile {
     private static final Pattern PICKLE_BYTES = Pattern.compile("(?s)\\x80[\\x02-\\x05]|PK\\x03\\x04.*\\.pkl");
 
     private static final int HEAD_BYTES = 512;
-    private static final int MOST_BYTES = Integer.MAX_VALUE - 8;
 
     private ModelFile() {}
 
@@ -30,14 +30,14 @@ final class ModelFile {
                     file.name() + " is a file of PyTorch or a pickle, which can run any code when it is loaded;"
                             + " export the model as ONNX, and give that");
         }
-        if (!file.name().endsWith(".onnx")) {
-            throw new LearnException(
-                    file.name() + " is no model; give the folder that one was saved to, or an .onnx file");
+        if (head.matches("(?s)tree\\r?\\nversion=.*")) {
+            return TreeModel.ofText(new String(ModelFolder.bytesOf(storage, file), StandardCharsets.UTF_8));
         }
-        if (file.size() > MOST_BYTES) {
-            throw new LearnException(file.name() + " has " + file.size() + " bytes; give a model of less than 2 GiB");
+        if (file.name().endsWith(".onnx")) {
+            return OnnxModel.of(ModelFolder.bytesOf(storage, file));
         }
-        return OnnxModel.of(storage.read(file, 0, (int) file.size()));
+        throw new LearnException(
+                file.name() + " is no model; give the folder that one was saved to, an .onnx file, or LightGBM's text");
     }
 
     private static boolean isNamedAsPickle(String name) {

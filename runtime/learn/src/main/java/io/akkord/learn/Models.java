@@ -43,7 +43,7 @@ public final class Models {
                 .effect();
     }
 
-    /** Of a folder that was saved, its {@code model.json}, or an {@code .onnx} file of another tool. */
+    /** Of a folder that was saved, its {@code model.json}, or a file of another tool: {@code .onnx}, or LightGBM's text. */
     public static Model load(String url) {
         String place = Storage.absolute(url).replaceFirst("/model\\.json$", "");
         try {

@@ -2,6 +2,7 @@ package io.akkord.learn;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 import com.sun.net.httpserver.HttpServer;
 import io.akkord.api.Session;
@@ -17,6 +18,7 @@ import io.akkord.learn.data.Made;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.model.Model;
+import io.akkord.learn.model.Predictions;
 import io.akkord.learn.prepare.Prepare;
 import io.akkord.learn.prepare.Steps;
 import io.akkord.learn.tree.Boosting;
@@ -30,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
@@ -182,6 +185,26 @@ class ModelsTest {
             Files.writeString(json, each.getKey());
             assertRefused(place(), each.getValue());
         }
+    }
+
+    @Test
+    void aTextThatLightGbmHasSavedPredictsAsThereOrIsRefused() throws IOException, InterruptedException {
+        Rows rows = Rows.of(new double[] {0.2, 0.9}, new double[] {0.7, Double.NaN}, new double[] {0, 0.1});
+        List<String> lines = Python.run("lightgbm_saves.py", work);
+
+        for (String line : lines) {
+            String[] words = line.split(" ");
+            Predictions ours = Models.load(work.resolve(words[0]).toString()).predict(rows);
+            assertThat(ours.hasProbabilities() ? ours.probabilities() : ours.values())
+                    .containsExactly(
+                            Stream.of(words)
+                                    .skip(1)
+                                    .mapToDouble(Double::parseDouble)
+                                    .toArray(),
+                            within(1e-12));
+        }
+        assertThat(lines).hasSize(3);
+        assertRefused(work.resolve("poisson.txt").toString(), "for the objective poisson");
     }
 
     @Test

@@ -1,7 +1,5 @@
 package io.akkord.samples.command;
 
-import io.akkord.samples.learn.PhotographsCommand;
-import io.akkord.samples.learn.BoostingCommand;
 import io.akkord.cluster.cli.command.CommandGroup;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.samples.arrays.MatmulCommand;
@@ -13,6 +11,8 @@ import io.akkord.samples.drill.LimitCommand;
 import io.akkord.samples.drill.NestedCommand;
 import io.akkord.samples.drill.SearchCommand;
 import io.akkord.samples.images.LargeImageCommand;
+import io.akkord.samples.learn.BoostingCommand;
+import io.akkord.samples.learn.PhotographsCommand;
 import io.akkord.samples.tpch.LargeJoinCommand;
 import io.akkord.samples.tpch.TpchCommand;
 import io.akkord.samples.words.WordsCommand;

@@ -33,6 +33,7 @@ class GuidesTest {
                     "sharing",
                     "tables",
                     "bags",
+                    "learning",
                     "testing")
             .map(name -> new GuideProgram(Page.read(Path.of("../docs/" + name + ".md"))))
             .toList();

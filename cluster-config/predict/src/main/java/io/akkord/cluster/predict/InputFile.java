@@ -52,6 +52,8 @@ record InputFile(String text, Layout wanted) {
         Map<String, String> texts = guessed.schema().stream()
                 .filter(column -> !column.type().equals("VARCHAR") && Names.indexOf(column.name(), wanted.texts()) >= 0)
                 .collect(Collectors.toMap(Column::name, column -> "VARCHAR"));
-        return texts.isEmpty() ? guessed : tables.csv(text, CsvOptions.defaults().types(texts));
+        return texts.isEmpty()
+                ? guessed
+                : tables.csv(text, CsvOptions.defaults().types(texts));
     }
 }

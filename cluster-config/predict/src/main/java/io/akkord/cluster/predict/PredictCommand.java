@@ -41,16 +41,27 @@ final class PredictCommand implements Callable<Integer> {
     @Mixin
     private final ResultOptions results = new ResultOptions();
 
-    @Parameters(index = "0", paramLabel = "MODEL", description = "The folder of a model, an .onnx file, or LightGBM's text; by path or URL.")
+    @Parameters(
+            index = "0",
+            paramLabel = "MODEL",
+            description = "The folder of a model, an .onnx file, or LightGBM's text; by path or URL.")
     private String place = "";
 
-    @Parameters(index = "1", paramLabel = "FILE", description = "CSV, JSON or Parquet, also a folder, a pattern or read_csv('FILE', OPTION = VALUE); .npy; an image, or a folder of them.")
+    @Parameters(
+            index = "1",
+            paramLabel = "FILE",
+            description =
+                    "CSV, JSON or Parquet, also a folder, a pattern or read_csv('FILE', OPTION = VALUE); .npy; an image, or a folder of them.")
     private String file = "";
 
     @Option(names = "--probabilities", description = "Add a column for each class.")
     private boolean probabilities;
 
-    @Option(names = "--keep", split = ",", paramLabel = "COLUMN", description = "Of the file's columns give only these. Default: all.")
+    @Option(
+            names = "--keep",
+            split = ",",
+            paramLabel = "COLUMN",
+            description = "Of the file's columns give only these. Default: all.")
     private List<String> kept = new ArrayList<>();
 
     PredictCommand(CommandContext context) {
@@ -62,8 +73,13 @@ final class PredictCommand implements Callable<Integer> {
         ResultWriter writer = results.writer(context.terminal(), cluster.json());
         try {
             Model model = Models.load(place);
-            return CommandSession.run(cluster, context.connector(), session -> give(predicted(session, model, writer), writer));
-        } catch (LearnException | TableException | IOException | UncheckedIOException | IllegalArgumentException failed) {
+            return CommandSession.run(
+                    cluster, context.connector(), session -> give(predicted(session, model, writer), writer));
+        } catch (LearnException
+                | TableException
+                | IOException
+                | UncheckedIOException
+                | IllegalArgumentException failed) {
             throw ResultWriter.printable(failed);
         }
     }
@@ -71,7 +87,9 @@ final class PredictCommand implements Callable<Integer> {
     private Table predicted(Session session, Model model, ResultWriter writer) throws IOException {
         Inference plain = Inference.of(session, model);
         Table all = new InputFile(file, model.layout())
-                .predicted(probabilities ? plain.withProbabilities() : plain, Tables.in(session).onGuess(writer.guesses()));
+                .predicted(
+                        probabilities ? plain.withProbabilities() : plain,
+                        Tables.in(session).onGuess(writer.guesses()));
         if (kept.isEmpty()) {
             return all;
         }

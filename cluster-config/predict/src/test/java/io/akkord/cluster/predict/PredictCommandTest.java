@@ -56,17 +56,28 @@ class PredictCommandTest {
     /** The kind follows from the code alone, and one code is no number. */
     @BeforeAll
     static void train() throws Exception {
-        List<String> arguments = List.of("--role=coordinator,worker", "--port=0", "--directory=" + elsewhere.resolve("node"),
-                "--allow=io.akkord.learn.**", "--allow-files=" + allowed);
-        node = NodeProcess.start("node", elsewhere.resolve("node.log"), JvmFlags.QUICK, arguments).awaitReady();
+        List<String> arguments = List.of(
+                "--role=coordinator,worker",
+                "--port=0",
+                "--directory=" + elsewhere.resolve("node"),
+                "--allow=io.akkord.learn.**",
+                "--allow-files=" + allowed);
+        node = NodeProcess.start("node", elsewhere.resolve("node.log"), JvmFlags.QUICK, arguments)
+                .awaitReady();
         cluster = ClusterClient.connect(new ClusterOptions().config(), List.of(node.address()));
         session = cluster.session();
         // Enough different sizes that the rows are no small value, and are cut into several partitions.
         String rows = IntStream.range(0, 9000)
-                .mapToObj(i -> Math.sqrt(i) + "," + List.of("1.50,tea", "1.5,jam", "none,jam").get(i % 3))
+                .mapToObj(i -> Math.sqrt(i) + ","
+                        + List.of("1.50,tea", "1.5,jam", "none,jam").get(i % 3))
                 .collect(Collectors.joining("\n", "size,code,kind\n", "\n"));
-        Dataset data = Datasets.in(session).withPartitionBytes(4 << 20).of(Tables.in(session).csv(file("training.csv", rows))).classes("kind");
-        Task<Model> fitted = Prepare.steps(Prepare.oneHot("code"), Prepare.impute()).then(Boosting.ofRounds(5).withRate(1)).fit(data);
+        Dataset data = Datasets.in(session)
+                .withPartitionBytes(4 << 20)
+                .of(Tables.in(session).csv(file("training.csv", rows)))
+                .classes("kind");
+        Task<Model> fitted = Prepare.steps(Prepare.oneHot("code"), Prepare.impute())
+                .then(Boosting.ofRounds(5).withRate(1))
+                .fit(data);
         model = session.compute(Models.saving(fitted, allowed.resolve("model").toString()));
     }
 
@@ -85,8 +96,10 @@ class PredictCommandTest {
 
     private static List<String> predict(String... arguments) {
         TestTerminal terminal = new TestTerminal();
-        terminal.run(screen -> new PredictCommand(new CommandContext(screen, ClusterClient::connect)),
-                Stream.concat(Stream.of("--cluster=" + node.address()), Stream.of(arguments)).toArray(String[]::new));
+        terminal.run(
+                screen -> new PredictCommand(new CommandContext(screen, ClusterClient::connect)),
+                Stream.concat(Stream.of("--cluster=" + node.address()), Stream.of(arguments))
+                        .toArray(String[]::new));
         return terminal.data();
     }
 
@@ -94,22 +107,31 @@ class PredictCommandTest {
     void rowsComeBackWithTheirPredictionsAndATextStaysOneThoughItLooksLikeANumber() throws IOException {
         String rows = file("new.csv", "\uFEFFid;Code;size\r\n7;1.50;\r\n8;1.5;\r\n");
 
-        assertThat(predict(model, rows, "--csv")).containsExactly("id,Code,size,prediction", "7,1.50,,tea", "8,1.5,,jam");
+        assertThat(predict(model, rows, "--csv"))
+                .containsExactly("id,Code,size,prediction", "7,1.50,,tea", "8,1.5,,jam");
     }
 
     @Test
     void chosenColumnsAndProbabilitiesAreWrittenToAFile() throws IOException {
         Path out = elsewhere.resolve("out.csv");
-        predict(model, file("new.json", "[{\"id\": 7, \"code\": \"1.50\", \"size\": 2}]"), "--keep=id", "--probabilities", "--out=" + out);
+        predict(
+                model,
+                file("new.json", "[{\"id\": 7, \"code\": \"1.50\", \"size\": 2}]"),
+                "--keep=id",
+                "--probabilities",
+                "--out=" + out);
 
-        assertThat(out).content().matches("id,prediction,probability_jam,probability_tea\n7,tea,0\\.00\\d+,0\\.99\\d+\n");
+        assertThat(out)
+                .content()
+                .matches("id,prediction,probability_jam,probability_tea\n7,tea,0\\.00\\d+,0\\.99\\d+\n");
     }
 
     @Test
     void aMissingFeatureAndAPickleAreRefusedByName() throws IOException {
         String rows = file("lacking.csv", "code,sise\nnone,1\n");
 
-        assertThatThrownBy(() -> predict(model, rows)).hasMessageContaining("no column \"size\"; did you mean \"sise\"");
+        assertThatThrownBy(() -> predict(model, rows))
+                .hasMessageContaining("no column \"size\"; did you mean \"sise\"");
         assertThatThrownBy(() -> predict(file("net.pt", ""), rows)).hasMessageContaining("net.pt is a file of PyTorch");
     }
 
@@ -119,12 +141,17 @@ class PredictCommandTest {
         Task<Model> fitted = Prepare.steps(Prepare.imageFeatures(new Feature.Histogram(2)))
                 .then(Boosting.ofRounds(3).withLeafRows(1))
                 .fit(Datasets.in(session).images(photos, 2, 2).classes());
-        String saved = session.compute(Models.saving(fitted, allowed.resolve("of-images").toString()));
+        String saved = session.compute(
+                Models.saving(fitted, allowed.resolve("of-images").toString()));
 
         assertThat(predict(saved, photos + "/white", "--csv")).hasSize(5).endsWith(photos + "/white/3.png,white");
         String forbidden = photographs(elsewhere);
         assertThatThrownBy(() -> predict(saved, forbidden)).hasMessageContaining("akkord.files.allow");
-        assertThatThrownBy(() -> Datasets.in(session).images(forbidden, 2, 2).skippingDamaged(any -> {}).classes()).hasMessageContaining("akkord.files.allow");
+        assertThatThrownBy(() -> Datasets.in(session)
+                        .images(forbidden, 2, 2)
+                        .skippingDamaged(any -> {})
+                        .classes())
+                .hasMessageContaining("akkord.files.allow");
     }
 
     private static String photographs(Path parent) throws IOException {
@@ -139,11 +166,13 @@ class PredictCommandTest {
 
     @Test
     void aWorkerSavesAndLoadsModelsOnlyWhereItAllowsIt() {
-        String forbidden = Models.save(Models.load(model), elsewhere.resolve("model").toString());
+        String forbidden =
+                Models.save(Models.load(model), elsewhere.resolve("model").toString());
         Path missing = elsewhere.resolve("missing");
 
         assertThatThrownBy(() -> session.compute(Models.loading(forbidden))).hasMessageContaining("akkord.files.allow");
-        assertThatThrownBy(() -> session.compute(Models.saving(Models.loading(model), missing.toString()))).hasMessageContaining("akkord.files.allow");
+        assertThatThrownBy(() -> session.compute(Models.saving(Models.loading(model), missing.toString())))
+                .hasMessageContaining("akkord.files.allow");
         assertThat(missing).doesNotExist();
     }
 
@@ -151,18 +180,29 @@ class PredictCommandTest {
     void aModelThatATaskGivesPredictsATable() throws IOException {
         Inference inference = Inference.of(session, Models.loading(model));
 
-        assertThat(inference.predict(Tables.in(session).csv(allowed.resolve("training.csv").toString())).where("kind = prediction").count()).isEqualTo(9000);
+        assertThat(inference
+                        .predict(Tables.in(session)
+                                .csv(allowed.resolve("training.csv").toString()))
+                        .where("kind = prediction")
+                        .count())
+                .isEqualTo(9000);
     }
 
     @Test
     void withoutAClusterAnArrayIsPredictedInThisJvm() {
         double[][] rows = IntStream.range(0, 8).mapToObj(i -> new double[] {i}).toArray(double[][]::new);
         Dataset data = Datasets.in(session).of(rows).classes(5, 5, 5, 5, 9, 9, 9, 9);
-        String saved = Models.save(session.compute(Boosting.ofRounds(3).withLeafRows(1).fit(data)), elsewhere.resolve("of-arrays").toString());
+        String saved = Models.save(
+                session.compute(Boosting.ofRounds(3).withLeafRows(1).fit(data)),
+                elsewhere.resolve("of-arrays").toString());
         String array = Npy.write(elsewhere.resolve("rows.npy").toString(), Block.of(new float[] {7, 0}, 2, 1));
 
         TestTerminal terminal = new TestTerminal();
-        terminal.run(screen -> new PredictCommand(new CommandContext(screen, ClusterClient::connect)), saved, array, "--json");
+        terminal.run(
+                screen -> new PredictCommand(new CommandContext(screen, ClusterClient::connect)),
+                saved,
+                array,
+                "--json");
 
         assertThat(terminal.data()).containsExactly("{\"prediction\":\"9\"}", "{\"prediction\":\"5\"}");
     }

@@ -1,13 +1,13 @@
 package io.akkord.cluster.sql;
 
-import io.akkord.cluster.cli.output.ExitCode;
-import io.akkord.api.AkkordException;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
+import io.akkord.api.AkkordException;
 import io.akkord.api.Session;
 import io.akkord.api.scratch.ScratchFolder;
 import io.akkord.cluster.cli.command.ClusterOptions;
 import io.akkord.cluster.cli.command.Connector;
+import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.node.AkkordNode;
 import io.akkord.cluster.node.ClusterAccess;
 import java.io.IOException;

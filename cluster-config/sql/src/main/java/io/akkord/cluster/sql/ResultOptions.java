@@ -39,7 +39,8 @@ public final class ResultOptions {
         if (csv && json) {
             throw new SettingsException("there is --csv and --json; give one of them");
         } else if (rows != null && (csv || json)) {
-            throw new SettingsException("--rows is for tables, as CSV and JSON have all rows; leave it out, or say LIMIT in a query");
+            throw new SettingsException(
+                    "--rows is for tables, as CSV and JSON have all rows; leave it out, or say LIMIT in a query");
         } else if (rows != null && rows < 0) {
             throw new SettingsException("--rows is " + rows + "; give 0 or more");
         }

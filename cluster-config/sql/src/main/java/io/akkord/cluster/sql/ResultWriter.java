@@ -1,8 +1,5 @@
 package io.akkord.cluster.sql;
 
-import java.util.function.Consumer;
-import java.util.HashSet;
-import java.util.Set;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.storage.Storage;
 import io.akkord.table.Table;
@@ -11,8 +8,11 @@ import io.akkord.table.schema.TableException;
 import io.akkord.table.value.Printable;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.util.HashSet;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Writes rows to standard output or a file, and remarks to standard error.

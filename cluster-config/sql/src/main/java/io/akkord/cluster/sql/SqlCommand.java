@@ -1,10 +1,8 @@
 package io.akkord.cluster.sql;
 
-import io.akkord.api.AkkordException;
 import io.akkord.api.SettingsException;
 import io.akkord.cluster.cli.command.ClusterOptions;
 import io.akkord.cluster.cli.command.CommandContext;
-import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.table.SqlScript;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -70,7 +68,8 @@ final class SqlCommand implements Callable<Integer> {
     }
 
     private int run(ResultWriter writer, Consumer<Interpreter> work) throws IOException {
-        return CommandSession.run(cluster, context.connector(), session -> work.accept(new Interpreter(session, values, writer)));
+        return CommandSession.run(
+                cluster, context.connector(), session -> work.accept(new Interpreter(session, values, writer)));
     }
 
     private List<String> statements(String script) {

@@ -49,6 +49,12 @@ public record TreeModel(Layout layout, Target target, boolean isForest, List<Tre
                 grown.stream().flatMap(List::stream).toList());
     }
 
+    /** Of the text that LightGBM has saved of boosted trees over numbers; its classes are called 0, 1 and so on. */
+    public static TreeModel ofText(String text) {
+        ModelText form = ModelText.ofHeader(text);
+        return new TreeModel(form.layout(), form.target(), false, form.read(text));
+    }
+
     /** What LightGBM reads. */
     public String text() {
         return new ModelText(layout, target, isForest).write(trees);

@@ -17,7 +17,10 @@ public final class BoostedTable {
 
     /** Saves the model, and tells how it does on a fifth of the rows that it has not seen. A run that was killed goes on under its name. */
     public static Evaluation run(Session akkord, String name, String file, String label, String folder) {
-        Dataset data = Datasets.in(akkord).named(name + ".data").of(Tables.in(akkord).csv(file)).classes(label);
+        Dataset data = Datasets.in(akkord)
+                .named(name + ".data")
+                .of(Tables.in(akkord).csv(file))
+                .classes(label);
         Split split = data.split(0.2, 1);
 
         Model model = akkord.compute(name, Boosting.ofRounds(100).fit(split.training()));

@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import picocli.CommandLine.Command;
 
 /** {@link BoostedTable} as a command. */
-@Command(name = "boosting", description = "Tell benign from malignant tumours in a table by boosted trees, and save the model.")
+@Command(
+        name = "boosting",
+        description = "Tell benign from malignant tumours in a table by boosted trees, and save the model.")
 public final class BoostingCommand extends TrainingCommand {
 
     public BoostingCommand(Terminal terminal) {

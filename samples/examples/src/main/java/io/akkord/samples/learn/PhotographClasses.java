@@ -19,7 +19,10 @@ public final class PhotographClasses {
 
     /** Saves the model, which takes images, and tells how it does on a fifth of them. A run that was killed goes on under its name. */
     public static Evaluation run(Session akkord, String name, String photographs, String folder) {
-        Dataset data = Datasets.in(akkord).named(name + ".data").images(photographs, 64, 64).classes();
+        Dataset data = Datasets.in(akkord)
+                .named(name + ".data")
+                .images(photographs, 64, 64)
+                .classes();
         Split split = data.split(0.2, 1);
         Learner learner = Prepare.steps(Prepare.imageFeatures(new Feature.Histogram(16), new Feature.Hog(16, 2, 9)))
                 .then(Forest.ofTrees(100));

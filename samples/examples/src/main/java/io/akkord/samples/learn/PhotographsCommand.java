@@ -15,13 +15,20 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@link PhotographClasses} as a command. */
-@Command(name = "photographs", description = "Sort photographs into classes by their features and a forest, and save the model.")
+@Command(
+        name = "photographs",
+        description = "Sort photographs into classes by their features and a forest, and save the model.")
 public final class PhotographsCommand extends TrainingCommand {
 
     private static final int VARIANTS = 20;
     private static final int QUALITY = 90;
 
-    @Option(names = "--in", paramLabel = "DIR", description = "Has a folder of images for each class. Default: five photographs, each turned, cut and tinted in " + VARIANTS + " ways.")
+    @Option(
+            names = "--in",
+            paramLabel = "DIR",
+            description =
+                    "Has a folder of images for each class. Default: five photographs, each turned, cut and tinted in "
+                            + VARIANTS + " ways.")
     private @Nullable Path in;
 
     public PhotographsCommand(Terminal terminal) {

@@ -21,7 +21,10 @@ abstract class TrainingCommand implements Callable<Integer> {
     private final Terminal terminal;
     private final String sample;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Where the sample's data and the folder model go. Default: the run's directory.")
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Where the sample's data and the folder model go. Default: the run's directory.")
     private @Nullable Path out;
 
     @Mixin
@@ -49,7 +52,13 @@ abstract class TrainingCommand implements Callable<Integer> {
         }
         terminal.say(tried.toString());
         terminal.say("saved; try: akkord predict " + model + " " + data);
-        run.print(terminal, Json.object().put("accuracy", tried.accuracy()).put("model", model.toString()).put("data", data.toString()), directory);
+        run.print(
+                terminal,
+                Json.object()
+                        .put("accuracy", tried.accuracy())
+                        .put("model", model.toString())
+                        .put("data", data.toString()),
+                directory);
         return ExitCode.OK;
     }
 }

@@ -44,7 +44,8 @@ class TrainingCommandTest {
     @Test
     void boostingTellsTumoursApartAndItsSavedModelDoesToo() throws IOException {
         JsonNode outcome = run(BoostingCommand::new);
-        Table predicted = saved(outcome).predict(Tables.in(session).csv(outcome.get("data").asText()));
+        Table predicted = saved(outcome)
+                .predict(Tables.in(session).csv(outcome.get("data").asText()));
 
         assertThat(outcome.get("accuracy").asDouble()).isGreaterThan(0.92);
         assertThat(predicted.where("prediction = diagnosis").count()).isGreaterThan(555);

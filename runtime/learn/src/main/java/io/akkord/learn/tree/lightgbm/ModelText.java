@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** LightGBM's text of a model. The trees of a forest give shares of classes, so its text has no objective that would change them. */
@@ -19,6 +20,28 @@ public record ModelText(Layout layout, Target target, boolean isForest) {
     private static final String END = "\nend of trees";
     private static final List<String> DECISIVE =
             List.of("num_class", "num_tree_per_iteration", "max_feature_idx", "objective", "average_output");
+
+    /** As the header of a text says, which LightGBM has written of boosted trees. Classes are called 0, 1 and so on. */
+    public static ModelText ofHeader(String text) {
+        Map<String, String> header = TreeText.lines(text.substring(0, Math.max(0, text.indexOf(TREE))));
+        String objective = header.getOrDefault("objective", "none");
+        if (header.containsKey("average_output")
+                || !objective.matches("regression|binary sigmoid:1|multiclass num_class:([3-9]|[1-9]\\d{1,3})")) {
+            throw new LearnException(
+                    "the LightGBM text is "
+                            + (header.containsKey("average_output") ? "of a forest" : "for the objective " + objective)
+                            + "; give one of boosted trees for regression, binary or multiclass, or the folder that it was saved to");
+        }
+        List<String> names = List.of(header.getOrDefault("feature_names", "").split(" "));
+        Layout layout = names.get(0).equals("Column_0") ? Layout.ofShape(names.size()) : Layout.of(names, List.of());
+        if (objective.equals("regression")) {
+            return new ModelText(layout, Target.number("label"), false);
+        }
+        int classes = objective.startsWith("binary") ? 2 : Integer.parseInt(objective.replaceAll("\\D", ""));
+        List<String> labels =
+                IntStream.range(0, classes).mapToObj(Integer::toString).toList();
+        return new ModelText(layout, new Target(Target.Kind.CLASSES, "label", labels), false);
+    }
 
     public String write(List<Tree> trees) {
         StringBuilder text = new StringBuilder(header());
