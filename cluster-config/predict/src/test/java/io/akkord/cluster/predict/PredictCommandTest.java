@@ -75,7 +75,7 @@ class PredictCommandTest {
                 .withPartitionBytes(4 << 20)
                 .of(Tables.in(session).csv(file("training.csv", rows)))
                 .classes("kind");
-        Task<Model> fitted = Prepare.steps(Prepare.oneHot("code"), Prepare.impute())
+        Task<Model> fitted = Prepare.steps(Prepare.oneHot("code"), Prepare.impute(), Prepare.scale(), Prepare.pca(3))
                 .then(Boosting.ofRounds(5).withRate(1))
                 .fit(data);
         model = session.compute(Models.saving(fitted, allowed.resolve("model").toString()));

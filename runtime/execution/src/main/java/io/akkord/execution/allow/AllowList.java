@@ -24,7 +24,7 @@ import java.util.Set;
  * <p>Public methods of the JDK's numbers, of {@code Math} and of {@code String} are always allowed, such as {@code
  * Integer::sum}. {@code io.akkord.table.**} includes bags, and {@code io.akkord.bag.**} those classes of the
  * storage that travel, all of which obey {@code akkord.files.allow}. So does {@code io.akkord.learn.**}, which includes
- * tables, but of arrays and images only some values: their operations reach any local file.
+ * tables, but of arrays and images only values and arithmetic: their other operations reach any local file.
  *
  * <p>The first two also allow the bodies of lambdas in these classes, and records, enums and other values of them.
  */
@@ -36,7 +36,14 @@ public final class AllowList {
     /** What a library is of no use without. */
     private static final Map<String, List<String>> BUILT_ON = Map.of(
             "io.akkord.learn.**",
-                    List.of("io.akkord.table.**", "io.akkord.array.Block", "io.akkord.image.feature.Feature"),
+                    List.of(
+                            "io.akkord.table.**",
+                            "io.akkord.array.Block",
+                            "io.akkord.array.DType",
+                            "io.akkord.array.Region",
+                            "io.akkord.array.kernel.*",
+                            "io.akkord.array.tile.*",
+                            "io.akkord.image.feature.Feature"),
             "io.akkord.table.**", List.of("io.akkord.bag.**"),
             "io.akkord.bag.**",
                     List.of(

@@ -37,7 +37,7 @@ class AllowListTest {
     }
 
     @Test
-    void learningBringsTablesButNoOperationOfArraysOrImagesAsTheseReachAnyLocalFile() {
+    void learningBringsTablesButNothingOfArraysOrImagesThatReachesLocalFiles() {
         AllowList list = AllowList.of(List.of("io.akkord.learn.**"));
         assertThat(List.of(
                         "io.akkord.table.plan.Planner",

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.akkord.Akkord;
 import io.akkord.api.Session;
-import io.akkord.cluster.Akkord;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.cluster.terminal.TestTerminal;
 import io.akkord.learn.Inference;
