@@ -26,6 +26,7 @@ class ContributionsTest {
                         "large-join",
                         "boosting",
                         "photographs",
+                        "digits",
                         "crawl",
                         "search",
                         "nested",

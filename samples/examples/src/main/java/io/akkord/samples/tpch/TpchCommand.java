@@ -11,6 +11,7 @@ import io.akkord.samples.support.Load;
 import io.akkord.samples.support.Options;
 import io.akkord.samples.support.Place;
 import io.akkord.samples.support.PlainDuckDb;
+import io.akkord.samples.support.Repeats;
 import io.akkord.samples.support.RunDirectory;
 import io.akkord.samples.support.RunOptions;
 import io.akkord.table.Row;

@@ -3,6 +3,7 @@ package io.akkord.samples.tpch;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.samples.support.Load;
+import io.akkord.samples.support.Repeats;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.akkord.samples.tpch;
+package io.akkord.samples.support;
 
 import io.akkord.api.AkkordException;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -10,11 +10,12 @@ import java.util.BitSet;
 import java.util.stream.IntStream;
 
 /** What a graph's journal says of the tasks that had been recorded when its supervisor was killed. */
-final class Repeats {
+public final class Repeats {
     private final RunRecord run = new RunRecord();
     private final BitSet durable = new BitSet();
     private final BitSet lost = new BitSet();
-    private final BitSet dispatchedSince = new BitSet();
+    private final BitSet durableRunAgain = new BitSet();
+    private final BitSet lostRunAgain = new BitSet();
 
     private Repeats() {}
 
@@ -33,9 +34,8 @@ final class Repeats {
                     .filter(task -> run.state(task) == RunRecord.TaskState.RECORDED)
                     .forEach(task -> (run.place(task) == RunRecord.Place.NOWHERE ? lost : durable).set(task));
         } else if (stored.event() instanceof GraphEvent.TasksDispatched dispatched) {
-            IntStream.of(dispatched.tasks())
-                    .filter(task -> durable.get(task) || lost.get(task))
-                    .forEach(dispatchedSince::set);
+            IntStream.of(dispatched.tasks()).filter(durable::get).forEach(durableRunAgain::set);
+            IntStream.of(dispatched.tasks()).filter(lost::get).forEach(lostRunAgain::set);
         }
         run.apply(stored);
     }
@@ -45,17 +45,17 @@ final class Repeats {
     }
 
     /** Tasks whose results were in the journal or the checkpoint store. */
-    long durableAtKill() {
+    public long durableAtKill() {
         return durable.cardinality();
     }
 
     /** Those of them that were dispatched again. */
-    long recordedRunAgain() {
-        return durable.stream().filter(dispatchedSince::get).count();
+    public long recordedRunAgain() {
+        return durableRunAgain.cardinality();
     }
 
     /** Tasks that were dispatched again because their results had died with the workers. */
-    long recomputedForLineage() {
-        return lost.stream().filter(dispatchedSince::get).count();
+    public long recomputedForLineage() {
+        return lostRunAgain.cardinality();
     }
 }
