@@ -75,7 +75,7 @@ class InferenceTest {
                 .hasMessageContaining("\"b\" is a DATE");
         assertThatThrownBy(() ->
                         sums.predict(tables.sql("select 1 as a, '12%' as b")).rows())
-                .hasMessageContaining("texts such as '12%'");
+                .hasMessageContaining("texts, such as '12%'");
         assertThatThrownBy(() -> sums.predict(tables.sql("select 1 as a, 2 as b, 3 as prediction")))
                 .hasMessageContaining("two columns");
         assertThatThrownBy(() -> sums.predict(Create.ones(4, 3))).hasMessageContaining("shape [3]");

@@ -7,6 +7,12 @@ import io.akkord.Akkord;
 import io.akkord.api.Session;
 import io.akkord.bag.Bags;
 import io.akkord.bag.Output;
+import io.akkord.learn.Datasets;
+import io.akkord.learn.Models;
+import io.akkord.learn.data.Dataset;
+import io.akkord.learn.model.Model;
+import io.akkord.learn.prepare.Prepare;
+import io.akkord.learn.tree.Boosting;
 import io.akkord.storage.testkit.HdfsServer;
 import io.akkord.storage.testkit.S3Server;
 import io.akkord.storage.testkit.Server;
@@ -83,6 +89,26 @@ class SameAnswerTest {
         assertThat(tables.sql("select sum(id)::bigint from ids", Map.of("ids", ids))
                         .toList(Long.class))
                 .containsExactly(rows * (rows - 1) / 2);
+    }
+
+    @Test
+    void aModelIsSavedReplacedAndLoadedInS3AndHdfs() throws IOException {
+        Dataset data = Datasets.in(akkord).of(new double[][] {{1}, {2}, {4}}).number(3, 5, 9);
+        Model first = akkord.compute(
+                Prepare.steps(Prepare.scale()).then(Boosting.ofRounds(1)).fit(data));
+        Model second = akkord.compute(Boosting.ofRounds(1).fit(data));
+        for (Server server : List.of(S3Server.shared(), HdfsServer.shared())) {
+            String url = server.newFolder() + "/model";
+            Models.save(first, url);
+
+            assertThat(Models.load(Models.save(first, url)))
+                    .usingRecursiveComparison()
+                    .isEqualTo(first);
+            assertThatThrownBy(() -> Models.save(second, url)).hasMessageContaining("holds another model");
+            assertThat(Models.load(Models.replace(second, url)))
+                    .usingRecursiveComparison()
+                    .isEqualTo(second);
+        }
     }
 
     private static void writeAndRead(String root) {

@@ -13,9 +13,10 @@ import io.akkord.table.format.CsvOptions;
 import io.akkord.table.schema.Column;
 import io.akkord.table.value.Names;
 import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /**
  * What is to be predicted, as the command line names it.
@@ -43,17 +44,25 @@ record InputFile(String text, Layout wanted) {
         return storage.find(text).isEmpty() && !storage.names(text).isEmpty();
     }
 
-    /** A text of the training stays one, also where all values of this file look like numbers or dates. */
+    /**
+     * The model knows better than a guess: a text stays one where all its values look like numbers, and a cell that is no number is
+     * named with its row.
+     */
     private Table table(Tables tables) {
         Table guessed = tables.sql("from " + Sql.text(text));
-        if (wanted.texts().isEmpty() || !Compression.withoutEnding(text).matches("(?is).*\\.(csv|tsv|tab)")) {
+        if (!Compression.withoutEnding(text).matches("(?is).*\\.(csv|tsv|tab)")) {
             return guessed;
         }
-        Map<String, String> texts = guessed.schema().stream()
-                .filter(column -> !column.type().equals("VARCHAR") && Names.indexOf(column.name(), wanted.texts()) >= 0)
-                .collect(Collectors.toMap(Column::name, column -> "VARCHAR"));
-        return texts.isEmpty()
+        List<String> numbers = wanted.numbers();
+        Map<String, String> types = new HashMap<>();
+        for (Column column : guessed.schema()) {
+            boolean isText = column.type().equals("VARCHAR");
+            if (Names.indexOf(column.name(), isText ? numbers : wanted.texts()) >= 0) {
+                types.put(column.name(), isText ? "DOUBLE" : "VARCHAR");
+            }
+        }
+        return types.isEmpty()
                 ? guessed
-                : tables.csv(text, CsvOptions.defaults().types(texts));
+                : tables.csv(text, CsvOptions.defaults().types(types));
     }
 }

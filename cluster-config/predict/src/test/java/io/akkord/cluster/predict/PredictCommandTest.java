@@ -127,11 +127,13 @@ class PredictCommandTest {
     }
 
     @Test
-    void aMissingFeatureAndAPickleAreRefusedByName() throws IOException {
+    void aMissingFeatureACellThatIsNoNumberAndAPickleAreRefusedByName() throws IOException {
         String rows = file("lacking.csv", "code,sise\nnone,1\n");
 
         assertThatThrownBy(() -> predict(model, rows))
                 .hasMessageContaining("no column \"size\"; did you mean \"sise\"");
+        assertThatThrownBy(() -> predict(model, file("dirty.csv", "code,size\nnone,1\nnone,#DIV/0!\n")))
+                .hasMessageContaining("row 3, column 'size': '#DIV/0!'");
         assertThatThrownBy(() -> predict(file("net.pt", ""), rows)).hasMessageContaining("net.pt is a file of PyTorch");
     }
 

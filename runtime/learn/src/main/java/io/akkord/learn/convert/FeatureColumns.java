@@ -156,7 +156,7 @@ public record FeatureColumns(List<Column> all, List<Integer> numbers, List<Integ
         private double missing(@Nullable String text, int number) {
             if (text != null) {
                 throw new LearnException(
-                        "the column " + Sql.name(all.get(numbers.get(number)).name()) + " has texts such as "
+                        "the column " + Sql.name(all.get(numbers.get(number)).name()) + " is one of texts, such as "
                                 + Sql.text(text) + ", but the model takes it as a number; give it that type");
             }
             return Double.NaN;

@@ -125,6 +125,17 @@ class PrepareTest {
     }
 
     @Test
+    void anAccentIsTheSameWhetherItIsPartOfItsLetterOrFollowsIt() {
+        Rows rows = new Rows(2, 0, new double[0], List.of(List.of("K\u00f6ln", "Ko\u0308ln")));
+        Dataset data = dataset(Layout.of(List.of(), List.of("city")), Examples.unlabelled(rows));
+
+        for (Preparation step : List.of(Prepare.oneHot("city"), Prepare.words("city"))) {
+            assertThat(session.compute(prepared(data, step).whole()).rows().numbers())
+                    .containsExactly(1, 1);
+        }
+    }
+
+    @Test
     void aRowCountsByItsWeightAndAFeatureWithoutAnyValueBecomesZero() {
         Examples weighted = Examples.unlabelled(Rows.of(new double[] {0, Double.NaN}, new double[] {5, Double.NaN}))
                 .weighted(new double[] {4, 1});

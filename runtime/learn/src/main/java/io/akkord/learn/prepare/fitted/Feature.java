@@ -4,6 +4,7 @@ import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
+import java.text.Normalizer;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -40,7 +41,8 @@ public record Feature(String name, boolean isText, int index) {
     /** Its value as a text: empty if it is missing, and a whole number without a point. */
     String in(Rows rows, int row) {
         if (isText) {
-            return rows.texts().get(index).get(row);
+            // An accent may be saved as part of its letter, or after it.
+            return Normalizer.normalize(rows.texts().get(index).get(row), Normalizer.Form.NFC);
         }
         double value = rows.at(row, index);
         return Double.isNaN(value) ? "" : Target.nameOf(value);

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** How often each word occurs. */
@@ -21,7 +22,8 @@ public record Frequencies(Map<String, Long> counts) {
 
     /** For workers. */
     public static Frequencies of(Feature text, Examples examples) {
-        return new Frequencies(examples.rows().texts().get(text.index()).stream()
+        return new Frequencies(IntStream.range(0, examples.count())
+                .mapToObj(row -> text.in(examples.rows(), row))
                 .flatMap(Frequencies::wordsOf)
                 .collect(Collectors.groupingBy(word -> word, Collectors.counting())));
     }
