@@ -44,7 +44,7 @@ class BackpropagationTest {
 
     @BeforeEach
     void shake() {
-        Drawn.assumeLibtorch();
+        Drawn.assumeLibraries();
         for (int i = 0; i < weights.length; i++) {
             weights[i] += (float) (0.5 * Chance.signed(2, i));
         }

@@ -8,6 +8,7 @@ import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
@@ -19,8 +20,9 @@ import org.junit.jupiter.api.Assumptions;
 final class Drawn {
     private Drawn() {}
 
-    static void assumeLibtorch() {
-        Assumptions.assumeFalse(Loader.getPlatform().equals("linux-arm64"), "there is no libtorch for this platform");
+    static void assumeLibraries() {
+        boolean lacksOne = Set.of("linux-arm64", "macosx-x86_64").contains(Loader.getPlatform());
+        Assumptions.assumeFalse(lacksOne, "there is no libtorch or no ONNX Runtime for this platform");
     }
 
     /** Numbers from 0 to 1. */

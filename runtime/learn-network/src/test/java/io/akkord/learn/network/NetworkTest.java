@@ -33,8 +33,8 @@ class NetworkTest {
     private final Session session = new InlineSession();
 
     @BeforeAll
-    static void assumeLibtorch() {
-        Drawn.assumeLibtorch();
+    static void assumeLibraries() {
+        Drawn.assumeLibraries();
     }
 
     @AfterEach

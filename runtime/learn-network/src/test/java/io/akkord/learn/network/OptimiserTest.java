@@ -24,7 +24,7 @@ class OptimiserTest {
 
     /** Both make the sum of the weights' sines small. */
     private static void assertSteps(Optimiser ours, Function<TensorVector, Optimizer> libtorch) {
-        Drawn.assumeLibtorch();
+        Drawn.assumeLibraries();
         float[] weights = START.clone();
         Moments moments = ours.start(weights.length);
         try (PointerScope scope = new PointerScope()) {
