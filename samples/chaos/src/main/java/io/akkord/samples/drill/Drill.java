@@ -51,14 +51,14 @@ final class Drill {
             int killsWhileRunning,
             int executions,
             double seconds,
-            List<Toll> tolls) {}
+            List<Toll> tolls,
+            Map<String, Object> outputs) {}
 
     private static final int LEAST_HEAP_MEGABYTES = 512;
     private static final int BYTES_A_TASK = 1500;
     private static final double HALF = 0.5;
     private static final double EARLIEST = 0.05;
     private static final double LATEST = 0.95;
-    private static final int POLL_MILLIS = 5;
     private static final int MOST_DELAY_MILLIS = 20;
 
     private final Orders orders;
@@ -120,7 +120,7 @@ final class Drill {
     private GraphHandle<Map<String, Object>> attach(Session akkord) {
         if (!submitted) {
             submitted = true;
-            akkord.submit(graph.graph(), GraphOptions.DEFAULT.withId(directory.name()));
+            akkord.submit(graph.graph(akkord), GraphOptions.DEFAULT.withId(directory.name()));
         }
         return akkord.attach(new GraphId(directory.name()));
     }
@@ -152,8 +152,9 @@ final class Drill {
      */
     private boolean reaches(GraphHandle<?> handle, double part) throws Exception {
         GraphStatus status = deadline.within(handle.status().toCompletableFuture());
-        while (!status.state().isFinal() && status.recorded() < part * orders.tasks()) {
-            deadline.pause(POLL_MILLIS);
+        while (!status.state().isFinal()
+                && deadline.within(graph.recorded(status, handle).toCompletableFuture()) < part * orders.tasks()) {
+            deadline.pause(graph.pollMillis());
             status = deadline.within(handle.status().toCompletableFuture());
         }
         deadline.pause(random.nextInt(MOST_DELAY_MILLIS));
@@ -170,7 +171,8 @@ final class Drill {
                 tally.killsWhileRunning(),
                 runs.length,
                 seconds,
-                tally.tolls(runs, lives()));
+                tally.tolls(runs, lives()),
+                outputs);
     }
 
     private Lives lives() {

@@ -1,6 +1,7 @@
 package io.akkord.samples.drill;
 
 import io.akkord.api.Graph;
+import io.akkord.api.Session;
 import io.akkord.api.Task;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,7 +34,7 @@ record DrillGraph(int tasks, Trace trace) implements DrillWork {
 
     /** The graph; each task's key is {@link #KEY} and the number of its cell. */
     @Override
-    public Graph graph() {
+    public Graph graph(Session akkord) {
         List<Task<byte[]>> cells = new ArrayList<>(tasks);
         FirstCell first = new FirstCell(trace);
         Cell inner = new Cell(trace);

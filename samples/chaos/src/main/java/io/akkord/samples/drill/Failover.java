@@ -99,7 +99,7 @@ final class Failover {
         try (PostgresServer server = PostgresServer.start();
                 ProcessCluster cluster = ProcessCluster.start(plan(server));
                 Session akkord = cluster.connect()) {
-            akkord.submit(graph.graph(), GraphOptions.DEFAULT.withId(directory.name()));
+            akkord.submit(graph.graph(akkord), GraphOptions.DEFAULT.withId(directory.name()));
             GraphHandle<Map<String, Object>> handle = akkord.attach(new GraphId(directory.name()));
             deadline.within(progress.showUntil(handle, PART));
             Blow blow = strike(cluster, server);

@@ -67,19 +67,19 @@ abstract class GrowingCommand implements Callable<Integer> {
                 outcome.seconds(),
                 outcome.wrong(),
                 outcome.recordedRunAgain()));
+        Json report = Json.object()
+                .put("tasks", untraced.tasks())
+                .put("kills", kills)
+                .put("killsWhileRunning", outcome.killsWhileRunning())
+                .put("wrong", outcome.wrong())
+                .put("recordedRunAgain", outcome.recordedRunAgain())
+                .put("recomputedForLineage", outcome.recomputedForLineage())
+                .put("executions", outcome.executions())
+                .put("seconds", outcome.seconds())
+                .put("directory", directory.path().toString());
+        untraced.tell(outcome.outputs(), terminal, report);
         terminal.say("next: " + directory.journalCommand());
-        run.print(
-                terminal,
-                Json.object()
-                        .put("tasks", untraced.tasks())
-                        .put("kills", kills)
-                        .put("killsWhileRunning", outcome.killsWhileRunning())
-                        .put("wrong", outcome.wrong())
-                        .put("recordedRunAgain", outcome.recordedRunAgain())
-                        .put("recomputedForLineage", outcome.recomputedForLineage())
-                        .put("executions", outcome.executions())
-                        .put("seconds", outcome.seconds())
-                        .put("directory", directory.path().toString()));
+        run.print(terminal, report);
         boolean isAsPromised =
                 outcome.wrong() == 0 && outcome.recordedRunAgain() == 0 && outcome.killsWhileRunning() == kills;
         return isAsPromised ? ExitCode.OK : ExitCode.FAILED;

@@ -26,7 +26,7 @@ public record NestedSums(int tasks, int chains, Trace trace) implements Operatio
     }
 
     @Override
-    public Graph graph() {
+    public Graph graph(Session akkord) {
         return Graph.of(
                 Task.fold(IntStream.range(0, chains).mapToObj(this::from).toList(), Long::sum));
     }

@@ -38,7 +38,7 @@ public record RandomTrial(int candidates, Trace trace) implements Evaluation, Dr
     }
 
     @Override
-    public Graph graph() {
+    public Graph graph(Session akkord) {
         return Graph.of(search());
     }
 

@@ -1,6 +1,7 @@
 package io.akkord.samples.drill;
 
 import io.akkord.api.Graph;
+import io.akkord.api.Session;
 import io.akkord.samples.crawl.Crawler;
 import io.akkord.samples.crawl.Web;
 import java.util.ArrayList;
@@ -29,7 +30,7 @@ public record RandomWeb(int pages, Trace trace) implements Web, DrillWork {
     }
 
     @Override
-    public Graph graph() {
+    public Graph graph(Session akkord) {
         return Graph.of(Crawler.crawl(this, Set.of(), Set.of(0)));
     }
 

@@ -71,7 +71,8 @@ record Recorded(BitSet durable, BitSet byReference, boolean ended, long epoch) {
             BitSet byReference = new BitSet();
             for (int task = 0; task < run.graph().taskCount(); task++) {
                 if (run.state(task) == RunRecord.TaskState.RECORDED
-                        && run.graph().hasKey(task)) {
+                        && run.graph().hasKey(task)
+                        && work.leavesTrace(run.graph().key(task))) {
                     (run.place(task) == RunRecord.Place.NOWHERE ? byReference : durable)
                             .set(work.numberOf(run.graph().key(task)));
                 }

@@ -1,7 +1,9 @@
 package io.akkord.samples.drill;
 
 import io.akkord.cluster.cli.output.Terminal;
+import io.akkord.samples.learn.SampleData;
 import io.akkord.samples.support.Options;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -18,6 +20,13 @@ public final class SearchCommand extends GrowingCommand {
     @Option(names = "--candidates", description = "Candidates that there are. Default: ${DEFAULT-VALUE}.")
     private int candidates = 200;
 
+    @Option(
+            names = "--data",
+            paramLabel = "NAME",
+            description =
+                    "Search for the best vector machine on digits, wine or breast-cancer. Default: made-up candidates.")
+    private Optional<String> data = Optional.empty();
+
     public SearchCommand(Terminal terminal) {
         super(terminal, "search");
     }
@@ -25,6 +34,8 @@ public final class SearchCommand extends GrowingCommand {
     @Override
     DrillWork work(Trace trace) {
         Options.requireAtLeast("--candidates", candidates, 1);
-        return new RandomTrial(candidates, trace);
+        return data.isEmpty()
+                ? new RandomTrial(candidates, trace)
+                : new SvmSearch(SampleData.named(data.get()), candidates, trace);
     }
 }

@@ -29,7 +29,7 @@ class DrillGraphTest {
             Path witness = folder.resolve("witness-" + tasks);
             DrillGraph graph = new DrillGraph(tasks, new Trace(5, 0, witness.toString()));
             try (Session inline = new InlineSession()) {
-                Map<String, Object> outputs = inline.submit(graph.graph(), GraphOptions.DEFAULT)
+                Map<String, Object> outputs = inline.submit(graph.graph(inline), GraphOptions.DEFAULT)
                         .result()
                         .toCompletableFuture()
                         .join();

@@ -7,6 +7,7 @@ import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.cluster.terminal.TestTerminal;
 import java.nio.file.Path;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -35,18 +36,26 @@ class DrillProcessesTest {
         survives(NestedCommand::new, "--calls=300");
     }
 
-    private void survives(Function<Terminal, Object> command, String size) {
+    @Test
+    void aSearchWhoseEveryProcessWasKilledFindsTheSameAndTrainsNoFinishedTrialAgain() {
+        survives(SearchCommand::new, "--data=breast-cancer", "--candidates=16");
+    }
+
+    private void survives(Function<Terminal, Object> command, String... size) {
         TestTerminal terminal = new TestTerminal();
 
         int code = terminal.run(
                 command::apply,
-                size,
-                "--task-millis=20",
-                "--kills=1",
-                "--seed=3",
-                "--workers=1",
-                "--json",
-                "--runs-in=" + folder);
+                Stream.concat(
+                                Stream.of(size),
+                                Stream.of(
+                                        "--task-millis=20",
+                                        "--kills=1",
+                                        "--seed=3",
+                                        "--workers=1",
+                                        "--json",
+                                        "--runs-in=" + folder))
+                        .toArray(String[]::new));
 
         assertThat(code).as(terminal.messages()).isEqualTo(ExitCode.OK);
         assertThat(terminal.data())
