@@ -94,7 +94,7 @@ class ClusterCommandsTest {
     void statusListsStandingsByRoundThenMeritThenNumber() throws Exception {
         cluster.graph("plain").state(State.RUNNING, 3, 10).result("standing-0", "of another kind");
         cluster.graph("contest")
-                .state(State.RUNNING, 3, 10)
+                .state(State.RUNNING, 3, 1_000_000)
                 .result("standing-0", new Standing(1, 0.5, "weak"))
                 .result("standing-10", new Standing(1, 0.9, "equal,\nbut later"))
                 .result("standing-9", new Standing(1, 0.9, "strong"))

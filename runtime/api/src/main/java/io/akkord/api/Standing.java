@@ -15,7 +15,7 @@ public record Standing(int round, double merit, String text) {
     /**
      * The task under the key by which it is found, durable, and urgent. As any task it runs only if an output needs it.
      *
-     * @param number each once in a graph; only a graph that has number 0 is searched for others
+     * @param number each once in a graph, from 0: a large graph without number 0 is not searched for others
      */
     public static Task<Standing> shown(int number, Task<Standing> task) {
         return task.withKey(KEY + number).checkpointed().withPriority(1);

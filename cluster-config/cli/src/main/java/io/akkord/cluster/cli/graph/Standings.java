@@ -9,11 +9,11 @@ import io.akkord.api.Standing;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.TaskStatus;
 import io.akkord.cluster.cli.output.Json;
+import io.akkord.cluster.cli.output.Terminal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -22,16 +22,39 @@ import java.util.concurrent.TimeoutException;
 record Standings(List<Standing> all) {
     private static final int SHOWN = 10;
     private static final int ASKED_AT_ONCE = 200;
-    private static final long PATIENCE_NANOS = TimeUnit.MILLISECONDS.toNanos(300);
+    private static final int FEW_TASKS = 5_000;
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final Standings NONE = new Standings(List.of());
 
-    static Standings of(GraphStatus status, GraphHandle<?> graph) {
-        if (status.recorded() == 0 || status.state() == GraphStatus.State.DAMAGED || !mayHaveAny(graph)) {
-            return new Standings(List.of());
+    /** The state of a graph is worth showing without them, so a failure is only told. */
+    static Standings of(GraphStatus status, GraphHandle<?> graph, Terminal terminal) {
+        if (status.recorded() == 0 || status.state() == GraphStatus.State.DAMAGED) {
+            return NONE;
         }
+        try {
+            return status.tasks() <= FEW_TASKS || hasFirst(graph) ? read(graph) : NONE;
+        } catch (AkkordException e) {
+            terminal.say("standings, if there are any, cannot be shown: " + e.getMessage());
+            return NONE;
+        }
+    }
+
+    /** Spares other graphs, which may have millions of tasks, the list of all. */
+    private static boolean hasFirst(GraphHandle<?> graph) {
+        try {
+            return Answers.within(graph.result(Standing.KEY + 0), PATIENCE_NANOS) instanceof Standing;
+        } catch (TimeoutException | TaskFailedException notDone) {
+            return true;
+        } catch (GraphNotFoundException | GraphCancelledException none) {
+            return false;
+        }
+    }
+
+    private static Standings read(GraphHandle<?> graph) {
         List<String> keys = Answers.of(graph.tasks()).stream()
                 .filter(task -> task.state() == TaskStatus.State.COMPLETED)
                 .map(TaskStatus::key)
-                .filter(key -> key.startsWith(Standing.KEY))
+                .filter(key -> key.matches(Standing.KEY + "\\d+"))
                 .sorted(Comparator.comparingInt(String::length).thenComparing(Comparator.naturalOrder()))
                 .toList();
         List<Standing> all = new ArrayList<>();
@@ -41,31 +64,16 @@ record Standings(List<Standing> all) {
                     .limit(ASKED_AT_ONCE)
                     .map(graph::result)
                     .toList();
-            asked.forEach(answer -> standing(answer).ifPresent(all::add));
+            for (CompletionStage<Object> answer : asked) {
+                if (Answers.of(answer) instanceof Standing standing) {
+                    all.add(standing);
+                }
+            }
         }
         all.sort(Comparator.comparingInt(Standing::round)
                 .thenComparingDouble(Standing::merit)
                 .reversed());
         return new Standings(List.copyOf(all));
-    }
-
-    /** Spares other graphs, which may have millions of tasks, the list of all. */
-    private static boolean mayHaveAny(GraphHandle<?> graph) {
-        try {
-            return Answers.within(graph.result(Standing.KEY + 0), PATIENCE_NANOS) instanceof Standing;
-        } catch (TimeoutException | TaskFailedException notDone) {
-            return true;
-        } catch (AkkordException none) {
-            return false;
-        }
-    }
-
-    private static Optional<Standing> standing(CompletionStage<Object> answer) {
-        try {
-            return Answers.of(answer) instanceof Standing standing ? Optional.of(standing) : Optional.empty();
-        } catch (GraphNotFoundException | GraphCancelledException gone) {
-            return Optional.empty();
-        }
     }
 
     /** Adds all of them, if there are any. */

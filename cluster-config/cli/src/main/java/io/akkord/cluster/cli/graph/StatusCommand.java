@@ -29,7 +29,7 @@ public final class StatusCommand implements Callable<Integer> {
     public Integer call() {
         try (ClusterAccess access = cluster.connect(context)) {
             GraphStatus status = Answers.status(access, graph.id());
-            Standings standings = Standings.of(status, access.session().attach(graph.id()));
+            Standings standings = Standings.of(status, access.session().attach(graph.id()), context.terminal());
             context.terminal()
                     .data(
                             cluster.json()
