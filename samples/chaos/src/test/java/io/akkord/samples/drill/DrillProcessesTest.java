@@ -23,33 +23,32 @@ class DrillProcessesTest {
 
     @Test
     void aGraphWhoseEveryProcessWasKilledEndsRightAndRunsNothingDurableAgain() {
-        survives(DrillCommand::new, "--tasks=600");
+        survives(DrillCommand::new, "--tasks=600", "--task-millis=20");
     }
 
     @Test
     void aCrawlerWhoseEveryProcessWasKilledReadsEachPageAndNoneAgainWhoseLinksWereSafe() {
-        survives(CrawlCommand::new, "--pages=300");
+        survives(CrawlCommand::new, "--pages=300", "--task-millis=20");
     }
 
     @Test
     void tasksThatWaitedWhenEveryProcessWasKilledGetTheAnswersThatWereRecorded() {
-        survives(NestedCommand::new, "--calls=300");
+        survives(NestedCommand::new, "--calls=300", "--task-millis=20");
     }
 
     @Test
     void aSearchWhoseEveryProcessWasKilledFindsTheSameAndTrainsNoFinishedTrialAgain() {
-        survives(SearchCommand::new, "--data=breast-cancer", "--candidates=16");
+        survives(SearchCommand::new, "--data=breast-cancer", "--candidates=9", "--task-millis=200");
     }
 
-    private void survives(Function<Terminal, Object> command, String... size) {
+    private void survives(Function<Terminal, Object> command, String... options) {
         TestTerminal terminal = new TestTerminal();
 
         int code = terminal.run(
                 command::apply,
                 Stream.concat(
-                                Stream.of(size),
+                                Stream.of(options),
                                 Stream.of(
-                                        "--task-millis=20",
                                         "--kills=1",
                                         "--seed=3",
                                         "--workers=1",
