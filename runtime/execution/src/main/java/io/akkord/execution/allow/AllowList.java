@@ -38,6 +38,7 @@ public final class AllowList {
             "io.akkord.learn.**",
                     List.of(
                             "io.akkord.table.**",
+                            "io.akkord.api.Standing",
                             "io.akkord.array.Block",
                             "io.akkord.array.DType",
                             "io.akkord.array.Region",

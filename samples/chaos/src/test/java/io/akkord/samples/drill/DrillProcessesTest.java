@@ -48,12 +48,7 @@ class DrillProcessesTest {
                 command::apply,
                 Stream.concat(
                                 Stream.of(options),
-                                Stream.of(
-                                        "--kills=1",
-                                        "--seed=3",
-                                        "--workers=1",
-                                        "--json",
-                                        "--runs-in=" + folder))
+                                Stream.of("--kills=1", "--seed=3", "--workers=1", "--json", "--runs-in=" + folder))
                         .toArray(String[]::new));
 
         assertThat(code).as(terminal.messages()).isEqualTo(ExitCode.OK);
