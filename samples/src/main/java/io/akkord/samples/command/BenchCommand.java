@@ -18,6 +18,7 @@ import io.akkord.samples.bench.array.ArrayBenchCommand;
 import io.akkord.samples.bench.bag.BagBenchCommand;
 import io.akkord.samples.bench.compare.CompareCommand;
 import io.akkord.samples.bench.guard.GuardCommand;
+import io.akkord.samples.bench.learn.LearnBenchCommand;
 import io.akkord.samples.bench.learn.StepBenchCommand;
 import io.akkord.samples.bench.table.TableBenchCommand;
 import io.akkord.samples.bench.taskbench.TaskBenchCommand;
@@ -41,6 +42,7 @@ final class BenchCommand implements Runnable {
                 .add("tables", () -> new TableBenchCommand(terminal))
                 .add("bag", () -> new BagBenchCommand(terminal))
                 .add("network", () -> new StepBenchCommand(terminal))
+                .add("learn", () -> new LearnBenchCommand(terminal))
                 .add("tree", () -> new TreeCommand(terminal))
                 .add("rsds", () -> new RsdsCommand(terminal))
                 .add("taskbench", () -> new TaskBenchCommand(terminal))

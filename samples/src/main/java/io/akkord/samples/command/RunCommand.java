@@ -13,6 +13,7 @@ import io.akkord.samples.drill.SearchCommand;
 import io.akkord.samples.images.LargeImageCommand;
 import io.akkord.samples.learn.BoostingCommand;
 import io.akkord.samples.learn.DigitsCommand;
+import io.akkord.samples.learn.LargeTrainingCommand;
 import io.akkord.samples.learn.PhotographsCommand;
 import io.akkord.samples.tpch.LargeJoinCommand;
 import io.akkord.samples.tpch.TpchCommand;
@@ -26,7 +27,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "run",
         description =
-                "Run a sample: matmul, svd, stats, large-image, words, tpch, large-join, boosting, photographs, digits, crawl, search, nested, limit, drill or failover.")
+                "Run a sample: matmul, svd, stats, large-image, words, tpch, large-join, boosting, photographs, digits, large-training, crawl, search, nested, limit, drill or failover.")
 final class RunCommand implements Runnable {
 
     @Spec
@@ -45,6 +46,7 @@ final class RunCommand implements Runnable {
                 .add("boosting", () -> new BoostingCommand(terminal))
                 .add("photographs", () -> new PhotographsCommand(terminal))
                 .add("digits", () -> new DigitsCommand(terminal))
+                .add("large-training", () -> new LargeTrainingCommand(terminal))
                 .add("crawl", () -> new CrawlCommand(terminal))
                 .add("search", () -> new SearchCommand(terminal))
                 .add("nested", () -> new NestedCommand(terminal))

@@ -27,6 +27,7 @@ class ContributionsTest {
                         "boosting",
                         "photographs",
                         "digits",
+                        "large-training",
                         "crawl",
                         "search",
                         "nested",

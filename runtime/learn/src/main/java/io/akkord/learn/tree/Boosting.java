@@ -4,6 +4,7 @@ import io.akkord.api.StableHash;
 import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
+import io.akkord.learn.fitting.Logits;
 import io.akkord.learn.fitting.Piles;
 import io.akkord.learn.fitting.Require;
 import io.akkord.learn.model.Learner;
@@ -25,7 +26,7 @@ public record Boosting(int rounds, double rate, Growth growth, int stretch, long
     private static final double USUAL_RATE = 0.1;
     private static final int USUAL_LEAVES = 31;
     private static final int USUAL_LEAF_ROWS = 20;
-    private static final int USUAL_STRETCH = 50;
+    private static final int USUAL_STRETCH = 100;
 
     /** So that no pile has the late, fine corrections for itself. */
     private static final int LEAST_TURNS_OF_A_PILE = 3;
@@ -33,7 +34,7 @@ public record Boosting(int rounds, double rate, Growth growth, int stretch, long
     public Boosting {
         Require.atLeast("the number of rounds", rounds, 1);
         Require.share("the learning rate", rate);
-        Require.atLeast("the number of rounds in a stretch", stretch, 1);
+        Require.atLeast("the number of trees in a stretch", stretch, 1);
         Piles.check(pileBytes);
     }
 
@@ -68,7 +69,7 @@ public record Boosting(int rounds, double rate, Growth growth, int stretch, long
         return with(growth.withFeatureShare(share));
     }
 
-    /** The most rounds of one task, and so the most that a kill loses; 50 unless given. */
+    /** The most trees of one task, though at least a round, and so the most that a kill loses; 100 unless given. */
     public Boosting withStretch(int most) {
         return new Boosting(rounds, rate, growth, most, pileBytes, seed);
     }
@@ -91,8 +92,7 @@ public record Boosting(int rounds, double rate, Growth growth, int stretch, long
         data.neededBy("boosting").numbers().labels();
         List<Task<Examples>> piles = data.dealt(Piles.count(data, pileBytes, rounds, "rounds"), seed);
         int turns = piles.size();
-        int stretches = (int) Math.max(
-                Piles.needed(rounds, stretch), turns == 1 ? 1 : Math.min(rounds, LEAST_TURNS_OF_A_PILE * turns));
+        int stretches = stretches(turns, Logits.outputs(data.target().classes().size()));
         List<Task<List<Tree>>> grown =
                 new ArrayList<>(List.of(piles.get(0).map(Stretch::prior).checkpointed()));
         List<Task<double[]>> scores = new ArrayList<>();
@@ -108,5 +108,10 @@ public record Boosting(int rounds, double rate, Growth growth, int stretch, long
                     .checkpointed());
         }
         return TreeModel.of(data, false, grown);
+    }
+
+    private int stretches(int piles, int treesOfARound) {
+        int fewest = (int) Piles.needed(rounds, Math.max(1, stretch / treesOfARound));
+        return piles == 1 ? fewest : Math.max(fewest, Math.min(rounds, LEAST_TURNS_OF_A_PILE * piles));
     }
 }

@@ -153,7 +153,7 @@ class TreesTest {
     void boostingInStretchesPredictsWhatOneStretchDoes() {
         Dataset data = Made.classes(session, ROWS, 1, Trials::thirds);
 
-        TreeModel stretched = fit(Boosting.ofRounds(12).withStretch(5), data);
+        TreeModel stretched = fit(Boosting.ofRounds(12).withStretch(15), data);
 
         assertThat(stretched.trees()).hasSize(3 * 13);
         assertThat(stretched.predict(ROWS).probabilities())

@@ -4,6 +4,7 @@ import io.akkord.api.Durability;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.Task;
 import io.akkord.cluster.process.ProcessCluster;
+import io.akkord.samples.support.Footprint;
 import io.akkord.samples.support.KilledCluster;
 import io.akkord.samples.support.Repeats;
 import io.akkord.table.Row;

@@ -6,6 +6,7 @@ import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.cluster.process.JvmFlags;
 import io.akkord.cluster.process.ProcessCluster;
+import io.akkord.samples.support.Footprint;
 import io.akkord.samples.support.GeneratedFiles;
 import io.akkord.samples.support.Load;
 import io.akkord.samples.support.Options;

@@ -88,6 +88,7 @@ public final class MachineText {
         Matcher header = HEADER.matcher(text);
         return header.lookingAt()
                 && text.endsWith("\n")
+                && Stream.of("NaN", "Infinity").noneMatch(text::contains)
                 && header.group(1).equals("c_svc") == target.hasClasses()
                 && (header.group(4) != null) == target.hasClasses()
                 && Integer.parseInt(header.group(2))

@@ -1,5 +1,6 @@
 package io.akkord.samples.bench.compare;
 
+import io.akkord.api.SettingsException;
 import io.akkord.samples.support.GeneratedFiles;
 import io.akkord.samples.support.Options;
 import io.akkord.samples.support.Place;
@@ -34,6 +35,15 @@ public final class DataBench {
         Options.requireAtLeast("--runs", runs, 1);
         Options.requireAtLeast("--warm", warm, 0);
         Options.requireAtLeast("--workers", workers, 0);
+    }
+
+    /** Refuses a word of {@code --only} that is in the name of no case. */
+    public static void requireCases(List<String> only, List<String> names) {
+        for (String word : only) {
+            if (names.stream().noneMatch(name -> name.contains(word))) {
+                throw new SettingsException("--only has \"" + word + "\"; the cases are " + String.join(", ", names));
+            }
+        }
     }
 
     public int runs() {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -18,19 +19,31 @@ import picocli.CommandLine.Option;
  * JSON for each system and case, which has {@code system}, {@code case}, {@code seconds} and {@code value}.
  */
 public final class DataPeers {
-    private static final String SCRIPT = "beside.py";
+    private final String script;
+    private final BiPredicate<Double, Double> agreement;
 
     @Option(
             names = "--peers",
             paramLabel = "DIR",
-            description = "Measure Spark, Dask and pandas first, by " + SCRIPT + " in this folder.")
+            description = "Measure other systems first, by the scripts in this folder.")
     private @Nullable Path peers;
 
     @Option(names = "--python", description = "Python that has the peers' packages. Default: ${DEFAULT-VALUE}.")
     private String python = "python3";
 
+    /** Spark, Dask and pandas, whose answers must be ours. */
+    public DataPeers() {
+        this("beside.py", PlainDuckDb::agree);
+    }
+
+    /** @param agreement of our value and a peer's */
+    public DataPeers(String script, BiPredicate<Double, Double> agreement) {
+        this.script = script;
+        this.agreement = agreement;
+    }
+
     /** What the peers have answered. */
-    public record Figures(List<JsonNode> lines) {
+    public record Figures(List<JsonNode> lines, BiPredicate<Double, Double> agreement) {
         /** Says for each peer how many times as fast we were, and whether it has our answer. */
         public List<Json> compare(String name, double seconds, double value, Terminal terminal) {
             List<Json> all = new ArrayList<>();
@@ -38,7 +51,7 @@ public final class DataPeers {
                 if (line.path("case").asText().equals(name)) {
                     String system = line.path("system").asText();
                     double theirs = line.path("seconds").asDouble();
-                    boolean agrees = PlainDuckDb.agree(value, line.path("value").asDouble());
+                    boolean agrees = agreement.test(value, line.path("value").asDouble());
                     terminal.say(String.format(
                             Locale.ROOT,
                             "  %-15s %7.3f s, %.1f times ours%s",
@@ -50,6 +63,7 @@ public final class DataPeers {
                             .put("system", system)
                             .put("seconds", theirs)
                             .put("ratio", theirs / seconds)
+                            .put("value", line.path("value").asDouble())
                             .put("agrees", agrees));
                 }
             }
@@ -61,13 +75,14 @@ public final class DataPeers {
     public Figures measure(Path data, List<String> cases, int warm, int runs, RunDirectory run)
             throws IOException, InterruptedException {
         if (peers == null || cases.isEmpty()) {
-            return new Figures(List.of());
+            return new Figures(List.of(), agreement);
         }
         List<String> arguments = List.of(
                 "--data=" + data.toAbsolutePath(),
                 "--cases=" + String.join(",", cases),
                 "--warm=" + warm,
                 "--runs=" + runs);
-        return new Figures(new PeerRun(peers, data, python, run.path().resolve("peers.log")).lines(SCRIPT, arguments));
+        return new Figures(
+                new PeerRun(peers, data, python, run.path().resolve("peers.log")).lines(script, arguments), agreement);
     }
 }

@@ -1,6 +1,5 @@
 package io.akkord.samples.bench.table;
 
-import io.akkord.api.SettingsException;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.Terminal;
@@ -84,11 +83,7 @@ public final class TableBenchCommand implements Callable<Integer> {
         bench.check();
         List<String> names = Stream.concat(TableCase.all().stream().map(TableCase::name), Stream.of(TEN_ROWS))
                 .toList();
-        for (String word : only) {
-            if (names.stream().noneMatch(name -> name.contains(word))) {
-                throw new SettingsException("--only has \"" + word + "\"; the cases are " + String.join(", ", names));
-            }
-        }
+        DataBench.requireCases(only, names);
     }
 
     private boolean isChosen(String name) {

@@ -1,4 +1,4 @@
-package io.akkord.samples.tpch;
+package io.akkord.samples.support;
 
 import io.akkord.api.Session;
 import io.akkord.api.Task;
@@ -17,10 +17,10 @@ import java.nio.file.Path;
  */
 public record Footprint(long peakResident, long written, long spilled) {
     /** Workers are asked by their addresses, and one that hears nothing from a busy coordinator would take a new one. */
-    static final String KEEP_ADDRESSES = "akkord.worker.orphan-after=5 minutes";
+    public static final String KEEP_ADDRESSES = "akkord.worker.orphan-after=5 minutes";
 
     /** Asks each worker, by a task. */
-    static Footprint of(ProcessCluster cluster, Session session) {
+    public static Footprint of(ProcessCluster cluster, Session session) {
         return cluster.workers().stream()
                 .map(worker -> TaskOptions.DEFAULT.withNode(worker.address().toString()))
                 .map(there -> session.compute(Task.call(Footprint::here).withOptions(there)))
@@ -47,7 +47,7 @@ public record Footprint(long peakResident, long written, long spilled) {
     }
 
     /** The higher peak, and the sums. */
-    Footprint and(Footprint other) {
+    public Footprint and(Footprint other) {
         return new Footprint(
                 Math.max(peakResident, other.peakResident), written + other.written, spilled + other.spilled);
     }
