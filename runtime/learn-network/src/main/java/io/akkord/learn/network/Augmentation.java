@@ -7,6 +7,7 @@ import io.akkord.image.raster.ImageStep;
 import io.akkord.image.raster.Raster;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
+import io.akkord.learn.fitting.Require;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -35,11 +36,11 @@ public record Augmentation(double white, boolean flips, int shift, double crop, 
     }
 
     public Augmentation {
-        Require.finiteAboveZero("sample of white", white);
-        Require.that(shift >= 0 && shift <= 1000, "shift", shift, "0 to 1000 pixels");
-        Require.that(crop > 0 && crop <= 1, "share that a crop keeps", crop, "one above 0, up to 1");
-        Require.that(degrees >= 0 && degrees <= 180, "angle", degrees, "0 to 180 degrees");
-        Require.belowOne("change of brightness", brightness);
+        Require.positive("the sample of white", white);
+        Require.that(shift >= 0 && shift <= 1000, "the shift", shift, "0 to 1000 pixels");
+        Require.that(crop > 0 && crop <= 1, "the share that a crop keeps", crop, "one above 0, up to 1");
+        Require.that(degrees >= 0 && degrees <= 180, "the angle", degrees, "0 to 180 degrees");
+        Require.belowOne("the change of brightness", brightness);
     }
 
     /** No change yet, for images whose samples go from 0 to this one, such as 1 or 255. */
@@ -71,7 +72,7 @@ public record Augmentation(double white, boolean flips, int shift, double crop, 
     static void requireImages(Layout layout) {
         List<Integer> shape = layout.shape();
         boolean isImage = shape.size() == 3 && (shape.get(0) == 1 || shape.get(0) == 3);
-        Require.that(isImage, "shape of a row", shape, "images to augment: 1 or 3 channels, height and width");
+        Require.that(isImage, "the shape of a row", shape, "images to augment: 1 or 3 channels, height and width");
     }
 
     /** Changes the features in place. */

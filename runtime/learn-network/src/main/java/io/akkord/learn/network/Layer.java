@@ -1,5 +1,6 @@
 package io.akkord.learn.network;
 
+import io.akkord.learn.fitting.Require;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -13,7 +14,7 @@ public sealed interface Layer {
 
     /** So many square filters of an odd size; the image keeps its height and width. */
     static Layer convolution(int filters, int size) {
-        Require.that(size % 2 == 1, "size of a filter", size, "an odd one, or give stride and padding too");
+        Require.that(size % 2 == 1, "the size of a filter", size, "an odd one, or give stride and padding too");
         return new Convolution(filters, size, 1, size / 2);
     }
 
@@ -75,22 +76,22 @@ public sealed interface Layer {
 
     record Dense(int units) implements Layer {
         public Dense {
-            Require.positive("number of units", units);
+            Require.atLeast("the number of units", units, 1);
         }
     }
 
     record Convolution(int filters, int size, int stride, int padding) implements Layer {
         public Convolution {
-            Require.positive("number of filters", filters);
-            Require.positive("size of a filter", size);
-            Require.positive("stride", stride);
-            Require.that(padding >= 0 && padding < size, "padding", padding, "0 to " + (size - 1));
+            Require.atLeast("the number of filters", filters, 1);
+            Require.atLeast("the size of a filter", size, 1);
+            Require.atLeast("the stride", stride, 1);
+            Require.that(padding >= 0 && padding < size, "the padding", padding, "0 to " + (size - 1));
         }
     }
 
     record Pooling(int size, boolean averages) implements Layer {
         public Pooling {
-            Require.positive("size of a pooling", size);
+            Require.atLeast("the size of a pooling", size, 1);
         }
     }
 
@@ -104,7 +105,7 @@ public sealed interface Layer {
 
     record Dropout(double share) implements Layer {
         public Dropout {
-            Require.belowOne("share of a dropout", share);
+            Require.belowOne("the share of a dropout", share);
         }
     }
 
@@ -114,13 +115,13 @@ public sealed interface Layer {
         public Reshape {
             shape = List.copyOf(shape);
             boolean hasLengths = !shape.isEmpty() && shape.stream().allMatch(length -> length >= 1);
-            Require.that(hasLengths, "shape", shape, "one or more lengths of 1 or more");
+            Require.that(hasLengths, "the shape", shape, "one or more lengths of 1 or more");
         }
     }
 
     record Scale(double factor) implements Layer {
         public Scale {
-            Require.finiteAboveZero("factor", factor);
+            Require.positive("the factor", factor);
         }
     }
 }

@@ -1,6 +1,7 @@
 package io.akkord.learn.network;
 
 import io.akkord.learn.data.Target;
+import io.akkord.learn.fitting.Require;
 
 /**
  * What a network makes small: the mean of it over the rows, by their weights.
@@ -17,7 +18,7 @@ public record Loss(Kind kind, double threshold) {
     }
 
     public Loss {
-        Require.finiteAboveZero("threshold of the loss", threshold);
+        Require.positive("the threshold of the loss", threshold);
     }
 
     /** For classes. */

@@ -2,6 +2,7 @@ package io.akkord.learn.network;
 
 import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
+import io.akkord.learn.fitting.Require;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;
 import java.util.List;
@@ -34,9 +35,9 @@ public record Network(
 
     public Network {
         layers = List.copyOf(layers);
-        Require.positive("number of epochs", epochs);
-        Require.positive("size of a batch", batch);
-        Require.that(shards >= 1 && shards <= MOST_SHARDS, "number of shards", shards, "1 to " + MOST_SHARDS);
+        Require.atLeast("the number of epochs", epochs, 1);
+        Require.atLeast("the size of a batch", batch, 1);
+        Require.that(shards >= 1 && shards <= MOST_SHARDS, "the number of shards", shards, "1 to " + MOST_SHARDS);
     }
 
     /** With Adam at a rate of 0.001, for 200 epochs of batches of 200 rows, in one shard. */

@@ -1,5 +1,7 @@
 package io.akkord.learn.network;
 
+import io.akkord.learn.fitting.Require;
+
 /**
  * How a gradient changes the weights, by the formulas of PyTorch. It is arithmetic on plain arrays, so that all its state is a value
  * of the graph.
@@ -31,11 +33,11 @@ public record Optimiser(Kind kind, double rate, double momentum, double weightDe
     }
 
     public Optimiser {
-        Require.finiteAboveZero("rate", rate);
-        Require.belowOne("momentum", momentum);
+        Require.positive("the rate", rate);
+        Require.belowOne("the momentum", momentum);
         Require.that(
                 weightDecay >= 0 && Double.isFinite(weightDecay),
-                "weight decay",
+                "the weight decay",
                 weightDecay,
                 "a finite one from 0 up");
     }

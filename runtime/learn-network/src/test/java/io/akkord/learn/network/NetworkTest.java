@@ -165,7 +165,7 @@ class NetworkTest {
                         SMALL.withAugmentation(Augmentation.ofSamplesUpTo(1)).fit(flat))
                 .hasMessageContaining("images to augment");
         assertThatThrownBy(() -> Layer.dropout(1))
-                .hasMessage("the share of a dropout is 1.0; give one from 0 up, below 1");
+                .hasMessage("the share of a dropout is 1.0; give a number of 0 or more, below 1");
     }
 
     @Test

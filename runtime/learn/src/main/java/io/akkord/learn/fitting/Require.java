@@ -27,6 +27,10 @@ public final class Require {
         that(value > 0 && value <= 1, what, value, "a number above 0 and at most 1");
     }
 
+    public static void belowOne(String what, double value) {
+        that(value >= 0 && value < 1, what, value, "a number of 0 or more, below 1");
+    }
+
     public static void that(boolean holds, String what, Object value, String wanted) {
         if (!holds) {
             throw new LearnException(what + " is " + value + "; give " + wanted);
