@@ -13,12 +13,14 @@ from typing import Any
 
 import numpy
 from sklearn.ensemble import HistGradientBoostingClassifier, RandomForestClassifier
+from sklearn.neural_network import MLPClassifier
 from sklearn.svm import SVC
 
 CASES: dict[str, Callable[[], Any]] = {
     "forest": lambda: RandomForestClassifier(n_estimators=100, max_depth=10, n_jobs=-1, random_state=0),
     "boosting": lambda: HistGradientBoostingClassifier(max_iter=100, early_stopping=False, random_state=0),
     "svm": SVC,
+    "network": lambda: MLPClassifier((64, 32), max_iter=10, random_state=0),
 }
 
 

@@ -52,7 +52,7 @@ public final class LearnBenchCommand implements Callable<Integer> {
     @Option(
             names = "--only",
             split = ",",
-            description = "Cases with this in their names, such as forest, boosting or svm. Default: all.")
+            description = "Cases with this in their names, such as forest or svm. Default: all.")
     private List<String> only = List.of("");
 
     @Option(

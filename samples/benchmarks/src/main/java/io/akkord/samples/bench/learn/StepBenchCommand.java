@@ -58,7 +58,7 @@ public final class StepBenchCommand implements Callable<Integer> {
     private int batch = 128;
 
     @Option(names = "--epochs", description = "Of " + BATCHES + " steps each, in a run. Default: ${DEFAULT-VALUE}.")
-    private int epochs = 20;
+    private int epochs = 8;
 
     @Option(names = "--runs", description = "After one that warms up. Default: ${DEFAULT-VALUE}.")
     private int runs = 3;
