@@ -36,8 +36,10 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
+@EnabledIf(value = "io.akkord.learn.tree.lightgbm.NativeLibrary#loads", disabledReason = "LightGBM lacks OpenMP")
 class ModelsTest {
 
     private static final Rows ROWS = rows();

@@ -39,7 +39,8 @@ class CollectionsTest {
 
     private static final JavaClasses COLLECTIONS = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-            .importPackages(ARROWS.keySet().stream().map(tree -> tree.replace("..", "")).toList());
+            .importPackages(
+                    ARROWS.keySet().stream().map(tree -> tree.replace("..", "")).toList());
 
     @Test
     void enoughClassesWereImported() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.Akkord;
 import io.akkord.api.Session;
+import io.akkord.learn.tree.lightgbm.NativeLibrary;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The guides are compiled, and run one after the other in a program of their own. */
@@ -34,12 +36,26 @@ class GuidesTest {
                     "tables",
                     "bags",
                     "learning",
+                    "models",
+                    "evaluation",
+                    "networks",
                     "testing")
+            .filter(GuidesTest::hasItsLibraries)
             .map(name -> new GuideProgram(Page.read(Path.of("../docs/" + name + ".md"))))
             .toList();
 
     @TempDir
     Path directory;
+
+    /** The tests of these libraries say so where they are missing. */
+    private static boolean hasItsLibraries(String page) {
+        return switch (page) {
+            case "learning", "models" -> NativeLibrary.loads();
+            case "networks" -> OS.LINUX.isCurrentOs()
+                    && System.getProperty("os.arch").equals("amd64");
+            default -> true;
+        };
+    }
 
     /** Runs the guides in these packages. */
     public static void main(String[] packages) throws ReflectiveOperationException {

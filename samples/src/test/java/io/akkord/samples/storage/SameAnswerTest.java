@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One query over what was written to a store gives what plain Java gives, in each store and format. */
@@ -92,6 +93,7 @@ class SameAnswerTest {
     }
 
     @Test
+    @EnabledIf(value = "io.akkord.learn.tree.lightgbm.NativeLibrary#loads", disabledReason = "LightGBM lacks OpenMP")
     void aModelIsSavedReplacedAndLoadedInS3AndHdfs() throws IOException {
         Dataset data = Datasets.in(akkord).of(new double[][] {{1}, {2}, {4}}).number(3, 5, 9);
         Model first = akkord.compute(

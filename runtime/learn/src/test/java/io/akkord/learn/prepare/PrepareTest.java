@@ -28,6 +28,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
 class PrepareTest {
@@ -159,6 +160,7 @@ class PrepareTest {
     }
 
     @Test
+    @EnabledIf(value = "io.akkord.learn.tree.lightgbm.NativeLibrary#loads", disabledReason = "LightGBM lacks OpenMP")
     void aVocabularyMayBeLargerThanWhatAGrowthMayReturn() {
         List<String> notes = IntStream.range(0, 20)
                 .mapToObj(row -> IntStream.range(0, 1000)

@@ -17,8 +17,10 @@ import java.nio.file.Path;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 
+@EnabledIf(value = "io.akkord.learn.tree.lightgbm.NativeLibrary#loads", disabledReason = "LightGBM lacks OpenMP")
 class TrainingCommandTest {
 
     private final Session session = Akkord.inline();

@@ -15,11 +15,21 @@ import java.util.stream.Stream;
  * Loads LightGBM from the jar of lightgbm4j. That one's own loader is left alone: it unpacks to one name that all processes and users of
  * a machine share, and loads whatever lies there.
  */
-final class NativeLibrary {
+public final class NativeLibrary {
 
     private static boolean loaded;
 
     private NativeLibrary() {}
+
+    /** Whether trees can be grown in this process. */
+    public static boolean loads() {
+        try {
+            load();
+            return true;
+        } catch (LearnException missing) {
+            return false;
+        }
+    }
 
     static synchronized void load() {
         if (loaded) {
