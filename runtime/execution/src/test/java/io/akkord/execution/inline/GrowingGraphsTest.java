@@ -165,6 +165,12 @@ class GrowingGraphsTest {
                 .isEqualTo(1_005);
     }
 
+    @Test
+    void aLargeLiteralIsPassedOnLikeAResult() {
+        assertThat(session.compute(Task.literal(numbers(1_000_000)).flatMap(GrowingGraphsTest::countAll)))
+                .isEqualTo(1_000_000);
+    }
+
     static Task<Integer> nothing(int n) {
         return null;
     }

@@ -107,7 +107,6 @@ public record Search(List<Candidate> candidates, Optional<Metric> metric, int fo
         data.folds(folds, seed);
         Task<Search> self = Task.literal(this);
         Task<Dataset> rows = Task.literal(data);
-        // A literal that only a growth reads becomes part of it, and would count towards the size of what it returns.
         return Task.flatMap(Progress::next, Task.combine(Search::begin, self, rows, Task.literal(isShown)), self, rows);
     }
 

@@ -3,10 +3,12 @@ package io.akkord.core.graph.compiler;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.PartColumn;
 import java.util.BitSet;
+import java.util.stream.IntStream;
 
 /**
  * Undoes what was done for sharing's sake: a literal that became a task because it is large goes back into the arguments
- * of the task that uses it, if only one does, as a whole, and nobody else asked for it.
+ * of the task that uses it, if only one does, as a whole, and nobody else asked for it. A task that returns tasks keeps it as an
+ * input, as only that can be passed on without travelling again.
  */
 final class LiteralInlining {
 
@@ -27,6 +29,7 @@ final class LiteralInlining {
         }
         candidates.andNot(usedAgain(drafts, candidates));
         if (!candidates.isEmpty()) {
+            candidates.andNot(readByGrowing(drafts, operations));
             inline(drafts, candidates);
         }
         return candidates;
@@ -42,6 +45,19 @@ final class LiteralInlining {
             }
         }
         return again;
+    }
+
+    private static BitSet readByGrowing(Drafts drafts, OperationTable operations) {
+        BitSet read = new BitSet();
+        for (int row = 0; row < drafts.size(); row++) {
+            if (operations.kind(drafts.operation(row)) == OperationSpec.Kind.GROW) {
+                IntStream.range(drafts.start(row), drafts.end(row))
+                        .map(drafts::rowOfArgument)
+                        .filter(input -> input >= 0)
+                        .forEach(read::set);
+            }
+        }
+        return read;
     }
 
     private static void inline(Drafts drafts, BitSet constants) {
