@@ -59,7 +59,7 @@ public record Census(
                 flaw);
     }
 
-    private static long digestOf(Examples examples) {
+    static long digestOf(Examples examples) {
         long digest = StableHash.of(List.of(examples.classes(), examples.rows().texts()));
         for (double[] values : List.of(examples.rows().numbers(), examples.labels(), examples.weights())) {
             for (double value : values) {

@@ -35,13 +35,13 @@ public record Partition(String graph, String key, long digest, List<Cut> cuts, L
 
     /** For workers. */
     public Examples select(List<String> classes, Examples stored) {
+        if (Census.digestOf(stored) != digest) {
+            throw new LearnException("the graph " + graph + " holds other rows than when the dataset was made;"
+                    + " make the dataset again");
+        }
         Examples left = stored.among(classes);
         for (Cut cut : cuts) {
             left = cut.apply(left);
-        }
-        if (left.count() != count()) {
-            throw new LearnException("the graph " + graph + " holds other rows than when the dataset was made;"
-                    + " make the dataset again");
         }
         return left;
     }

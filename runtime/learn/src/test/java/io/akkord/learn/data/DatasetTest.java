@@ -132,6 +132,14 @@ class DatasetTest {
     }
 
     @Test
+    void aDatasetWhoseNameWasGivenToOtherRowsDoesNotReadThose() {
+        Dataset first = computed(1, 2, 3, 4);
+        first.delete(session);
+        computed(1, 2, 3, 5);
+        assertThatThrownBy(() -> session.compute(first.whole())).hasStackTraceContaining("holds other rows");
+    }
+
+    @Test
     void aMissingNumberIsNamedToWhoeverNeedsItAndAnInfiniteOneAtOnce() {
         Rows rows = Made.rows(10, 3, 1);
         rows.numbers()[7 * 3 + 1] = Double.NaN;
