@@ -76,7 +76,7 @@ public final class LargeTrainingCommand implements Callable<Integer> {
                 double accuracy = session.compute(Evaluation.of(learner.fit(training), test))
                         .accuracy();
                 double seconds = (System.nanoTime() - start) / NANOS_A_SECOND;
-                long resident = Footprint.of(cluster, session).peakResident();
+                long resident = Footprint.peakResident(cluster);
                 String name = learner.getClass().getSimpleName();
                 terminal.say(String.format(
                         Locale.ROOT,
@@ -120,7 +120,6 @@ public final class LargeTrainingCommand implements Callable<Integer> {
     private static ProcessCluster.Plan plan(RunDirectory directory) {
         return ProcessCluster.Plan.of(directory.path(), WORKERS)
                 .withFlags(JvmFlags.FULL.with("-Xmx" + HEAP_MEGABYTES + "m"))
-                .withAllow(Place.ALLOWED)
-                .withSetting(Footprint.KEEP_ADDRESSES);
+                .withAllow(Place.ALLOWED);
     }
 }

@@ -4,6 +4,7 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.TaskOptions;
+import io.akkord.cluster.process.NodeProcess;
 import io.akkord.cluster.process.ProcessCluster;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,16 +29,30 @@ public record Footprint(long peakResident, long written, long spilled) {
                 .orElseThrow();
     }
 
+    /** Only the highest peak, for which no worker has to answer. */
+    public static long peakResident(ProcessCluster cluster) throws IOException {
+        long peak = 0;
+        for (NodeProcess worker : cluster.workers()) {
+            peak = Math.max(peak, peakResident(worker.pid()));
+        }
+        return peak;
+    }
+
+    private static long peakResident(long pid) throws IOException {
+        return figure(pid, "status", "VmHWM:") << 10;
+    }
+
     /** Of the worker that runs this as a task. */
     public static Footprint here() throws IOException {
+        long pid = ProcessHandle.current().pid();
         return new Footprint(
-                figure("status", "VmHWM:") << 10,
-                figure("io", "write_bytes:"),
+                peakResident(pid),
+                figure(pid, "io", "write_bytes:"),
                 TaskEnvironment.current().spilledBytes());
     }
 
-    private static long figure(String file, String name) throws IOException {
-        Path path = Path.of("/proc/self", file);
+    private static long figure(long pid, String file, String name) throws IOException {
+        Path path = Path.of("/proc/" + pid, file);
         return Files.isReadable(path)
                 ? Files.readAllLines(path).stream()
                         .filter(line -> line.startsWith(name))
