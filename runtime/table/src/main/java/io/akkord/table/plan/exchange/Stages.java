@@ -56,15 +56,14 @@ public final class Stages {
         return bytes <= (double) partitionBytes;
     }
 
-    /** Among how many tasks the rows of fragments should be exchanged. Slots come in pairs, so an odd task would run alone. */
+    /** Among how many tasks the rows of fragments should be exchanged. */
     int readersFor(List<Fragment> fragments) {
         double wanted =
                 Math.ceil(fragments.stream().mapToDouble(Fragment::bytes).sum() * 2 / (double) partitionBytes);
         int writers = fragments.stream().mapToInt(Fragment::partitions).max().orElseThrow();
         int fewest = 1 + (writers - 1) / MOST_NARROWING;
         int most = Math.max(writers, largestSource * MOST_WIDENING);
-        int readers = Math.max(fewest, Math.min((int) wanted, most));
-        return Math.min(readers == 1 ? 1 : readers + readers % 2, MOST_BUCKETS);
+        return Math.min(Math.max(fewest, Math.min((int) wanted, most)), MOST_BUCKETS);
     }
 
     /** Some columns of a table, by their numbers, as new fields. */
