@@ -26,9 +26,11 @@ import java.util.stream.DoubleStream;
  * reaches one.
  *
  * @param isForest whether the trees are averaged; else they are added up, and give the log-odds of classes
+ * @param takesMissing whether numbers may be missing; trees that have never seen one would take it for 0
  * @param trees round after round: one for a number or two classes, else one for each class
  */
-public record TreeModel(Layout layout, Target target, boolean isForest, List<Tree> trees) implements Model {
+public record TreeModel(Layout layout, Target target, boolean isForest, boolean takesMissing, List<Tree> trees)
+        implements Model {
 
     private static final String FILE = "lightgbm.txt";
 
@@ -46,13 +48,14 @@ public record TreeModel(Layout layout, Target target, boolean isForest, List<Tre
                 data.layout(),
                 data.target(),
                 isForest,
+                data.gap().isPresent(),
                 grown.stream().flatMap(List::stream).toList());
     }
 
     /** Of the text that LightGBM has saved of boosted trees over numbers; its classes are called 0, 1 and so on. */
     public static TreeModel ofText(String text) {
         ModelText form = ModelText.ofHeader(text);
-        return new TreeModel(form.layout(), form.target(), false, form.read(text));
+        return new TreeModel(form.layout(), form.target(), false, true, form.read(text));
     }
 
     /** What LightGBM reads. */
@@ -63,6 +66,7 @@ public record TreeModel(Layout layout, Target target, boolean isForest, List<Tre
     @Override
     public void write(ModelWriter out) throws IOException {
         out.setting("forest", isForest);
+        out.setting("takesMissing", takesMissing);
         out.file(FILE, text().getBytes(StandardCharsets.UTF_8));
     }
 
@@ -70,7 +74,11 @@ public record TreeModel(Layout layout, Target target, boolean isForest, List<Tre
         boolean isForest = in.setting("forest", Boolean.class);
         String text = new String(in.file(FILE), StandardCharsets.UTF_8);
         return new TreeModel(
-                in.layout(), in.target(), isForest, new ModelText(in.layout(), in.target(), isForest).read(text));
+                in.layout(),
+                in.target(),
+                isForest,
+                in.setting("takesMissing", Boolean.class),
+                new ModelText(in.layout(), in.target(), isForest).read(text));
     }
 
     /** By how much the splits of each feature lowered the loss. */
@@ -91,6 +99,9 @@ public record TreeModel(Layout layout, Target target, boolean isForest, List<Tre
     }
 
     private Predictions predictions(Rows rows) {
+        if (!takesMissing) {
+            rows.requireComplete(layout);
+        }
         int classes = target.classes().size();
         int outputs = Logits.outputs(classes);
         double[] scores = Rows.allocate(rows.count(), outputs);

@@ -66,6 +66,15 @@ class TreesTest {
         assertThat(model.importance().get("x0") + model.importance().get("x1")).isGreaterThan(0.8);
     }
 
+    @Test
+    void treesThatHaveSeenNoMissingValueRefuseOneAlsoAfterTheyWereSaved(@TempDir Path folder) {
+        Model model = fit(Boosting.ofRounds(2), Made.classes(session, ROWS, 1, Trials::disc));
+        Model loaded = Models.load(Models.save(model, folder.resolve("model").toString()));
+
+        assertThatThrownBy(() -> loaded.predict(Rows.of(new double[] {0.1, Double.NaN, 0.2, 0.3})))
+                .hasMessageStartingWith("\"x1\" is missing in a row");
+    }
+
     @ParameterizedTest
     @MethodSource("learners")
     void severalClassesGetProbabilitiesThatAddUpToOne(Learner learner) {
@@ -217,12 +226,12 @@ class TreesTest {
             for (Learner learner : List.of(
                     Forest.ofTrees(12).withDepth(6), Boosting.ofRounds(6).withStretch(4))) {
                 TreeModel fitted = fit(learner, data);
-                Model named = new TreeModel(layout, fitted.target(), fitted.isForest(), fitted.trees());
+                Model named = new TreeModel(layout, fitted.target(), fitted.isForest(), true, fitted.trees());
                 String saved =
                         Models.save(named, folder.resolve("model" + ours.size()).toString());
-                assertThat(asLightGbm(Models.load(saved).predict(asked))).isEqualTo(asLightGbm(fitted.predict(asked)));
+                assertThat(asLightGbm(Models.load(saved).predict(asked))).isEqualTo(asLightGbm(named.predict(asked)));
                 arguments.add(saved);
-                ours.add(asLightGbm(fitted.predict(asked)));
+                ours.add(asLightGbm(named.predict(asked)));
             }
         }
 
