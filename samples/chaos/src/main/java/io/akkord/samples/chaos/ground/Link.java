@@ -2,8 +2,8 @@ package io.akkord.samples.chaos.ground;
 
 import io.akkord.cluster.node.NodeStartException;
 import io.akkord.cluster.settings.HostPort;
+import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -45,16 +45,18 @@ public final class Link implements AutoCloseable {
         }
     }
 
-    /** Waits until it takes connections. */
+    /** Waits until it takes connections. A JVM may have words of its own before that, such as a warning. */
     Link awaitListening() {
         try {
-            InputStream said = process.getInputStream();
-            int first = said.read();
-            if (first == LinkMain.LISTENING) {
-                return this;
+            BufferedReader lines = process.inputReader();
+            List<String> said = new ArrayList<>();
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                if (line.equals(LinkMain.LISTENING)) {
+                    return this;
+                }
+                said.add(line);
             }
-            String rest = new String(said.readAllBytes(), StandardCharsets.UTF_8);
-            throw new NodeStartException("a link does not start: " + (char) first + rest, null);
+            throw new NodeStartException("a link does not start: " + String.join("\n", said), null);
         } catch (IOException e) {
             throw new NodeStartException("a link does not start: " + e.getMessage(), e);
         }

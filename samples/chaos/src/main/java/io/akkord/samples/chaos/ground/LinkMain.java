@@ -18,8 +18,8 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 public final class LinkMain {
 
-    /** What it writes when it takes connections. */
-    static final int LISTENING = '+';
+    /** The line that it writes when it takes connections. */
+    static final String LISTENING = "listening";
 
     private final InetSocketAddress target;
     private final AtomicReference<FrameFaults> faults = new AtomicReference<>(FrameFaults.NONE);
@@ -35,8 +35,7 @@ public final class LinkMain {
         ServerSocket listening = new ServerSocket(Integer.parseInt(arguments[1]), 0, host);
         LinkMain link = new LinkMain(new InetSocketAddress(host, Integer.parseInt(arguments[2])));
         daemon(() -> link.accept(listening));
-        System.out.write(LISTENING);
-        System.out.flush();
+        System.out.println(LISTENING);
         BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.US_ASCII));
         for (String line = lines.readLine(); line != null; line = lines.readLine()) {
             link.faults.set(FrameFaults.parse(line));
