@@ -508,6 +508,14 @@
             <systemPropertyVariables>
               <testkit.archives>${project.build.directory}</testkit.archives>
             </systemPropertyVariables>
+            <!-- A test that waits for ever, and for no interrupt, fails with the place where it stands. -->
+            <properties>
+              <configurationParameters>
+                junit.jupiter.execution.timeout.testable.method.default = 10m
+                junit.jupiter.execution.timeout.thread.mode.default = separate_thread
+              </configurationParameters>
+            </properties>
+            <forkedProcessTimeoutInSeconds>1800</forkedProcessTimeoutInSeconds>
             <trimStackTrace>false</trimStackTrace>
             <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>
           </configuration>
