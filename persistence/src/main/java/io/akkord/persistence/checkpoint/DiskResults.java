@@ -134,7 +134,8 @@ record DiskResults(Path directory) implements ResultFiles {
         return directory.resolve(file).resolveSibling("");
     }
 
+    /** Asked for every graph, and mostly of nothing: with an option the JDK would throw and catch two exceptions for that. */
     private static boolean isFolder(Path path) {
-        return Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS);
+        return Files.isDirectory(path) && !Files.isSymbolicLink(path);
     }
 }
