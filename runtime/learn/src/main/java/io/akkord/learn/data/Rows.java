@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.function.DoublePredicate;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -132,10 +133,17 @@ public record Rows(int count, int width, double[] numbers, List<List<String>> te
 
     /** Refuses missing numbers, for models that cannot do without. */
     public void requireComplete(Layout layout) {
-        first(Double::isNaN).ifPresent(at -> {
-            throw new LearnException("\"" + layout.name(at % width)
-                    + "\" is missing in a row, and this model needs every value; fit it after Prepare.impute()");
-        });
+        requireComplete(layout, column -> true);
+    }
+
+    /** Refuses missing numbers in the columns that a model needs. */
+    public void requireComplete(Layout layout, IntPredicate isNeeded) {
+        for (int at = 0; at < numbers.length; at++) {
+            if (Double.isNaN(numbers[at]) && isNeeded.test(at % width)) {
+                throw new LearnException("\"" + layout.name(at % width)
+                        + "\" is missing in a row, and this model cannot do without it; fit it after Prepare.impute()");
+            }
+        }
     }
 
     /** Where among the numbers the first of a kind stands. */

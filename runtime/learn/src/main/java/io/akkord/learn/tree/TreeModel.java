@@ -17,6 +17,7 @@ import io.akkord.learn.tree.lightgbm.Tree;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.DoubleStream;
@@ -26,11 +27,9 @@ import java.util.stream.DoubleStream;
  * reaches one.
  *
  * @param isForest whether the trees are averaged; else they are added up, and give the log-odds of classes
- * @param takesMissing whether numbers may be missing; trees that have never seen one would take it for 0
  * @param trees round after round: one for a number or two classes, else one for each class
  */
-public record TreeModel(Layout layout, Target target, boolean isForest, boolean takesMissing, List<Tree> trees)
-        implements Model {
+public record TreeModel(Layout layout, Target target, boolean isForest, List<Tree> trees) implements Model {
 
     private static final String FILE = "lightgbm.txt";
 
@@ -48,14 +47,13 @@ public record TreeModel(Layout layout, Target target, boolean isForest, boolean 
                 data.layout(),
                 data.target(),
                 isForest,
-                data.gap().isPresent(),
                 grown.stream().flatMap(List::stream).toList());
     }
 
     /** Of the text that LightGBM has saved of boosted trees over numbers; its classes are called 0, 1 and so on. */
     public static TreeModel ofText(String text) {
         ModelText form = ModelText.ofHeader(text);
-        return new TreeModel(form.layout(), form.target(), false, true, form.read(text));
+        return new TreeModel(form.layout(), form.target(), false, form.read(text));
     }
 
     /** What LightGBM reads. */
@@ -66,7 +64,6 @@ public record TreeModel(Layout layout, Target target, boolean isForest, boolean 
     @Override
     public void write(ModelWriter out) throws IOException {
         out.setting("forest", isForest);
-        out.setting("takesMissing", takesMissing);
         out.file(FILE, text().getBytes(StandardCharsets.UTF_8));
     }
 
@@ -74,11 +71,7 @@ public record TreeModel(Layout layout, Target target, boolean isForest, boolean 
         boolean isForest = in.setting("forest", Boolean.class);
         String text = new String(in.file(FILE), StandardCharsets.UTF_8);
         return new TreeModel(
-                in.layout(),
-                in.target(),
-                isForest,
-                in.setting("takesMissing", Boolean.class),
-                new ModelText(in.layout(), in.target(), isForest).read(text));
+                in.layout(), in.target(), isForest, new ModelText(in.layout(), in.target(), isForest).read(text));
     }
 
     /** By how much the splits of each feature lowered the loss. */
@@ -95,13 +88,27 @@ public record TreeModel(Layout layout, Target target, boolean isForest, boolean 
 
     @Override
     public Predictor predictor() {
-        return this::predictions;
+        BitSet needed = needed();
+        return rows -> {
+            rows.requireComplete(layout, needed::get);
+            return predictions(rows);
+        };
+    }
+
+    /** The features that must not be missing, as a split has no way for that. */
+    private BitSet needed() {
+        BitSet needed = new BitSet();
+        for (Tree tree : trees) {
+            for (int split = 0; split < tree.splits(); split++) {
+                if (!tree.knowsMissing(split)) {
+                    needed.set(tree.features()[split]);
+                }
+            }
+        }
+        return needed;
     }
 
     private Predictions predictions(Rows rows) {
-        if (!takesMissing) {
-            rows.requireComplete(layout);
-        }
         int classes = target.classes().size();
         int outputs = Logits.outputs(classes);
         double[] scores = Rows.allocate(rows.count(), outputs);

@@ -66,13 +66,30 @@ class TreesTest {
         assertThat(model.importance().get("x0") + model.importance().get("x1")).isGreaterThan(0.8);
     }
 
-    @Test
-    void treesThatHaveSeenNoMissingValueRefuseOneAlsoAfterTheyWereSaved(@TempDir Path folder) {
-        Model model = fit(Boosting.ofRounds(2), Made.classes(session, ROWS, 1, Trials::disc));
+    @ParameterizedTest
+    @MethodSource("learners")
+    void aFeatureThatWasNeverMissingMustNotBeAlsoAfterTheTreesWereSaved(Learner learner, @TempDir Path folder) {
+        double[] numbers = ROWS.numbers().clone();
+        for (int row = 0; row < ROWS.count(); row += 10) {
+            numbers[row * ROWS.width()] = Double.NaN;
+        }
+        Rows rows = Rows.of(ROWS.count(), ROWS.width(), numbers);
+        Model model = fit(learner, Made.classes(session, rows, 1, row -> Trials.disc(filled(row))));
         Model loaded = Models.load(Models.save(model, folder.resolve("model").toString()));
 
+        assertThat(loaded.predict(Rows.of(new double[] {Double.NaN, 0.1, 0.2, 0.3}))
+                        .count())
+                .isOne();
         assertThatThrownBy(() -> loaded.predict(Rows.of(new double[] {0.1, Double.NaN, 0.2, 0.3})))
                 .hasMessageStartingWith("\"x1\" is missing in a row");
+    }
+
+    @Test
+    void aTextOfLightGbmRefusesAMissingValueThatItWouldTakeForZero() {
+        TreeModel own = fit(Boosting.ofRounds(2), Made.classes(session, ROWS, 1, Trials::disc));
+
+        assertThatThrownBy(() -> TreeModel.ofText(own.text()).predict(Rows.of(new double[] {Double.NaN, 0, 0, 0})))
+                .hasMessageContaining("is missing in a row");
     }
 
     @ParameterizedTest
@@ -221,12 +238,12 @@ class TreesTest {
         List<double[]> ours = new ArrayList<>();
         for (Dataset data : List.of(
                 Made.classes(session, withGaps(ROWS), 1, two),
-                Made.classes(session, ROWS, 1, Trials::thirds),
-                Made.numbers(session, ROWS, 1, Trials::wave))) {
+                Made.classes(session, withGaps(ROWS), 1, row -> Trials.thirds(filled(row))),
+                Made.numbers(session, withGaps(ROWS), 1, row -> Trials.wave(filled(row))))) {
             for (Learner learner : List.of(
                     Forest.ofTrees(12).withDepth(6), Boosting.ofRounds(6).withStretch(4))) {
                 TreeModel fitted = fit(learner, data);
-                Model named = new TreeModel(layout, fitted.target(), fitted.isForest(), true, fitted.trees());
+                Model named = new TreeModel(layout, fitted.target(), fitted.isForest(), fitted.trees());
                 String saved =
                         Models.save(named, folder.resolve("model" + ours.size()).toString());
                 assertThat(asLightGbm(Models.load(saved).predict(asked))).isEqualTo(asLightGbm(named.predict(asked)));
@@ -241,6 +258,10 @@ class TreesTest {
         for (int i = 0; i < ours.size(); i++) {
             assertThat(Trials.numbers(theirs.get(i))).as("model " + i).containsExactly(ours.get(i), within(1e-12));
         }
+    }
+
+    private static double[] filled(double[] row) {
+        return DoubleStream.of(row).map(x -> Double.isNaN(x) ? 0 : x).toArray();
     }
 
     private static double[] asLightGbm(Predictions said) {

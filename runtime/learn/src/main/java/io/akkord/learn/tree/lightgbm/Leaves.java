@@ -106,17 +106,17 @@ final class Leaves {
         };
         int[] left = new int[splits];
         int[] right = new int[splits];
-        boolean[] missingLeft = new boolean[splits];
+        byte[] decisions = new byte[splits];
         (differs[0] ? kept : leaves).add(0);
         for (int i = 0; i < kept.size(); i++) {
             left[i] = keep.applyAsInt(left(kept.get(i)));
             right[i] = keep.applyAsInt(right(kept.get(i)));
-            missingLeft[i] = tree.missingLeft()[kept.get(i)];
+            decisions[i] = tree.decisions()[kept.get(i)];
         }
         return new Tree(
                 kept.stream().mapToInt(split -> tree.features()[split]).toArray(),
                 kept.stream().mapToDouble(this::threshold).toArray(),
-                Arrays.copyOf(missingLeft, kept.size()),
+                Arrays.copyOf(decisions, kept.size()),
                 Arrays.copyOf(left, kept.size()),
                 Arrays.copyOf(right, kept.size()),
                 kept.stream().mapToDouble(split -> gain(split, means)).toArray(),

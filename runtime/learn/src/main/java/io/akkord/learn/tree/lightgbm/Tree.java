@@ -10,19 +10,22 @@ import java.util.stream.DoubleStream;
  * arrays are shared, not copied: leave them alone.
  *
  * @param thresholds up to which a number goes left
- * @param missingLeft whether a missing number does
+ * @param decisions LightGBM's bits for where a missing number goes
  * @param values of the leaves
  * @param rows how many each leaf was fitted to
  */
 public record Tree(
         int[] features,
         double[] thresholds,
-        boolean[] missingLeft,
+        byte[] decisions,
         int[] left,
         int[] right,
         double[] gains,
         double[] values,
         int[] rows) {
+
+    static final int MISSING_LEFT = 2;
+    static final int KNOWS_MISSING = 8;
 
     /** So many rows stay in the processor's cache while all trees pass. */
     private static final int BLOCK = 256;
@@ -31,7 +34,7 @@ public record Tree(
         return new Tree(
                 new int[0],
                 new double[0],
-                new boolean[0],
+                new byte[0],
                 new int[0],
                 new int[0],
                 new double[0],
@@ -48,7 +51,16 @@ public record Tree(
     }
 
     boolean goesLeft(int split, double number) {
-        return number <= thresholds[split] || (Double.isNaN(number) && missingLeft[split]);
+        return number <= thresholds[split] || (Double.isNaN(number) && missingLeft(split));
+    }
+
+    /** Whether its rows lacked values of its feature. If not, LightGBM takes a missing one for 0. */
+    public boolean knowsMissing(int split) {
+        return (decisions[split] & KNOWS_MISSING) != 0;
+    }
+
+    private boolean missingLeft(int split) {
+        return knowsMissing(split) ? (decisions[split] & MISSING_LEFT) != 0 : 0 <= thresholds[split];
     }
 
     private double valueOf(double[] numbers, int first) {
@@ -80,7 +92,7 @@ public record Tree(
         return new Tree(
                 features,
                 thresholds,
-                missingLeft,
+                decisions,
                 left,
                 right,
                 DoubleStream.of(gains).map(gain -> gain * factor * factor).toArray(),

@@ -11,9 +11,6 @@ import java.util.stream.Stream;
 /** One tree in LightGBM's text: lines of {@code key=value}. */
 final class TreeText {
 
-    private static final int MISSING_LEFT = 2;
-    private static final int KNOWS_MISSING = 8;
-
     private final Map<String, String> lines;
 
     private TreeText(Map<String, String> lines) {
@@ -22,7 +19,7 @@ final class TreeText {
 
     static String write(Tree tree) {
         int[] decisions = IntStream.range(0, tree.splits())
-                .map(split -> KNOWS_MISSING | (tree.missingLeft()[split] ? MISSING_LEFT : 0))
+                .map(split -> tree.decisions()[split])
                 .toArray();
         return "num_leaves=" + tree.values().length + "\nnum_cat=0\n"
                 + line("split_feature", tree.features())
@@ -82,11 +79,10 @@ final class TreeText {
         require(
                 IntStream.of(features).allMatch(column -> 0 <= column && column < width),
                 "splits by a feature that the rows lack");
-        double[] thresholds = numbers("threshold", splits);
         Tree tree = new Tree(
                 features,
-                thresholds,
-                missingLeft(thresholds),
+                numbers("threshold", splits),
+                decisions(splits),
                 whole("left_child", splits),
                 whole("right_child", splits),
                 numbers("split_gain", splits),
@@ -96,16 +92,15 @@ final class TreeText {
         return tree;
     }
 
-    /** Where a feature had no missing value, LightGBM takes one for 0. */
-    private boolean[] missingLeft(double[] thresholds) {
-        int[] decisions = whole("decision_type", thresholds.length);
-        boolean[] left = new boolean[decisions.length];
-        for (int split = 0; split < left.length; split++) {
-            int decision = decisions[split];
-            require((decision & ~(MISSING_LEFT | KNOWS_MISSING)) == 0, "has the decision_type " + decision);
-            left[split] = (decision & KNOWS_MISSING) == 0 ? 0 <= thresholds[split] : (decision & MISSING_LEFT) != 0;
+    private byte[] decisions(int splits) {
+        int[] read = whole("decision_type", splits);
+        byte[] decisions = new byte[splits];
+        for (int split = 0; split < splits; split++) {
+            int decision = read[split];
+            require((decision & ~(Tree.MISSING_LEFT | Tree.KNOWS_MISSING)) == 0, "has the decision_type " + decision);
+            decisions[split] = (byte) decision;
         }
-        return left;
+        return decisions;
     }
 
     private static void requireOneParentEach(Tree tree) {
