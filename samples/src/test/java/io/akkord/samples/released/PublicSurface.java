@@ -1,6 +1,7 @@
 package io.akkord.samples.released;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import io.akkord.api.Internal;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Member;
@@ -11,6 +12,7 @@ import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What users' programs compile and link against. */
@@ -54,6 +56,11 @@ final class PublicSurface {
             "io.akkord.core.explain.Explanation",
             "io.akkord.persistence.store.JournalUnavailableException");
 
+    private static final Set<String> INTERNAL = Classes.all()
+            .filter(type -> type.isAnnotatedWith(Internal.class))
+            .map(JavaClass::getName)
+            .collect(Collectors.toSet());
+
     private static final Pattern OURS = Pattern.compile("io\\.akkord\\.[\\w.$]+");
     private static final Set<String> OF_EVERY_OBJECT = Set.of("equals", "hashCode", "toString");
 
@@ -75,7 +82,8 @@ final class PublicSurface {
 
     private static boolean isReleased(String name) {
         String outermost = name.replaceFirst("\\$.*", "");
-        return RELEASED.contains(outermost) || RELEASED.contains(outermost.substring(0, outermost.lastIndexOf('.')));
+        String folder = outermost.substring(0, outermost.lastIndexOf('.'));
+        return (RELEASED.contains(outermost) || RELEASED.contains(folder)) && !INTERNAL.contains(outermost);
     }
 
     private static boolean isReachable(Class<?> type) {

@@ -1,6 +1,9 @@
 package io.akkord.learn.network;
 
+import io.akkord.api.Internal;
+
 /** Of the loss of some rows of a batch, by each weight. Those of all its rows add up to that of the batch. For workers. */
+@Internal
 public record Gradient(float[] values, double loss, int rows) {
     public Gradient plus(Gradient other) {
         float[] sum = new float[values.length];

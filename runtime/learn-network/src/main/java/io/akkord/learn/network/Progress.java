@@ -1,5 +1,6 @@
 package io.akkord.learn.network;
 
+import io.akkord.api.Internal;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.stream.IntStream;
  *
  * @param rows that the steps so far have taken
  */
+@Internal
 public record Progress(Weights weights, Moments moments, long rows) {
 
     public static Progress start(Network network, Dataset data, Totals totals) {

@@ -1,5 +1,6 @@
 package io.akkord.learn.network;
 
+import io.akkord.api.Internal;
 import io.akkord.api.StableHash;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Shuffle;
@@ -12,6 +13,7 @@ import java.util.stream.IntStream;
  * @param seed of the order, and of what is drawn for each row
  * @param batch how many rows the whole batch has
  */
+@Internal
 public record Shard(long seed, int from, int to, int batch) {
 
     public Gradient gradient(Examples pile, Weights weights) {

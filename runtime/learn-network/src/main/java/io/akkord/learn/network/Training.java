@@ -1,5 +1,6 @@
 package io.akkord.learn.network;
 
+import io.akkord.api.Internal;
 import io.akkord.api.StableHash;
 import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
@@ -16,6 +17,7 @@ import java.util.stream.IntStream;
  * Data of many partitions is dealt window by window, each of which has partitions from all over it. The graph grows by rounds: some
  * epochs over all data, or one window's part of an epoch. For workers.
  */
+@Internal
 public final class Training {
     private static final long PILE_BYTES = 32L << 20;
 

@@ -1,5 +1,6 @@
 package io.akkord.learn.network;
 
+import io.akkord.api.Internal;
 import io.akkord.api.StableHash;
 import io.akkord.api.Task;
 import io.akkord.api.TaskOptions;
@@ -12,6 +13,7 @@ import java.util.List;
  *
  * @param done how many steps of all passes are
  */
+@Internal
 public record Visit(long seed, int passes, long done) {
     private static final int FAN_IN = 4;
     private static final int CHECKPOINTS_A_GROWTH = 16;

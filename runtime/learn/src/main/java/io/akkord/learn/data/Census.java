@@ -1,5 +1,6 @@
 package io.akkord.learn.data;
 
+import io.akkord.api.Internal;
 import io.akkord.api.StableHash;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.stream.DoubleStream;
  * @param gap the first number that is missing
  * @param flaw the first value that nothing can be learnt from
  */
+@Internal
 public record Census(
         int count,
         long digest,

@@ -1,5 +1,6 @@
 package io.akkord.learn.data;
 
+import io.akkord.api.Internal;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -9,6 +10,7 @@ import java.util.stream.IntStream;
  * @param from where the stretch of each class begins
  * @param to where it has ended
  */
+@Internal
 public record Cut(Ranks ranks, long seed, List<Long> from, List<Long> to, boolean inside) {
 
     public Cut {

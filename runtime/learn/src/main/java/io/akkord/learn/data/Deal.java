@@ -1,11 +1,13 @@
 package io.akkord.learn.data;
 
+import io.akkord.api.Internal;
 import io.akkord.api.Parts;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Deals the rows of one partition into piles: in the random order of their class, one class after the other. */
+@Internal
 public record Deal(Ranks ranks, int piles, long seed) {
 
     /** For workers. */

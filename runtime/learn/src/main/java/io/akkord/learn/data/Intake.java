@@ -2,6 +2,7 @@ package io.akkord.learn.data;
 
 import io.akkord.api.Awaited;
 import io.akkord.api.GraphHandle;
+import io.akkord.api.Internal;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
@@ -13,6 +14,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** Makes datasets: stores examples, counts them, and refuses those that nothing can be learnt from. */
+@Internal
 public final class Intake {
 
     private final Session session;

@@ -1,6 +1,7 @@
 package io.akkord.learn.data;
 
 import io.akkord.api.GraphId;
+import io.akkord.api.Internal;
 import io.akkord.api.Task;
 import java.util.List;
 import java.util.stream.Stream;
@@ -12,6 +13,7 @@ import java.util.stream.Stream;
  * @param digest of those: a training on other rows under the same name is so other work
  * @param rows how many of each class are left after the cuts
  */
+@Internal
 public record Partition(String graph, String key, long digest, List<Cut> cuts, List<Integer> rows) {
 
     public Partition {

@@ -1,5 +1,6 @@
 package io.akkord.learn.data;
 
+import io.akkord.api.Internal;
 import io.akkord.api.StableHash;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -11,6 +12,7 @@ import java.util.stream.IntStream;
  * @param before rows of each class in earlier partitions
  * @param total rows of each class in all
  */
+@Internal
 public record Ranks(List<Long> before, List<Long> total) {
 
     public Ranks {

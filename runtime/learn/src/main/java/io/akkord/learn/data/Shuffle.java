@@ -1,9 +1,11 @@
 package io.akkord.learn.data;
 
+import io.akkord.api.Internal;
 import io.akkord.api.StableHash;
 import java.util.Objects;
 
 /** A random order of the numbers below a count that takes no memory: a Feistel network, walked until it stays below the count. */
+@Internal
 public final class Shuffle {
 
     private static final int ROUNDS = 6;

@@ -1,5 +1,6 @@
 package io.akkord.learn.data;
 
+import io.akkord.api.Internal;
 import io.akkord.api.Task;
 import java.util.List;
 
@@ -8,6 +9,7 @@ import java.util.List;
  *
  * @param leftOut what did not become a row of it, and why
  */
+@Internal
 public record Stored(String key, Census census, List<String> leftOut) {
 
     public Stored {

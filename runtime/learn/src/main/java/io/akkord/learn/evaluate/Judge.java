@@ -1,5 +1,6 @@
 package io.akkord.learn.evaluate;
 
+import io.akkord.api.Internal;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Layout;
@@ -14,6 +15,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** For workers: holds what a model predicts against the labels of rows with this layout and target. */
+@Internal
 public record Judge(Layout layout, Target target) {
     static Judge of(Dataset test) {
         test.neededBy("an evaluation").labels();

@@ -1,5 +1,6 @@
 package io.akkord.learn.evaluate;
 
+import io.akkord.api.Internal;
 import io.akkord.api.StableHash;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Rows;
@@ -15,6 +16,7 @@ import java.util.stream.IntStream;
  *
  * @param feature counts the numbers, then the texts
  */
+@Internal
 public record Permutation(int feature, int repeats, long seed) {
     /** One for each shuffle. */
     public List<Evaluation> evaluate(Judge judge, Model model, Examples pile) {

@@ -1,5 +1,6 @@
 package io.akkord.learn.search;
 
+import io.akkord.api.Internal;
 import io.akkord.api.Standing;
 import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
@@ -20,6 +21,7 @@ import java.util.stream.Stream;
  * @param waiting the candidates that have yet to be tried in this round
  * @param isShown whether trials have keys and standings
  */
+@Internal
 public record Progress(Round round, List<Integer> waiting, List<Trial> trials, boolean isShown) {
     private static final int WAVE = 100;
 

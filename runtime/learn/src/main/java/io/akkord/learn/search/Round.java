@@ -1,5 +1,6 @@
 package io.akkord.learn.search;
 
+import io.akkord.api.Internal;
 import io.akkord.api.Parts;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
@@ -19,6 +20,7 @@ import java.util.stream.Stream;
  *
  * @param number from 1 to {@code last}
  */
+@Internal
 public record Round(int number, int last, Metric metric, int folds, int factor, long seed) {
     static int survivors(int entrants, int factor) {
         return (entrants - 1) / factor + 1;
