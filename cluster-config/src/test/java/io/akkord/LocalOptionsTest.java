@@ -43,6 +43,7 @@ class LocalOptionsTest {
     void aBusyWorkerProcessEndsWhenItsProgramIsKilled() throws Exception {
         Process program = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xlog:disable",
                         "-XX:TieredStopAtLevel=1",
                         "-cp",
                         System.getProperty("java.class.path"),

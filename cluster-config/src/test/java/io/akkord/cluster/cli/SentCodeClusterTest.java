@@ -113,6 +113,7 @@ class SentCodeClusterTest {
         Path log = directory.resolve("source.log");
         Process program = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xlog:disable",
                         "-XX:TieredStopAtLevel=1",
                         "-Dakkord.cluster=" + cluster.address(),
                         "-cp",

@@ -121,6 +121,7 @@ class StrangersTest {
                         "--clear-groups",
                         "--inh-caps=-all",
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xlog:disable",
                         "-XX:TieredStopAtLevel=1",
                         "-XX:+UseSerialGC",
                         "-cp",

@@ -122,6 +122,7 @@ class StandstillTest {
     private Process program(String... coordinator) throws IOException {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add("-Xlog:disable");
         command.add("-XX:TieredStopAtLevel=1");
         command.add("-Dakkord.worker.orphan-after=2s");
         command.add("-Dakkord.directory=" + directory.resolve("program"));

@@ -22,6 +22,7 @@ final class LockHolder {
     static Process start(Path file) throws Exception {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xlog:disable",
                         "-cp",
                         System.getProperty("java.class.path"),
                         LockHolder.class.getName(),

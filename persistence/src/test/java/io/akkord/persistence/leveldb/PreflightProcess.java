@@ -24,6 +24,7 @@ public final class PreflightProcess {
     public static String run(Path journal, String... options) throws Exception {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        command.add("-Xlog:disable");
         command.addAll(List.of(options));
         command.addAll(List.of("-cp", System.getProperty("java.class.path")));
         command.addAll(List.of(PreflightProcess.class.getName(), journal.toString()));

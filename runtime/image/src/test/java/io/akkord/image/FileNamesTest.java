@@ -41,6 +41,7 @@ class FileNamesTest {
     private static String lists(String text) throws IOException, InterruptedException {
         ProcessBuilder java = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xlog:disable",
                 "-cp",
                 System.getProperty("java.class.path"),
                 Lists.class.getName(),

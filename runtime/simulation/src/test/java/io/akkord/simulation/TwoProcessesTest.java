@@ -22,6 +22,7 @@ class TwoProcessesTest {
     private static String hashes() throws IOException {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xlog:disable",
                         "-cp",
                         System.getProperty("java.class.path"),
                         TraceHashes.class.getName(),

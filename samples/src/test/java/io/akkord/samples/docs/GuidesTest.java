@@ -72,6 +72,7 @@ class GuidesTest {
         compile(classPath);
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xlog:disable",
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 classPath,

@@ -189,8 +189,8 @@ final class UserProject {
 
     private Process java(String path, Stream<String> words) throws IOException {
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-        List<String> command =
-                new ArrayList<>(List.of(java.toString(), "-XX:TieredStopAtLevel=1", "-Xmx300m", "-cp", path));
+        List<String> command = new ArrayList<>(
+                List.of(java.toString(), "-Xlog:disable", "-XX:TieredStopAtLevel=1", "-Xmx300m", "-cp", path));
         words.forEach(command::add);
         return new ProcessBuilder(command)
                 .directory(directory.toFile())

@@ -79,6 +79,7 @@ final class UsersProjectTest {
     private String submit(ProcessCluster cluster, Path jar, String limit) throws Exception {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xlog:disable",
                         "-XX:TieredStopAtLevel=1",
                         "-cp",
                         System.getProperty("java.class.path"),

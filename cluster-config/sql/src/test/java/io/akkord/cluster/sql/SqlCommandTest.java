@@ -58,7 +58,7 @@ class SqlCommandTest {
     private Process start(String... arguments) throws IOException {
         List<String> command = new ArrayList<>(JvmFlags.QUICK.flags());
         command.add(0, Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-Djava.io.tmpdir=" + temporary));
+        command.addAll(List.of("-Xlog:disable", "--enable-native-access=ALL-UNNAMED", "-Djava.io.tmpdir=" + temporary));
         command.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName(), "sql"));
         command.addAll(List.of(arguments));
         Process process = new ProcessBuilder(command)

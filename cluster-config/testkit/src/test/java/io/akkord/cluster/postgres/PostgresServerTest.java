@@ -69,6 +69,7 @@ class PostgresServerTest {
     void aServerWhoseProcessWasKilledEndsAndLeavesNothingBehind() throws Exception {
         Process owner = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xlog:disable",
                         "-cp",
                         System.getProperty("java.class.path"),
                         Owner.class.getName())

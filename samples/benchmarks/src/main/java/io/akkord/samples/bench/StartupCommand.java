@@ -79,6 +79,7 @@ public final class StartupCommand implements Callable<Integer> {
                 List.of(
                         Path.of(System.getProperty("java.home", ""), "bin", "java")
                                 .toString(),
+                        "-Xlog:disable",
                         "-cp",
                         System.getProperty("java.class.path", ""),
                         FirstResult.class.getName()));

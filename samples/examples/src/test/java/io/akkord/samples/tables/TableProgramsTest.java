@@ -54,6 +54,7 @@ class TableProgramsTest {
         Path log = directory.resolve("log");
         Process first = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xlog:disable",
                         "-XX:TieredStopAtLevel=1",
                         "-Dhalt=true",
                         "-cp",

@@ -76,6 +76,7 @@ class TerminalTest {
     void aCommandWhoseReaderHasEnoughEndsWithoutAWord() throws Exception {
         Process command = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xlog:disable",
                         "-cp",
                         System.getProperty("java.class.path"),
                         Main.class.getName(),

@@ -41,6 +41,7 @@ class ClocksTest {
     private Process start(Clocks clocks) throws IOException {
         return new ProcessBuilder(List.of(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xlog:disable",
                         clocks.flag(),
                         "-cp",
                         System.getProperty("java.class.path"),
