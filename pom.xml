@@ -26,6 +26,7 @@
     <module>cluster-config/node</module>
     <module>cluster-config/cli</module>
     <module>cluster-config/testkit</module>
+    <module>cluster-config/http</module>
     <module>cluster-config</module>
     <module>cluster-config/client</module>
     <module>cluster-config/all</module>
@@ -63,6 +64,7 @@
     <!-- Set by the profiles of platforms below. -->
     <postgresql-server.platform>linux-amd64</postgresql-server.platform>
     <picocli.version>4.7.7</picocli.version>
+    <micrometer.version>1.18.0</micrometer.version>
     <jline.version>4.6.0</jline.version>
     <opencv.version>4.13.0-1.5.13</opencv.version>
     <openblas.version>0.3.31-1.5.13</openblas.version>
@@ -187,6 +189,11 @@
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
         <version>${slf4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.micrometer</groupId>
+        <artifactId>micrometer-registry-prometheus</artifactId>
+        <version>${micrometer.version}</version>
       </dependency>
       <dependency>
         <groupId>ch.qos.logback</groupId>

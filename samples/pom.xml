@@ -36,6 +36,11 @@
       <artifactId>akkord-predict</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-http</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <!-- What the launcher and its nodes log with. -->
     <dependency>
       <groupId>io.akkord</groupId>

@@ -25,7 +25,6 @@ import io.akkord.actors.membership.NamePlate;
 import io.akkord.actors.membership.WorkerDirectory;
 import io.akkord.actors.membership.WorkerRemoval;
 import io.akkord.actors.node.NodeSettings;
-import io.akkord.actors.node.SpaceGauge;
 import io.akkord.actors.node.TransferChannel;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.DirectoryCommand;
@@ -114,7 +113,7 @@ public final class NodeRuntime implements AutoCloseable {
                         new UnreadableJournals(),
                         new SupersededLives(),
                         leftovers,
-                        space(settings.storage()),
+                        settings.storage().coordinatorSpace(),
                         new StoreChores(new CheckpointStore(settings.storage().checkpoints()), system)));
         ActorRef<GatewayCommand> gateway = startGateway(directory);
 
@@ -126,13 +125,6 @@ public final class NodeRuntime implements AutoCloseable {
         host.ifPresent(worker -> worker.sessions().comeFrom(session::forTask));
         host.ifPresent(worker -> worker.permits().comeFrom(session::newCoordinationClient));
         host.ifPresent(this::startWorker);
-    }
-
-    /** Of where coordinators write on this machine. */
-    private static SpaceGauge space(NodeSettings.Storage storage) {
-        return storage.backend().isShared()
-                ? storage.spaceBeside()
-                : storage.spaceBeside(storage.journal(), storage.snapshots());
     }
 
     /**
@@ -336,6 +328,11 @@ public final class NodeRuntime implements AutoCloseable {
     /** A session on the cluster that the node belongs to. */
     public ClusterSession session() {
         return session;
+    }
+
+    /** Those that are registered here; none unless the node is a coordinator. */
+    public LatestWorkers workers() {
+        return workers;
     }
 
     /** Completes when every coordinator has registered the worker; never if there is no worker. */

@@ -11,6 +11,7 @@ import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.CatalogueReply;
 import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.statistics.Statistics;
 import io.akkord.actors.supervisor.Leftovers;
 import io.akkord.actors.supervisor.Supervisors;
 import io.akkord.core.space.RetentionPolicy;
@@ -239,6 +240,7 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
     }
 
     private void callAll(CatalogueState state) {
+        Statistics.get(context.getSystem()).catalogueHas(state.open().size());
         for (String graph : calls.due(state.open(), System.currentTimeMillis())) {
             if (!leftovers.isWaiting(graph)) {
                 Supervisors.get(context.getSystem()).tell(graph, new GraphCommand.WakeGraph(context.getSelf()));

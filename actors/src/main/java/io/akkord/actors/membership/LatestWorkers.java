@@ -3,11 +3,22 @@ package io.akkord.actors.membership;
 import io.akkord.actors.membership.WorkerDirectory.Workers;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** What the directory of this node last published, for whoever cannot wait for an answer. Safe for use by several threads. */
 public final class LatestWorkers {
 
     private volatile Workers latest = new Workers(0, List.of(), Set.of(), List.of(), List.of());
+    private final AtomicLong lost = new AtomicLong();
+
+    /** How many workers' leases have run out; those that left in good order do not count. */
+    public long lost() {
+        return lost.get();
+    }
+
+    void countLost() {
+        lost.incrementAndGet();
+    }
 
     public Workers get() {
         return latest;

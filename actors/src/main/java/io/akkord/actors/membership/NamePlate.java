@@ -36,7 +36,7 @@ public final class NamePlate {
     private NamePlate() {}
 
     /** What a node with this configuration is. */
-    static Build build(Config config) {
+    public static Build build(Config config) {
         String release = NamePlate.class.getPackage().getImplementationVersion();
         return new Build(config.getInt(PROTOCOL), release == null ? "" : release);
     }

@@ -213,6 +213,7 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
 
     private void noteLost(WorkerInfo worker) {
         boolean died = gone(worker);
+        latest.countLost();
         getContext()
                 .getLog()
                 .warn("worker {} is lost: no heartbeat{}", worker.node(), died ? ", and its process has ended" : "");

@@ -31,6 +31,11 @@ public record NodeSettings(
 
     public static final String WORKER = "worker";
 
+    /** So long after the end of a graph its bodies may still run. */
+    public Duration untilBodiesEnd() {
+        return coordinator.lease().plus(worker.interruptGrace());
+    }
+
     /**
      * What becomes of the code that programs send.
      *
@@ -161,6 +166,11 @@ public record NodeSettings(
             List<Path> all = Stream.concat(Stream.of(directories), checkpoints.directory().stream())
                     .toList();
             return all.isEmpty() ? SpaceGauge.unlimited() : SpaceGauge.of(all, limits);
+        }
+
+        /** The space of where coordinators write on this machine. */
+        public SpaceGauge coordinatorSpace() {
+            return backend.isShared() ? spaceBeside() : spaceBeside(journal, snapshots);
         }
 
         /**

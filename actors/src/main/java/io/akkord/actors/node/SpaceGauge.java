@@ -69,6 +69,10 @@ public final class SpaceGauge {
         return level;
     }
 
+    public long freeBytes() {
+        return gauge.getAsLong();
+    }
+
     /** Whether the level forbids what {@code forbidding} forbids. */
     public boolean isAtLeast(SpaceLevel forbidding) {
         return level().compareTo(forbidding) >= 0;

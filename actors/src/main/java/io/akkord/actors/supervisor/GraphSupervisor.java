@@ -25,6 +25,7 @@ import io.akkord.actors.inline.JournalInlineResults;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.statistics.JournalMeter;
 import io.akkord.api.GraphId;
 import io.akkord.core.space.SnapshotRule;
 import io.akkord.core.supervisor.decision.Decision;
@@ -60,6 +61,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
     private final Snapshots snapshots;
     private final Executor disk;
     private final InlineResults inline;
+    private final JournalMeter meter;
     private @Nullable SupervisorShell shell;
     private Optional<Damage> damage = Optional.empty();
 
@@ -87,6 +89,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
                 persistenceId(graphId).id(),
                 new SnapshotRule(environment.settings().coordinator().snapshotEvery()));
         this.erasure = new GraphErasure(context, id, journal, environment.chores());
+        this.meter = new JournalMeter(context.getSystem());
     }
 
     public static PersistenceId persistenceId(String graphId) {
@@ -181,7 +184,9 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
 
     private Effect<GraphEvent, GraphState> record(Decision decision, Consumer<GraphState> then) {
         backlog.begin();
+        meter.writes();
         return Effect().persist(decision.events()).thenRun(recorded -> {
+            meter.committed();
             journal.committed();
             then.accept(recorded);
             backlog.end();
@@ -271,6 +276,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
             erasure.begin();
             return;
         }
+        damage.ifPresent(found -> meter.damaged());
         damage.ifPresentOrElse(found -> context.getLog().error("graph {} is damaged: {}", id, found), () -> {
             shell = new SupervisorShell(context, timers, environment, id, state, inline);
             tellLoss(shell, state.epoch(), latest);
@@ -308,6 +314,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
         if (shell != null) {
             shell.stop();
         }
+        meter.stop();
         journal.close();
     }
 

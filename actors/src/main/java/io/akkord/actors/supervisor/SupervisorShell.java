@@ -11,6 +11,7 @@ import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.node.SpaceGauge;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.statistics.GraphMeter;
 import io.akkord.api.GraphId;
 import io.akkord.core.space.CompactionRule;
 import io.akkord.core.space.SpaceLevel;
@@ -53,6 +54,7 @@ final class SupervisorShell {
     private final Clearance clearance;
     private final InputSupply supply;
     private final SpaceGauge space;
+    private final GraphMeter meter;
     private final WorkerNews workers;
     private final KnownDead knownDead;
     private final JournalCutting cutting;
@@ -76,6 +78,7 @@ final class SupervisorShell {
         this.environment = environment;
         this.id = id;
         this.scheduler = new GraphScheduler(state, environment.scheduling());
+        this.meter = new GraphMeter(context.getSystem(), state.view(), scheduler, environment.scheduling());
         this.links = new WorkerLinks(context, id.value(), scheduler::epoch);
         this.space = id.isTransient() ? SpaceGauge.unlimited() : environment.space();
         this.entry = new CatalogueEntry(context, environment.catalogue(), id, scheduler, space);
@@ -138,6 +141,7 @@ final class SupervisorShell {
     void stop() {
         entry.haveWoken();
         workers.stop();
+        meter.stop();
     }
 
     /** Tells the core what has arrived. */
@@ -278,6 +282,7 @@ final class SupervisorShell {
     }
 
     private void eachSecond() {
+        meter.eachSecond(id);
         entry.eachSecond();
         errands.eachSecond();
         if (!scheduler.isSubmitted() || scheduler.isEnded()) {
@@ -320,11 +325,7 @@ final class SupervisorShell {
     /** Whether bodies may not have noticed its end yet: what they give would pass for results of the next graph of its name. */
     boolean mayHaveBodies() {
         long sinceEnd = System.currentTimeMillis() - scheduler.endedMillis();
-        Duration grace = environment
-                .settings()
-                .coordinator()
-                .lease()
-                .plus(environment.settings().worker().interruptGrace());
+        Duration grace = environment.settings().untilBodiesEnd();
         return Math.abs(sinceEnd) < grace.toMillis() && scheduler.status(id).dispatched() > 0;
     }
 
@@ -352,6 +353,7 @@ final class SupervisorShell {
         }
         links.flush();
         cutting.recorded(decision.events());
+        meter.recorded(decision.events());
         boolean news = !decision.events().isEmpty();
         boolean ended = news && scheduler.isEnded();
         if (ended) {

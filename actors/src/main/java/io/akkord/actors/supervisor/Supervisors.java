@@ -4,9 +4,12 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
+import akka.actor.typed.javadsl.Behaviors;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;
+import io.akkord.execution.log.LogFields;
+import java.util.Map;
 
 /**
  * The supervisors of all graphs, each reached by the id of its graph wherever it lives; one that does not live begins with
@@ -27,9 +30,17 @@ public interface Supervisors extends Extension {
 
     /** What the supervisor of this graph does. */
     static Behavior<GraphCommand> behavior(String graph, Environment environment) {
-        return new GraphId(graph).isTransient()
+        Behavior<GraphCommand> supervisor = new GraphId(graph).isTransient()
                 ? TransientSupervisor.create(graph, environment)
                 : GraphSupervisor.create(graph, environment);
+        return LogFields.WANTED ? namingGraph(graph, supervisor) : supervisor;
+    }
+
+    /** Not for commands only: much is logged when the journal has answered. */
+    @SuppressWarnings("unchecked") // It is given just what it would be given without.
+    private static Behavior<GraphCommand> namingGraph(String graph, Behavior<?> supervisor) {
+        return Behaviors.withMdc(Object.class, Map.of(LogFields.GRAPH, graph), (Behavior<Object>) supervisor)
+                .narrow();
     }
 
     /** Makes the extension. */

@@ -49,6 +49,12 @@ public final class LeaseTimes {
         asked.remove(registration);
     }
 
+    /** Whether some coordinator has confirmed a lease that still lasts. */
+    public boolean isAnyHeld() {
+        long now = nanoTime.getAsLong();
+        return answers.values().stream().anyMatch(answer -> answer.lasts(now));
+    }
+
     /** The supervisor of a graph is on the coordinator that gave this registration. */
     void linked(String graph, long registration) {
         registrations.put(graph, registration);

@@ -14,6 +14,8 @@ import io.akkord.core.worker.state.BodyWait;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.execution.call.CallingBody;
 import io.akkord.execution.executing.ExecutingFile;
+import io.akkord.execution.log.LogFields;
+import io.akkord.execution.log.LoggedTry;
 import io.akkord.execution.result.Kept;
 import io.akkord.execution.task.Failures;
 import io.akkord.execution.task.TaskBody;
@@ -86,7 +88,9 @@ final class SlotCalls implements CallingBody.Worker {
     private @Nullable Object begin(TaskRow task, TaskBody body, @Nullable Object[] inputs) throws Throwable {
         Object value;
         try {
-            value = runPermitted(task, body, inputs);
+            value = LogFields.WANTED
+                    ? LoggedTry.run(task, () -> runPermitted(task, body, inputs))
+                    : runPermitted(task, body, inputs);
         } catch (Throwable thrown) {
             if (present == null) {
                 throw thrown;

@@ -16,6 +16,7 @@ import io.akkord.actors.protocol.WorkerCommand;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.worker.WorkerCore;
 import io.akkord.core.worker.state.TaskRow;
+import io.akkord.execution.log.LogFields;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -184,13 +185,10 @@ public final class WorkerActor extends AbstractBehavior<WorkerCommand> implement
     }
 
     private void log(StuckBody body) {
-        getContext()
-                .getLog()
-                .warn(
-                        "graph {}: {}\n\tat {}",
-                        body.graph(),
-                        body.describe("#" + body.task()),
-                        String.join("\n\tat ", body.stack()));
+        try (LogFields fields = LogFields.of(body.graph(), body.task(), body.attempt())) {
+            String stack = String.join("\n\tat ", body.stack());
+            getContext().getLog().warn("graph {}: {}\n\tat {}", body.graph(), body.describe("#" + body.task()), stack);
+        }
     }
 
     private Behavior<WorkerCommand> onInputArrived(WorkerMessage.InputArrived arrived) {
@@ -204,7 +202,11 @@ public final class WorkerActor extends AbstractBehavior<WorkerCommand> implement
     }
 
     private Behavior<WorkerCommand> onInputUnavailable(WorkerMessage.InputUnavailable unavailable) {
-        getContext().getLog().warn("the result of task {} could not be had: {}", unavailable.task(), unavailable.why());
+        try (LogFields fields = LogFields.of(unavailable.graph(), unavailable.task())) {
+            getContext()
+                    .getLog()
+                    .warn("the result of task {} could not be had: {}", unavailable.task(), unavailable.why());
+        }
         host.locked(() -> core.unavailable(unavailable.graph(), unavailable.task()));
         return flushSoon();
     }

@@ -8,6 +8,7 @@ import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.SpaceGauge;
 import io.akkord.actors.node.SpillLog;
 import io.akkord.actors.node.TransferChannel;
+import io.akkord.actors.statistics.WorkerFigures;
 import io.akkord.api.GraphId;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.scratch.Provisions;
@@ -225,6 +226,21 @@ public final class WorkerHost implements AutoCloseable {
     /** Completes, with what to tell people, when too many bodies ignore their interrupt. */
     public CompletionStage<String> unwell() {
         return stuck.unwell();
+    }
+
+    public WorkerFigures figures() {
+        int[] counts = new int[2];
+        locked(() -> {
+            counts[0] = Math.min(core.running(), slots.slots());
+            counts[1] = core.tasks();
+        });
+        return new WorkerFigures(
+                counts[0],
+                counts[1],
+                stuck.present().size(),
+                results.memoryUsed(),
+                results.spilledBytes(),
+                provisions.spilledBytes());
     }
 
     ExecutorService reader() {

@@ -10,7 +10,10 @@ import ch.qos.logback.classic.util.DefaultJoranConfigurator;
 import ch.qos.logback.core.Appender;
 import ch.qos.logback.core.AppenderBase;
 import ch.qos.logback.core.ConsoleAppender;
+import ch.qos.logback.core.encoder.Encoder;
+import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.spi.ContextAwareBase;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * a program that has Akkord as a library logs as it likes.
  */
 public final class QuietLogging extends ContextAwareBase implements Configurator {
+
+    /** A system property; it is read with the first message, so that the command line can still set it. */
+    private static final String FORMAT = "akkord.log.format";
 
     private static final String PATTERN = "%d{HH:mm:ss.SSS} %-5level %logger{1}: %msg%n%ex{short}";
     private static final String FULL_PATTERN = "%d{HH:mm:ss.SSS} %-5level [%thread] %logger: %msg%n%ex";
@@ -76,9 +82,8 @@ public final class QuietLogging extends ContextAwareBase implements Configurator
     }
 
     private static Appender<ILoggingEvent> console(LoggerContext context, Level level) {
-        PatternLayoutEncoder encoder = new PatternLayoutEncoder();
+        Encoder<ILoggingEvent> encoder = "json".equals(System.getProperty(FORMAT)) ? json() : text(level);
         encoder.setContext(context);
-        encoder.setPattern(level.isGreaterOrEqual(Level.WARN) ? PATTERN : FULL_PATTERN);
         encoder.start();
         ConsoleAppender<ILoggingEvent> appender = new ConsoleAppender<>();
         appender.setContext(context);
@@ -86,5 +91,18 @@ public final class QuietLogging extends ContextAwareBase implements Configurator
         appender.setEncoder(encoder);
         appender.start();
         return appender;
+    }
+
+    private static Encoder<ILoggingEvent> text(Level level) {
+        PatternLayoutEncoder encoder = new PatternLayoutEncoder();
+        encoder.setPattern(level.isGreaterOrEqual(Level.WARN) ? PATTERN : FULL_PATTERN);
+        return encoder;
+    }
+
+    private static Encoder<ILoggingEvent> json() {
+        LayoutWrappingEncoder<ILoggingEvent> encoder = new LayoutWrappingEncoder<>();
+        encoder.setLayout(new JsonLayout());
+        encoder.setCharset(StandardCharsets.UTF_8);
+        return encoder;
     }
 }

@@ -2,10 +2,12 @@ package io.akkord.spring;
 
 import io.akkord.Akkord;
 import io.akkord.api.Session;
+import io.akkord.cluster.monitor.HealthProbe;
 import io.akkord.cluster.node.AkkordNode;
 import io.akkord.cluster.node.ClusterClient;
 import io.akkord.cluster.settings.JacksonVersion;
 import io.akkord.execution.operation.ProgramClasses;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -65,7 +67,7 @@ public final class AkkordAutoConfiguration {
         @Bean
         @ConditionalOnMissingBean(name = "akkordHealthIndicator")
         HealthIndicator akkordHealthIndicator(List<Session> sessions) {
-            HealthProbe probe = new HealthProbe(sessions, HealthProbe.PATIENCE);
+            HealthProbe probe = HealthProbe.ofCoordinators(sessions, HealthProbe.PATIENCE, Duration.ZERO);
             return () -> probe.trouble()
                     .map(why -> Health.down().withDetail("error", why))
                     .orElseGet(Health::up)
@@ -82,7 +84,7 @@ public final class AkkordAutoConfiguration {
         @Bean
         @ConditionalOnMissingBean(name = "akkordHealthIndicator")
         org.springframework.boot.actuate.health.HealthIndicator akkordHealthIndicator(List<Session> sessions) {
-            HealthProbe probe = new HealthProbe(sessions, HealthProbe.PATIENCE);
+            HealthProbe probe = HealthProbe.ofCoordinators(sessions, HealthProbe.PATIENCE, Duration.ZERO);
             return () -> {
                 var health = org.springframework.boot.actuate.health.Health.up();
                 probe.trouble().ifPresent(why -> health.down().withDetail("error", why));

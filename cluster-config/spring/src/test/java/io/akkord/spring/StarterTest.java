@@ -10,6 +10,7 @@ import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.cluster.monitor.HealthProbe;
 import io.akkord.cluster.settings.LocalPlan;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.SettingsReader;
@@ -119,11 +120,12 @@ class StarterTest {
     void aSilentClusterIsAskedOnceAndHealthyAgainWhenItAnswers() {
         CompletableFuture<List<GraphStatus>> answer = new CompletableFuture<>();
         AtomicInteger asked = new AtomicInteger();
-        HealthProbe probe = new HealthProbe(
+        HealthProbe probe = HealthProbe.ofCoordinators(
                 List.of(answering(() -> {
                     asked.incrementAndGet();
                     return answer;
                 })),
+                Duration.ZERO,
                 Duration.ZERO);
         assertThat(List.of(probe.trouble(), probe.trouble())).allMatch(Optional::isPresent);
         assertThat(asked).hasValue(1);

@@ -10,6 +10,7 @@ import io.akkord.actors.worker.WorkerHost;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
+import io.akkord.cluster.monitor.Vitals;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.core.explain.Explanation;
 import io.akkord.execution.handshake.Handshake;
@@ -19,6 +20,16 @@ import java.util.concurrent.CompletionStage;
 
 /** The only place that calls the actors' entry. */
 final class ActorEntry implements NodeActors {
+
+    private final Vitals vitals;
+
+    ActorEntry() {
+        this(new Vitals());
+    }
+
+    private ActorEntry(Vitals vitals) {
+        this.vitals = vitals;
+    }
 
     private record HostOf(WorkerHost worker) implements Host {
         @Override
@@ -37,7 +48,7 @@ final class ActorEntry implements NodeActors {
         }
     }
 
-    private record RunningOf(NodeRuntime runtime) implements Running {
+    private record RunningOf(NodeRuntime runtime, Vitals vitals) implements Running {
         @Override
         public ClusterAccess access() {
             return new AccessOf(runtime.session());
@@ -45,7 +56,7 @@ final class ActorEntry implements NodeActors {
 
         @Override
         public Running startAgain(ActorSystem<?> next, Optional<Host> host) {
-            return new RunningOf(runtime.startAgain(next, workerOf(host)));
+            return new RunningOf(vitals.lives(next, () -> runtime.startAgain(next, workerOf(host))), vitals);
         }
 
         @Override
@@ -55,6 +66,7 @@ final class ActorEntry implements NodeActors {
 
         @Override
         public CompletionStage<Void> drain() {
+            vitals.leaves();
             return runtime.drain();
         }
 
@@ -80,6 +92,7 @@ final class ActorEntry implements NodeActors {
 
         @Override
         public void close() {
+            vitals.stopped();
             runtime.close();
         }
     }
@@ -117,13 +130,21 @@ final class ActorEntry implements NodeActors {
     }
 
     @Override
+    public NodeActors reportingTo(Vitals told) {
+        return new ActorEntry(told);
+    }
+
+    @Override
     public Host host(NodeSettings settings, ClassLoader userClasses) {
-        return new HostOf(WorkerHost.start(settings, userClasses));
+        WorkerHost worker = WorkerHost.start(settings, userClasses);
+        vitals.hosts(worker);
+        return new HostOf(worker);
     }
 
     @Override
     public Running start(ActorSystem<?> system, NodeSettings settings, Optional<Host> host, Leftovers leftovers) {
-        return new RunningOf(NodeRuntime.start(system, settings, workerOf(host), leftovers));
+        return new RunningOf(
+                vitals.lives(system, () -> NodeRuntime.start(system, settings, workerOf(host), leftovers)), vitals);
     }
 
     @Override

@@ -11,6 +11,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.cluster.settings.NodePlan;
+import io.akkord.execution.log.LogFields;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -38,7 +39,9 @@ final class ActorSystems {
      */
     static ActorSystem<Void> create(NodePlan plan) {
         try {
-            return ActorSystem.create(Behaviors.empty(), plan.name(), config(plan));
+            ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), plan.name(), config(plan));
+            LogFields.node(address(system).toString());
+            return system;
         } catch (RuntimeException e) {
             if (e.getClass().getName().startsWith("akka.remote.")) {
                 throw new NodeStartException(

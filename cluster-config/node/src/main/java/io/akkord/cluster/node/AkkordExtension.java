@@ -12,6 +12,8 @@ import com.typesafe.config.ConfigValueFactory;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.supervisor.Leftovers;
 import io.akkord.api.SettingsException;
+import io.akkord.cluster.monitor.Vitals;
+import io.akkord.cluster.settings.HttpSettings;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.Role;
 import io.akkord.cluster.settings.SettingsReader;
@@ -79,8 +81,12 @@ public final class AkkordExtension implements Extension {
         }
         NodePlan plan = SettingsReader.read(withRoles(system));
         Preflight.check(plan);
+        Vitals vitals = new Vitals();
+        HttpSettings.read(plan.config())
+                .map(settings -> AkkordNode.openPort(settings, plan, vitals))
+                .ifPresent(port -> system.getWhenTerminated().thenRun(port::close));
         SystemMembership membership = SystemMembership.begin(system, plan);
-        ClusterAccess access = start(system, plan, actors);
+        ClusterAccess access = start(system, plan, actors.reportingTo(vitals));
         return new AkkordExtension(() -> {
             membership.require();
             return access;

@@ -5,13 +5,19 @@ import io.akkord.actors.client.ClusterSession;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.supervisor.Leftovers;
 import io.akkord.api.Session;
+import io.akkord.cluster.monitor.HttpPort;
+import io.akkord.cluster.monitor.Vitals;
 import io.akkord.cluster.settings.ConfigLayers;
 import io.akkord.cluster.settings.HostPort;
+import io.akkord.cluster.settings.HttpSettings;
 import io.akkord.cluster.settings.LocalPlan;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.Role;
 import io.akkord.cluster.settings.SettingsReader;
 import io.akkord.execution.operation.ProgramClasses;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
@@ -28,11 +34,14 @@ public final class AkkordNode implements AutoCloseable {
     private final Optional<ProcessSpillDirectory> spill;
     private final Optional<NodeActors.Host> host;
     private final NodeLife life;
+    private final Vitals vitals = new Vitals();
+    private volatile @Nullable HttpPort http;
     private volatile @Nullable WorkerProcesses processes;
     private boolean closed;
 
-    private AkkordNode(NodePlan plan, ClassLoader userClasses, NodeActors actors, Leftovers leftovers) {
+    private AkkordNode(NodePlan plan, ClassLoader userClasses, NodeActors entry, Leftovers leftovers) {
         this.plan = plan;
+        NodeActors actors = entry.reportingTo(vitals);
         boolean worker = plan.is(Role.WORKER);
         this.spill = worker
                 ? Optional.of(
@@ -42,6 +51,7 @@ public final class AkkordNode implements AutoCloseable {
                 spill.map(directory -> withSpill(plan.settings(), directory)).orElse(plan.settings());
         this.host = worker ? Optional.of(actors.host(settings, userClasses)) : Optional.empty();
         this.life = new NodeLife(plan, settings, actors, host, leftovers, this::close);
+        vitals.endsWith(life.ended());
     }
 
     /**
@@ -118,15 +128,30 @@ public final class AkkordNode implements AutoCloseable {
     }
 
     private static AkkordNode start(NodePlan plan, ClassLoader userClasses, NodeActors actors, Leftovers leftovers) {
+        Optional<HttpSettings> http = HttpSettings.read(plan.config());
         Preflight.check(plan);
         AkkordNode node = new AkkordNode(plan, userClasses, actors, leftovers);
         try {
+            http.ifPresent(settings -> node.http = openPort(settings, plan, node.vitals));
             node.life.begin();
         } catch (RuntimeException e) {
             node.close();
             throw e;
         }
         return node;
+    }
+
+    static HttpPort openPort(HttpSettings settings, NodePlan plan, Vitals vitals) {
+        try {
+            return HttpPort.open(settings, plan, vitals);
+        } catch (IOException e) {
+            InetSocketAddress at = settings.address();
+            throw new NodeStartException(
+                    "the node cannot listen for HTTP on " + new HostPort(at.getHostString(), at.getPort()) + " ("
+                            + e.getMessage() + "); choose another port with --http or akkord.http.port, 0 for any, or"
+                            + " another address with akkord.http.host",
+                    e);
+        }
     }
 
     /** A session on the cluster that this node is in. Closing it does not close the node. */
@@ -142,6 +167,11 @@ public final class AkkordNode implements AutoCloseable {
     /** Where the node listens. */
     public HostPort address() {
         return life.address();
+    }
+
+    /** Where it serves health and metrics; empty unless {@code akkord.http.port} is set. */
+    public Optional<URI> http() {
+        return Optional.ofNullable(http).map(HttpPort::url);
     }
 
     public Set<Role> roles() {
@@ -170,10 +200,12 @@ public final class AkkordNode implements AutoCloseable {
             return;
         }
         closed = true;
+        vitals.leaves();
         host.ifPresent(NodeActors.Host::announceClose);
         Optional.ofNullable(processes).ifPresent(WorkerProcesses::announceClose);
         life.end();
         Optional.ofNullable(processes).ifPresent(WorkerProcesses::close);
+        Optional.ofNullable(http).ifPresent(HttpPort::close);
         release();
     }
 

@@ -3,6 +3,7 @@ package io.akkord.cluster.node;
 import akka.actor.typed.ActorSystem;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.supervisor.Leftovers;
+import io.akkord.cluster.monitor.Vitals;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.execution.handshake.Handshake;
 import java.util.List;
@@ -55,6 +56,9 @@ interface NodeActors {
         @Override
         void close();
     }
+
+    /** The same, telling of each host and life that it starts. */
+    NodeActors reportingTo(Vitals vitals);
 
     Host host(NodeSettings settings, ClassLoader userClasses);
 

@@ -47,6 +47,8 @@ public final class LocalPlan {
                         0,
                         SettingTable.TRANSFER_PORT.path(),
                         0,
+                        SettingTable.HTTP_PORT.path(),
+                        HttpSettings.OFF,
                         SettingTable.SLOTS.path(),
                         slots == 0 ? share : slots,
                         SettingTable.ALLOW.path(),

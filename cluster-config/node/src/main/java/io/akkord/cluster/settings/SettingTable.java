@@ -9,6 +9,7 @@ import io.akkord.cluster.settings.Setting.Switch;
 import io.akkord.cluster.settings.Setting.Text;
 import io.akkord.cluster.settings.Setting.Texts;
 import io.akkord.cluster.settings.Setting.Time;
+import io.akkord.execution.log.LogFields;
 import io.akkord.persistence.store.JournalBackend;
 import java.time.Duration;
 import java.util.List;
@@ -117,6 +118,9 @@ public final class SettingTable {
     static final Text TLS_CERTIFICATE = new Text("akkord.tls.certificate", PEM);
     static final Text TLS_KEY = new Text("akkord.tls.key", PEM);
 
+    static final Text HTTP_PORT = new Text("akkord.http.port", "off, or 0 to 65,535");
+    static final Text HTTP_HOST = new Text("akkord.http.host", ADDRESS);
+
     /** All of them, in the order of {@code reference.conf}. */
     public static final List<Setting> ALL = List.of(
             PROFILE,
@@ -191,13 +195,16 @@ public final class SettingTable {
             TLS_DIRECTORY,
             TLS_AUTHORITY,
             TLS_CERTIFICATE,
-            TLS_KEY);
+            TLS_KEY,
+            HTTP_PORT,
+            HTTP_HOST);
 
     /** Sections below which any key may stand. */
     static final List<String> OPEN_SECTIONS = List.of(RESOURCES.path(), "akkord.dispatchers");
 
-    /** Read by collections, which know no configuration, from Java's system properties; these are a part of ours, too. */
-    static final List<String> SYSTEM_PROPERTIES = List.of("akkord.array.native", "akkord.image.kernel");
+    /** Read by collections and the log, which know no configuration, from Java's system properties; these are a part of ours, too. */
+    static final List<String> SYSTEM_PROPERTIES =
+            List.of("akkord.array.native", "akkord.image.kernel", LogFields.FORMAT);
 
     private SettingTable() {}
 

@@ -59,6 +59,7 @@ public final class SettingsPage {
             |---|---|
             | `-Dakkord.array.native=false` | arrays are computed in plain Java, without OpenBLAS |
             | `-Dakkord.image.kernel=java` | images are read and changed by the JDK and Java code, without OpenCV |
+            | `-Dakkord.log.format=json` | [the log is in JSON](monitoring.md#logs-in-json), with graph, task and attempt as fields; on any node |
             """;
 
     /** One setting. */

@@ -59,7 +59,7 @@ public final class TlsMaterial {
     }
 
     /** When the certificate ends, and nobody lets this node in any more. */
-    Instant end() {
+    public Instant end() {
         return certificate.getNotAfter().toInstant();
     }
 

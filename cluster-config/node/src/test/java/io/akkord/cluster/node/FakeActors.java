@@ -6,6 +6,7 @@ import io.akkord.actors.supervisor.Leftovers;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
+import io.akkord.cluster.monitor.Vitals;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.core.explain.Explanation;
 import io.akkord.execution.handshake.Handshake;
@@ -37,6 +38,11 @@ final class FakeActors implements NodeActors {
             throw new AssertionError("nothing was started within 60 s");
         }
         return start;
+    }
+
+    @Override
+    public NodeActors reportingTo(Vitals vitals) {
+        return this;
     }
 
     @Override

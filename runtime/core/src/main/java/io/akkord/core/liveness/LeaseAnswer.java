@@ -19,7 +19,12 @@ public record LeaseAnswer(long sentNanos, long leaseNanos, long heardNanos) {
 
     /** Whether the coordinator certainly still counts the worker as alive. */
     public boolean isCertain(long nowNanos) {
-        return nowNanos - heardNanos < MOMENT_NANOS && nowNanos - sentNanos < leaseNanos;
+        return nowNanos - heardNanos < MOMENT_NANOS && lasts(nowNanos);
+    }
+
+    /** Whether the lease has not run out, by the worker's own clock. */
+    public boolean lasts(long nowNanos) {
+        return nowNanos - sentNanos < leaseNanos;
     }
 
     /** The one of two whose question was sent later. */

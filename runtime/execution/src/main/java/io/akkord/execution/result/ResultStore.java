@@ -2,6 +2,7 @@ package io.akkord.execution.result;
 
 import io.akkord.api.scratch.ScratchFile;
 import io.akkord.core.graph.PartColumn;
+import io.akkord.execution.log.LogFields;
 import io.akkord.execution.value.Copies;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.encoded.EncodedValue;
@@ -227,10 +228,12 @@ public final class ResultStore implements AutoCloseable {
 
     private void dropDamaged(String graph, int task, Held held) {
         if (remove(graph, task, held)) {
-            log.warn(
-                    "the spilled result of task {} of graph {} is gone or damaged; it is missing from now on",
-                    task,
-                    graph);
+            try (LogFields fields = LogFields.of(graph, task)) {
+                log.warn(
+                        "the spilled result of task {} of graph {} is gone or damaged; it is missing from now on",
+                        task,
+                        graph);
+            }
         }
     }
 

@@ -4,6 +4,7 @@ import io.akkord.execution.handshake.Connection;
 import io.akkord.execution.handshake.Handshake;
 import io.akkord.execution.handshake.NotAdmittedException;
 import io.akkord.execution.handshake.RefusalLog;
+import io.akkord.execution.log.LogFields;
 import io.akkord.execution.value.encoded.EncodedValue;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -85,7 +86,9 @@ final class ServedConnection {
                     .map(found -> new Wire.Response(Wire.FOUND, found))
                     .orElseGet(() -> new Wire.Response(Wire.MISSING, EncodedValue.of(new byte[0])));
         } catch (RuntimeException | OutOfMemoryError e) {
-            log.warn("the result of task {} of graph {} could not be given", request.task(), request.graph(), e);
+            try (LogFields fields = LogFields.of(request.graph(), request.task())) {
+                log.warn("the result of task {} of graph {} could not be given", request.task(), request.graph(), e);
+            }
             return Wire.failure(e.toString());
         }
     }

@@ -6,10 +6,10 @@ import io.akkord.cluster.cli.command.ConfigOptions;
 import io.akkord.cluster.cli.command.UserClasses;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
-import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.cluster.cli.output.Version;
 import io.akkord.cluster.node.AkkordNode;
 import io.akkord.cluster.settings.Role;
+import io.akkord.execution.log.LogFields;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,8 +17,10 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -48,6 +50,15 @@ public final class NodeCommand implements Callable<Integer> {
 
     @Option(names = "--port", description = "Port to listen on; 0 for any. Default: 2551 for a coordinator, else 0.")
     private @Nullable Integer port;
+
+    @Option(
+            names = "--http",
+            paramLabel = "PORT",
+            description = "Serve health and metrics on this port; 0 for any. Default: on none.")
+    private @Nullable Integer http;
+
+    @Option(names = "--json-logs", description = "Log one object of JSON a line, with graph, task, attempt and node.")
+    private boolean jsonLogs;
 
     @Option(names = "--join", split = ",", paramLabel = "HOST:PORT", description = "Coordinators to join.")
     private List<String> join = new ArrayList<>();
@@ -121,6 +132,9 @@ public final class NodeCommand implements Callable<Integer> {
                     spec.commandLine(), "Say what the node does, such as --role coordinator,worker");
         }
         endWith(companion);
+        if (jsonLogs) {
+            System.setProperty(LogFields.FORMAT, "json");
+        }
         AkkordNode node = AkkordNode.start(config(), UserClasses.loader(classpath));
         announce(node);
         node.ended().toCompletableFuture().get();
@@ -138,6 +152,7 @@ public final class NodeCommand implements Callable<Integer> {
         given(options, "--allow-files", "akkord.files.allow", allowFiles);
         given(options, "--host", "akkord.host", host);
         given(options, "--port", "akkord.port", port);
+        given(options, "--http", "akkord.http.port", http);
         given(options, "--slots", "akkord.worker.slots", slots);
         given(options, "--directory", "akkord.directory", directory == null ? null : directory.toString());
         Optional.ofNullable(certs).ifPresent(options::certificates);
@@ -153,23 +168,27 @@ public final class NodeCommand implements Callable<Integer> {
 
     private void announce(AkkordNode node) {
         String words = node.roles().stream().sorted().map(Role::word).collect(Collectors.joining(", "));
-        Terminal terminal = context.terminal();
-        terminal.say("akkord " + Version.number() + "  " + words + " at " + node.address() + "  (pid "
+        Consumer<String> say =
+                LogFields.WANTED ? LoggerFactory.getLogger(NodeCommand.class)::info : context.terminal()::say;
+        say.accept("akkord " + Version.number() + "  " + words + " at " + node.address() + "  (pid "
                 + ProcessHandle.current().pid() + ")   directory " + node.directory());
+        node.http().ifPresent(url -> say.accept("metrics at " + url + "/metrics, health at /health/ready"));
         if (node.roles().contains(Role.WORKER) && node.allowsNothing()) {
-            terminal.say("Nothing may run here yet: name the user's code with --classpath or --allow.");
+            say.accept("Nothing may run here yet: name the user's code with --classpath or --allow.");
         }
         if (node.roles().contains(Role.COORDINATOR)) {
             String secure = certs == null ? "" : " --certs " + certs;
-            terminal.say("next: akkord node --role worker --join " + node.address() + secure
+            say.accept("next: akkord node --role worker --join " + node.address() + secure
                     + " --classpath JAR | akkord list --cluster " + node.address() + secure);
         }
-        terminal.data(Json.object()
+        Json ready = Json.object()
                 .put("ready", true)
                 .put("address", node.address().toString())
                 .put("roles", node.roles().stream().sorted().map(Role::word).toList())
                 .put("pid", ProcessHandle.current().pid())
-                .put("directory", node.directory().toString()));
+                .put("directory", node.directory().toString());
+        node.http().ifPresent(url -> ready.put("http", url.toString()));
+        context.terminal().data(ready);
     }
 
     /** A node that a test or a demonstration started must not outlive it, however that one ended. */

@@ -56,6 +56,12 @@ final class ExpectedCosts implements TaskCosts {
         return operationMicros(state.graph().operationRow(task));
     }
 
+    /** Whether there is neither a hint, nor has a task of its operation ended. */
+    boolean isGuess(int task) {
+        return runHints[state.graph().optionsRow(task)] == NO_HINT
+                && state.costs().runMicros(state.graph().operationRow(task), -1) < 0;
+    }
+
     /** The same for a task of an operation that has no hint. */
     long operationMicros(int operation) {
         int learnt = state.costs().runMicros(operation, state.costs().overallMicros());

@@ -92,6 +92,11 @@ public final class WaitGate implements Gate {
                 : Math.min(waiters.nextDueMillis(), state.schedule().nextDueMillis());
     }
 
+    /** Whether a task is kept here, or will be once its inputs are there. */
+    public boolean holds(int task) {
+        return guards(task) && !isOver(task);
+    }
+
     /** Whether a task waits for what comes without asking: a time, or a signal. */
     boolean waitsIdly(int task) {
         return waiters.waits(task) && !(state.waits().awaited(task) instanceof Awaited.Result);

@@ -1,0 +1,120 @@
+package io.akkord.actors.statistics;
+
+import akka.actor.typed.ActorSystem;
+import io.akkord.actors.membership.AwakeClock;
+import io.akkord.actors.statistics.Statistics.AttemptEnd;
+import io.akkord.api.GraphId;
+import io.akkord.core.graph.CompiledGraph;
+import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.message.Completions;
+import io.akkord.core.supervisor.GraphScheduler;
+import io.akkord.core.supervisor.decision.SchedulerSettings;
+import io.akkord.core.supervisor.dispatch.WorkSurvey;
+import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.state.GraphView;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** What one supervisor tells of its graph: the facts that it has recorded, and from time to time where the tasks stand. */
+public final class GraphMeter {
+    /** A larger graph is looked at less often, so that the looks take the same small share of its supervisor's time. */
+    private static final int TASKS_A_SECOND = 250_000;
+
+    private static final int STEPS_NAMED = 3;
+
+    private final Statistics statistics;
+    private final GraphView state;
+    private final GraphScheduler scheduler;
+    private final SchedulerSettings settings;
+    private final List<OperationTimes.@Nullable Times> byOperation = new ArrayList<>();
+    private @Nullable WorkSurvey survey;
+    private int secondsToNext;
+    private long movedNanos;
+
+    public GraphMeter(ActorSystem<?> system, GraphView state, GraphScheduler scheduler, SchedulerSettings settings) {
+        this.statistics = Statistics.get(system);
+        this.state = state;
+        this.scheduler = scheduler;
+        this.settings = settings;
+    }
+
+    public void recorded(List<GraphEvent> events) {
+        if (statistics.isKept()) {
+            events.forEach(this::count);
+        }
+    }
+
+    private void count(GraphEvent event) {
+        if (event instanceof GraphEvent.TasksCompleted completed) {
+            count(AttemptEnd.COMPLETED, completed.completions());
+        } else if (event instanceof GraphEvent.ResultsRecomputed recomputed) {
+            count(AttemptEnd.RECOMPUTED, recomputed.completions());
+        } else if (event instanceof GraphEvent.TaskFailed) {
+            statistics.count(AttemptEnd.FAILED, 1);
+        } else if (event instanceof GraphEvent.WorkerLost lost) {
+            statistics.count(AttemptEnd.LOST, lost.tasks().length);
+        } else if (event instanceof GraphEvent.GraphCompleted end) {
+            stop();
+            statistics.countEnd(end.outcome());
+        }
+    }
+
+    private void count(AttemptEnd end, Completions batch) {
+        statistics.count(end, batch.count());
+        statistics.operations().add(batch, this::timesOf);
+    }
+
+    private OperationTimes.Times timesOf(int task) {
+        int row = state.graph().operationRow(task);
+        while (byOperation.size() <= row) {
+            byOperation.add(null);
+        }
+        OperationTimes.Times times = byOperation.get(row);
+        if (times == null) {
+            times = statistics.operations().named(name(state.graph(), row));
+            byOperation.set(row, times);
+        }
+        return times;
+    }
+
+    /** A chain that runs as one task is named by its first operations. */
+    private static String name(CompiledGraph graph, int row) {
+        OperationSpec operation = graph.operationAt(row);
+        return operation.kind() != OperationSpec.Kind.FUSED
+                ? operation.displayName()
+                : Arrays.stream(operation.steps())
+                        .mapToObj(step -> graph.operationAt(step).displayName())
+                        .distinct()
+                        .limit(STEPS_NAMED)
+                        .collect(Collectors.joining("+"));
+    }
+
+    public void eachSecond(GraphId id) {
+        if (!statistics.isKept() || !state.isBegun() || state.isEnded()) {
+            return;
+        }
+        if (survey == null || --secondsToNext < 0) {
+            survey = look(survey);
+            secondsToNext = state.tasks().count() / TASKS_A_SECOND;
+        }
+        statistics.graphs.put(
+                this, new GraphFigures(scheduler.status(id).state().name(), survey));
+    }
+
+    private WorkSurvey look(@Nullable WorkSurvey before) {
+        long now = AwakeClock.nanoTime();
+        if (before == null
+                || before.dispatched() == 0
+                || before.completed() < state.counts().recorded()) {
+            movedNanos = now;
+        }
+        return WorkSurvey.of(state, settings, scheduler.waits()::holds, (now - movedNanos) / 1_000);
+    }
+
+    public void stop() {
+        statistics.graphs.remove(this);
+    }
+}

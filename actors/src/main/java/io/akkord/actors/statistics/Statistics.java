@@ -1,0 +1,100 @@
+package io.akkord.actors.statistics;
+
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Extension;
+import akka.actor.typed.ExtensionId;
+import io.akkord.actors.membership.AwakeClock;
+import io.akkord.api.GraphStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLongArray;
+
+/** What the supervisors of one actor system have done, and where their graphs stand. Nothing is counted before {@link #keep}. */
+public final class Statistics implements Extension {
+    /** How an attempt ended. */
+    public enum AttemptEnd {
+        COMPLETED,
+        /** It has made a lost result again. */
+        RECOMPUTED,
+        /** For good, after all its tries. */
+        FAILED,
+        /** With its worker. */
+        LOST
+    }
+
+    final Map<GraphMeter, GraphFigures> graphs = new ConcurrentHashMap<>();
+    final Set<JournalMeter> damaged = ConcurrentHashMap.newKeySet();
+    private final OperationTimes operations = new OperationTimes();
+    private final JournalWrites journal = new JournalWrites(AwakeClock::nanoTime);
+    private final AtomicLongArray attempts = new AtomicLongArray(AttemptEnd.values().length);
+    private final AtomicLongArray ends = new AtomicLongArray(GraphStatus.State.values().length);
+    private volatile int openGraphs;
+    private volatile boolean kept;
+
+    public static Statistics get(ActorSystem<?> system) {
+        return system.registerExtension(Id.INSTANCE);
+    }
+
+    /** Somebody will ask: to be told before the first supervisor starts. */
+    public void keep() {
+        kept = true;
+    }
+
+    boolean isKept() {
+        return kept;
+    }
+
+    void count(AttemptEnd end, int more) {
+        attempts.addAndGet(end.ordinal(), more);
+    }
+
+    void countEnd(GraphStatus.State outcome) {
+        ends.incrementAndGet(outcome.ordinal());
+    }
+
+    /** From the catalogue, if it is on this node. */
+    public void catalogueHas(int open) {
+        openGraphs = open;
+    }
+
+    /** Graphs with a journal that have not ended, also passivated ones, of the whole cluster; 0 where the catalogue is not. */
+    public int openGraphs() {
+        return openGraphs;
+    }
+
+    /** Of the graphs that are under way here, as each was last looked at. */
+    public List<GraphFigures> graphs() {
+        return List.copyOf(graphs.values());
+    }
+
+    public int damagedGraphs() {
+        return damaged.size();
+    }
+
+    public long ended(GraphStatus.State outcome) {
+        return ends.get(outcome.ordinal());
+    }
+
+    public long attempts(AttemptEnd end) {
+        return attempts.get(end.ordinal());
+    }
+
+    public OperationTimes operations() {
+        return operations;
+    }
+
+    public JournalWrites journal() {
+        return journal;
+    }
+
+    private static final class Id extends ExtensionId<Statistics> {
+        private static final Id INSTANCE = new Id();
+
+        @Override
+        public Statistics createExtension(ActorSystem<?> system) {
+            return new Statistics();
+        }
+    }
+}

@@ -1,0 +1,127 @@
+package io.akkord.cluster.http.metrics;
+
+import io.akkord.actors.membership.LatestWorkers;
+import io.akkord.actors.statistics.GraphFigures;
+import io.akkord.actors.statistics.Statistics;
+import io.akkord.api.GraphStatus;
+import io.akkord.cluster.monitor.Vitals;
+import io.akkord.cluster.settings.NodePlan;
+import io.akkord.core.liveness.WorkerInfo;
+import io.akkord.core.scaling.Demand;
+import io.akkord.core.scaling.DesiredWorkers;
+import io.akkord.core.supervisor.dispatch.WorkSurvey;
+import java.util.List;
+import java.util.Map;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
+
+/** The graphs that a coordinator supervises, and the workers that it knows. All are zero while it is in no cluster. */
+final class CoordinatorMeters {
+    private static final Map<String, ToIntFunction<WorkSurvey>> TASK_STATES = Map.of(
+            "waiting", WorkSurvey::waiting,
+            "ready", WorkSurvey::ready,
+            "dispatched", WorkSurvey::dispatched,
+            "completed", WorkSurvey::completed,
+            "failed", WorkSurvey::failed);
+
+    private final NodePlan plan;
+    private final Vitals vitals;
+
+    CoordinatorMeters(NodePlan plan, Vitals vitals) {
+        this.plan = plan;
+        this.vitals = vitals;
+    }
+
+    Statistics statistics() {
+        return vitals.life().map(Vitals.Life::statistics).orElseGet(Statistics::new);
+    }
+
+    private LatestWorkers workers() {
+        return vitals.life().map(life -> life.runtime().workers()).orElseGet(LatestWorkers::new);
+    }
+
+    private Stream<GraphFigures> graphs() {
+        return statistics().graphs().stream();
+    }
+
+    void addTo(Meters meters) {
+        addGraphs(meters);
+        addTasks(meters);
+        addWorkers(meters);
+        meters.counter("akkord.journal.failures", "Writes to the journal that have failed.", () ->
+                (double) statistics().journal().failures());
+    }
+
+    private void addGraphs(Meters meters) {
+        String help = "Graphs that have a supervisor here and have not ended.";
+        for (String state : GraphFigures.STATES) {
+            meters.gauge(
+                    "akkord.graphs",
+                    help,
+                    () -> graphs().filter(graph -> graph.state().equals(state)).count(),
+                    "state",
+                    Meters.word(state));
+        }
+        meters.gauge("akkord.graphs", help, () -> statistics().damagedGraphs(), "state", "damaged");
+        meters.gauge(
+                "akkord.open.graphs",
+                "Graphs of the cluster with a journal that have not ended, passivated ones too.",
+                () -> statistics().openGraphs());
+        for (GraphStatus.State end :
+                List.of(GraphStatus.State.COMPLETED, GraphStatus.State.FAILED, GraphStatus.State.CANCELLED)) {
+            meters.counter(
+                    "akkord.graphs.ended",
+                    "Graphs that have ended here.",
+                    () -> (double) statistics().ended(end),
+                    "state",
+                    Meters.word(end));
+        }
+    }
+
+    private void addTasks(Meters meters) {
+        TASK_STATES.forEach((state, count) -> meters.gauge(
+                "akkord.tasks",
+                "Tasks of the graphs that have a supervisor here and have not ended.",
+                () -> graphs().mapToLong(graph -> count.applyAsInt(graph.tasks()))
+                        .sum(),
+                "state",
+                state));
+        for (Statistics.AttemptEnd end : Statistics.AttemptEnd.values()) {
+            meters.counter(
+                    "akkord.attempts",
+                    "Attempts of tasks by how they ended.",
+                    () -> (double) statistics().attempts(end),
+                    "outcome",
+                    Meters.word(end));
+        }
+    }
+
+    private void addWorkers(Meters meters) {
+        meters.gauge(
+                "akkord.workers",
+                "Workers that are registered.",
+                () -> workers().get().workers().size());
+        meters.counter("akkord.workers.lost", "Workers whose lease has run out.", () ->
+                (double) workers().lost());
+        meters.gauge(
+                "akkord.expected.work.seconds",
+                "Expected run time of the tasks that have not ended.",
+                () -> demands().stream().mapToDouble(Demand::workMicros).sum() / 1e6);
+        meters.gauge(
+                "akkord.desired.workers",
+                "Workers that the graphs of this coordinator could keep busy.",
+                () -> DesiredWorkers.of(demands(), slotsEach(), DesiredWorkers.USUAL_TARGET));
+    }
+
+    private List<Demand> demands() {
+        return graphs().map(GraphFigures::demand).toList();
+    }
+
+    /** New workers are taken to be like those that there are, or else like one with the settings of this node. */
+    private double slotsEach() {
+        return workers().get().workers().stream()
+                .mapToInt(WorkerInfo::slots)
+                .average()
+                .orElse(plan.settings().worker().slots());
+    }
+}

@@ -1,0 +1,57 @@
+package io.akkord.cluster.http.server;
+
+import com.sun.net.httpserver.Headers;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpsExchange;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.regex.Pattern;
+import javax.net.ssl.SSLPeerUnverifiedException;
+
+/** One request, and the way to answer it. It stays open until it is answered. */
+public final class Exchange {
+    /** Names that no name server can point elsewhere, with any port: a tunnel has another. */
+    private static final Pattern LOOPBACK = Pattern.compile("(?i)(localhost|127(\\.\\d+){3}|\\[[0:]+1])(:\\d+)?");
+
+    private final HttpExchange exchange;
+
+    Exchange(HttpExchange exchange) {
+        this.exchange = exchange;
+    }
+
+    /**
+     * With TLS, whether the peer has shown a certificate of the cluster's authority. Without, the peer is on this machine, but
+     * may be a browser that runs a stranger's page, whose name was made to stand for loopback: so the name counts.
+     */
+    public boolean isTrusted() {
+        if (exchange instanceof HttpsExchange secure) {
+            try {
+                return secure.getSSLSession().getPeerCertificates().length > 0;
+            } catch (SSLPeerUnverifiedException none) {
+                return false;
+            }
+        }
+        String host = exchange.getRequestHeaders().getFirst("Host");
+        return host == null || LOOPBACK.matcher(host).matches();
+    }
+
+    /** Gives the whole answer. */
+    public void send(int status, String contentType, String body) throws IOException {
+        byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+        Headers headers = exchange.getResponseHeaders();
+        headers.set("Content-Type", contentType);
+        headers.set("Cache-Control", "no-store");
+        headers.set("X-Content-Type-Options", "nosniff");
+        boolean head = exchange.getRequestMethod().equals("HEAD");
+        try (exchange) {
+            exchange.sendResponseHeaders(status, head ? -1 : bytes.length);
+            if (!head) {
+                exchange.getResponseBody().write(bytes);
+            }
+        }
+    }
+
+    void refuse(int status, String why) throws IOException {
+        send(status, "text/plain; charset=utf-8", why + "\n");
+    }
+}

@@ -1,0 +1,105 @@
+package io.akkord.core.supervisor.dispatch;
+
+import io.akkord.core.scaling.Demand;
+import io.akkord.core.supervisor.decision.SchedulerSettings;
+import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.state.TaskTable;
+import java.util.function.IntPredicate;
+
+/**
+ * Where the tasks of a graph stand, and what they ask of workers. Each task is in one of the five counts; one that runs again is
+ * not among the completed.
+ *
+ * @param waiting for inputs, a time, a signal or another graph
+ * @param ready for a worker, or for a place of a limit
+ * @param dispatched with a worker, running or waiting there
+ * @param failed or cancelled, and those that do not run because of them
+ */
+public record WorkSurvey(int waiting, int ready, int dispatched, int completed, int failed, Demand demand) {
+    /**
+     * Looks at every task once, and changes nothing.
+     *
+     * @param awaits whether a task waits for something outside of its graph
+     * @param silentMicros how long workers have had tasks without completing one. Dispatched tasks of which nothing else is known
+     *     are taken to need at least that long, or long ones would ask for no worker before the first has ended
+     */
+    public static WorkSurvey of(GraphView state, SchedulerSettings settings, IntPredicate awaits, long silentMicros) {
+        Count count = new Count(state, settings, awaits, silentMicros);
+        for (int task = 0; task < state.tasks().count(); task++) {
+            count.add(task);
+        }
+        return count.result();
+    }
+
+    private static final class Count {
+        private final GraphView state;
+        private final TaskTable tasks;
+        private final ExpectedCosts costs;
+        private final IntPredicate awaits;
+        private final long silentMicros;
+        private int waiting;
+        private int ready;
+        private int dispatched;
+        private int completed;
+        private int failed;
+        private int runnable;
+        private boolean someAtLimit;
+        private double workMicros;
+
+        Count(GraphView state, SchedulerSettings settings, IntPredicate awaits, long silentMicros) {
+            this.state = state;
+            this.tasks = state.tasks();
+            this.costs = new ExpectedCosts(state, settings);
+            this.awaits = awaits;
+            this.silentMicros = silentMicros;
+            costs.grow();
+        }
+
+        void add(int task) {
+            if (tasks.has(task, TaskTable.DISPATCHED)) {
+                addDispatched(task);
+            } else if (tasks.isRerun(task) || !tasks.isFinal(task)) {
+                addUndispatched(task);
+            } else if (tasks.isRecorded(task)) {
+                completed++;
+            } else {
+                failed++;
+            }
+        }
+
+        private void addDispatched(int task) {
+            dispatched++;
+            boolean runs = tasks.openInputs(task) == 0 && !waitsForCall(task);
+            runnable += runs ? 1 : 0;
+            workMicros += Math.max(costs.runMicros(task), runs && costs.isGuess(task) ? silentMicros : 0);
+        }
+
+        private boolean waitsForCall(int task) {
+            return !state.calls().isEmpty()
+                    && state.calls()
+                            .computedBy(task)
+                            .map(state.calls()::answer)
+                            .anyMatch(answer -> answer < 0 || !tasks.isFinal(answer));
+        }
+
+        private void addUndispatched(int task) {
+            workMicros += costs.runMicros(task);
+            if (tasks.openInputs(task) > 0 || awaits.test(task)) {
+                waiting++;
+                return;
+            }
+            ready++;
+            if (state.graph().options(task).limits().isEmpty()) {
+                runnable++;
+            } else {
+                someAtLimit = true;
+            }
+        }
+
+        /** How many places a limit has left is not known here: those before it ask for one slot more than they have. */
+        WorkSurvey result() {
+            Demand demand = new Demand((long) workMicros, runnable + (someAtLimit ? 1 : 0));
+            return new WorkSurvey(waiting, ready, dispatched, completed, failed, demand);
+        }
+    }
+}

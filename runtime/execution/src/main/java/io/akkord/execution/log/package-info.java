@@ -1,0 +1,5 @@
+/** What a line of the log is about, as fields beside its text. For every layer that logs; any thread. */
+@NullMarked
+package io.akkord.execution.log;
+
+import org.jspecify.annotations.NullMarked;
