@@ -20,10 +20,12 @@ public final class Lingering {
     private static final Duration SHORTEST = Duration.ofSeconds(1);
 
     private final Duration longest;
+    private final Duration untilPassivation;
     private final AtomicLong ended = new AtomicLong();
 
     public Lingering(Duration longest) {
         this.longest = longest;
+        this.untilPassivation = longest.dividedBy(4);
     }
 
     /** A graph has ended; its place among all that have on this node, for {@link #from}. */
@@ -44,6 +46,6 @@ public final class Lingering {
 
     /** How long no client has wanted a graph before it may be passivated: longer than those who wait take to ask again. */
     Duration untilPassivation() {
-        return longest().dividedBy(4);
+        return untilPassivation;
     }
 }
