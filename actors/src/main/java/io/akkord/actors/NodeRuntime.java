@@ -8,6 +8,7 @@ import akka.actor.typed.DispatcherSelector;
 import akka.cluster.typed.ClusterSingleton;
 import akka.cluster.typed.ClusterSingletonSettings;
 import akka.cluster.typed.SingletonActor;
+import io.akkord.actors.admin.AdminEndpoint;
 import io.akkord.actors.catalogue.CatalogueKeeper;
 import io.akkord.actors.catalogue.CatalogueSettling;
 import io.akkord.actors.client.ClusterSession;
@@ -52,12 +53,12 @@ import io.akkord.persistence.checkpoint.CheckpointStore;
 import io.akkord.persistence.leveldb.LevelDbJournal;
 import io.akkord.persistence.store.JournalBackend;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Akkord's actors on one actor system: those that the node's cluster roles ask for. */
@@ -115,6 +116,9 @@ public final class NodeRuntime implements AutoCloseable {
                         leftovers,
                         settings.storage().coordinatorSpace(),
                         new StoreChores(new CheckpointStore(settings.storage().checkpoints()), system)));
+        AdminEndpoint.start(
+                system,
+                new AdminEndpoint.Node(settings, directory, () -> host.map(WorkerHost::figures), transferPort(host)));
         ActorRef<GatewayCommand> gateway = startGateway(directory);
 
         before.ifPresent(earlier -> earlier.session.moveTo(system, gateway));
@@ -225,9 +229,8 @@ public final class NodeRuntime implements AutoCloseable {
     }
 
     private Set<String> rolesAndLabels() {
-        Set<String> all = new HashSet<>(roles);
-        all.addAll(settings.worker().labels());
-        return Set.copyOf(all);
+        Stream<String> labels = settings.worker().labels().stream();
+        return Set.copyOf(Stream.concat(roles.stream(), labels).toList());
     }
 
     private void startWorker(WorkerHost host) {

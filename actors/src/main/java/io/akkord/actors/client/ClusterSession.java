@@ -20,6 +20,9 @@ public interface ClusterSession extends Session {
      */
     void sendCodeOf(Class<?> caller);
 
+    /** For operators; it ends with this session. */
+    ClusterAdmin admin();
+
     /** Open graphs, and the last that ended. */
     CompletionStage<List<GraphStatus>> recentGraphs();
 

@@ -1,5 +1,6 @@
 package io.akkord.actors.client;
 
+import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import io.akkord.actors.membership.AwakeClock;
@@ -11,6 +12,7 @@ import io.akkord.api.Results;
 import io.akkord.execution.coordination.CoordinationClient;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -107,6 +109,24 @@ final class GatewayClient implements AutoCloseable {
 
     ActorSystem<?> system() {
         return gateways.system();
+    }
+
+    /** Those that this client was given, or those of its own node's cluster. */
+    List<Address> coordinators() {
+        return gateways.coordinators();
+    }
+
+    /** For whoever has asked them for so long by another way. */
+    ClusterUnavailableException unavailable(Duration waited) {
+        ClusterUnavailableException refused = refusal;
+        return refused != null
+                ? refused
+                : new ClusterUnavailableException(Objects.requireNonNullElseGet(ended, () -> silence(waited)));
+    }
+
+    private String silence(Duration waited) {
+        return "no coordinator answered within " + waited.toSeconds() + " s at " + gateways.describe()
+                + "? Start one with: akkord node --role coordinator, or set akkord.host to another address";
     }
 
     /**
@@ -209,11 +229,7 @@ final class GatewayClient implements AutoCloseable {
         if (!(error instanceof TimeoutException)) {
             fail(question, String.valueOf(error));
         } else if (!question.hasTime()) {
-            fail(
-                    question,
-                    "no coordinator answered within " + patience.toSeconds() + " s at " + gateways.describe()
-                            + "? Start one with: akkord node --role coordinator, or set akkord.host to another"
-                            + " address");
+            fail(question, silence(patience));
         } else if (question.isLast(number)) {
             avoid.run();
             LATER.execute(() -> {

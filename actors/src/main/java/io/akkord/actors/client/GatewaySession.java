@@ -8,7 +8,6 @@ import io.akkord.actors.node.TransferChannel;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GatewayCommand;
 import io.akkord.actors.protocol.GraphCommand;
-import io.akkord.api.AkkordException;
 import io.akkord.api.Coordination;
 import io.akkord.api.Graph;
 import io.akkord.api.GraphFilter;
@@ -27,6 +26,7 @@ import io.akkord.core.await.ScheduleState;
 import io.akkord.core.explain.Explanation;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.ProgramCode;
+import io.akkord.core.graph.Provenance;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.execution.allow.AllowList;
@@ -302,18 +302,12 @@ public final class GatewaySession implements ClusterSession {
 
     @Override
     public CompletionStage<Optional<List<String>>> askToLeave(String node) {
-        return gateway.askGateway(client -> new GatewayCommand.AskToLeave(node, client), Duration.ofSeconds(5))
-                .thenApply(reply -> {
-                    if (reply instanceof ClientReply.NodeUnknown unknown) {
-                        return Optional.of(unknown.nodes());
-                    }
-                    if (reply instanceof ClientReply.NodeLeaves) {
-                        return Optional.empty();
-                    }
-                    throw reply instanceof ClientReply.Refused refused
-                            ? new AkkordException(refused.message())
-                            : ResultFetcher.exception(reply);
-                });
+        return GatewayAdmin.askToLeave(gateway, node);
+    }
+
+    @Override
+    public ClusterAdmin admin() {
+        return new GatewayAdmin(gateway, transfer);
     }
 
     @Override
@@ -344,7 +338,8 @@ public final class GatewaySession implements ClusterSession {
     public void sendCodeOf(Class<?> caller) {
         CodeSender sender = new CodeSender(gateway);
         List<Class<?>> callers = ProgramOrigin.callers(caller);
-        encoders = () -> new SendingEncoder(encoder, sender, callers);
+        Provenance provenance = ProgramOrigin.provenance(caller);
+        encoders = () -> new SendingEncoder(encoder, sender, callers, provenance);
     }
 
     @Override

@@ -1,8 +1,10 @@
 package io.akkord.actors.client;
 
+import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
+import io.akkord.actors.membership.Members;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GatewayCommand;
 import io.akkord.api.ClusterUnavailableException;
@@ -42,6 +44,11 @@ final class Gateways {
 
     ActorSystem<?> system() {
         return system;
+    }
+
+    List<Address> coordinators() {
+        List<Address> given = all.stream().map(ref -> ref.path().address()).toList();
+        return given.stream().allMatch(Address::hasGlobalScope) ? given : Members.coordinators(system);
     }
 
     private ActorRef<GatewayCommand> at(int way) {

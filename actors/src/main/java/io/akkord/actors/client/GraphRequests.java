@@ -67,6 +67,10 @@ record GraphRequests(Session session, GatewayClient gateway, Submitter submitter
         expect(
                 ClientReply.Accepted.class,
                 gateway.ask(graph.value(), client -> new GraphCommand.CancelGraph("it was deleted", client)));
+        deleteEnded(gateway, graph);
+    }
+
+    static void deleteEnded(GatewayClient gateway, GraphId graph) {
         expect(
                 ClientReply.Deleted.class,
                 gateway.askGateway(

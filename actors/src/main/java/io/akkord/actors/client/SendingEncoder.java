@@ -5,6 +5,7 @@ import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Task;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
+import io.akkord.core.graph.Provenance;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.execution.code.ProgramOrigin;
 import io.akkord.execution.code.ShellCode;
@@ -25,12 +26,14 @@ final class SendingEncoder implements ValueEncoder {
     private final ValueEncoder encoder;
     private final CodeSender sender;
     private final List<Class<?>> callers;
+    private final Provenance provenance;
     private final @Nullable ShellCode shell;
     private final Set<Class<?>> sources = new LinkedHashSet<>();
     private final Set<ProgramCode.ClassVersion> classes = new LinkedHashSet<>();
 
     /** @param callers the user's classes that opened the session */
-    SendingEncoder(OperationEncoder encoder, CodeSender sender, List<Class<?>> callers) {
+    SendingEncoder(OperationEncoder encoder, CodeSender sender, List<Class<?>> callers, Provenance provenance) {
+        this.provenance = provenance;
         this.encoder = encoder.within(this);
         this.sender = sender;
         this.callers = callers;
@@ -85,6 +88,10 @@ final class SendingEncoder implements ValueEncoder {
     /** Waits until the cluster has the code. */
     @Override
     public ProgramCode program() {
+        return code().from(provenance);
+    }
+
+    private ProgramCode code() {
         if (sources.isEmpty() && callers.isEmpty()) {
             return ProgramCode.NONE;
         }

@@ -4,16 +4,12 @@ import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
-import akka.cluster.Member;
-import akka.cluster.MemberStatus;
-import akka.cluster.typed.Cluster;
 import io.akkord.actors.membership.Addresses;
+import io.akkord.actors.membership.Members;
 import io.akkord.actors.membership.NamePlate;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.DirectoryCommand;
 import io.akkord.actors.protocol.GatewayCommand;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,7 +31,7 @@ final class NodeLeaving {
     }
 
     void asked(GatewayCommand.AskToLeave ask) {
-        List<Address> coordinators = coordinators();
+        List<Address> coordinators = Members.coordinators(system);
         Address self = system.address();
         Optional<Address> named = coordinators.stream()
                 .filter(address -> Addresses.of(address).equals(ask.node()))
@@ -61,28 +57,6 @@ final class NodeLeaving {
         }
         ask.replyTo().tell(new ClientReply.NodeLeaves(ask.node()));
         leave.run();
-    }
-
-    /** In the cluster and not about to leave it, in a fixed order. */
-    private List<Address> coordinators() {
-        if (Addresses.isAlone(system)) {
-            return List.of(system.address());
-        }
-        Comparator<Address> order = Comparator.comparing(Addresses::of);
-        List<Address> all = new ArrayList<>();
-        for (Member member : Cluster.get(system).state().getMembers()) {
-            if (member.hasRole("coordinator") && isStaying(member)) {
-                all.add(member.address());
-            }
-        }
-        all.sort(order);
-        return all;
-    }
-
-    private static boolean isStaying(Member member) {
-        return member.status().equals(MemberStatus.up())
-                || member.status().equals(MemberStatus.joining())
-                || member.status().equals(MemberStatus.weaklyUp());
     }
 
     private ActorRef<GatewayCommand> gateway(Address node) {

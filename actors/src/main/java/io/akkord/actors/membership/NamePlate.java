@@ -62,12 +62,15 @@ public final class NamePlate {
         return find(system, coordinator, Addresses.GATEWAY)
                 .thenCompose(gateway -> gateway.isEmpty()
                         ? CompletableFuture.completedStage(Optional.<String>empty())
-                        : find(system, coordinator, PREFIX + "*").thenApply(plate -> own(system)
-                                .refusal(
-                                        "this program",
-                                        "the cluster at " + Addresses.of(coordinator),
-                                        plate.map(NamePlate::read).orElse(Build.SILENT))))
+                        : of(system, coordinator).thenApply(build -> own(system)
+                                .refusal("this program", "the cluster at " + Addresses.of(coordinator), build)))
                 .exceptionally(unanswered -> Optional.empty());
+    }
+
+    /** What a node is; fails if it does not answer. */
+    public static CompletionStage<Build> of(ActorSystem<?> system, Address node) {
+        return find(system, node, PREFIX + "*")
+                .thenApply(plate -> plate.map(NamePlate::read).orElse(Build.SILENT));
     }
 
     private static Build read(ActorPath plate) {
@@ -75,7 +78,8 @@ public final class NamePlate {
         return name.matches() ? new Build(Integer.parseInt(name.group(1)), name.group(2)) : Build.SILENT;
     }
 
-    private static CompletionStage<Optional<ActorPath>> find(ActorSystem<?> system, Address node, String name) {
+    /** One of our actors on a node of any build; empty if it has none of that name. Fails if the node does not answer. */
+    public static CompletionStage<Optional<ActorPath>> find(ActorSystem<?> system, Address node, String name) {
         ActorSelection place = Adapter.toClassic(system).actorSelection(Addresses.path(node, name));
         return Patterns.ask(place, new Identify(name), PATIENCE)
                 .thenApply(answer -> ((ActorIdentity) answer).getActorRef().map(akka.actor.ActorRef::path));

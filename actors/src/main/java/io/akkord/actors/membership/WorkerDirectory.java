@@ -9,6 +9,7 @@ import akka.actor.typed.javadsl.Receive;
 import akka.cluster.UniqueAddress;
 import io.akkord.actors.protocol.DirectoryCommand;
 import io.akkord.actors.protocol.LeaseReply;
+import io.akkord.core.admin.NodeReport;
 import io.akkord.core.liveness.LeaseTable;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
@@ -18,6 +19,7 @@ import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -34,6 +36,9 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
 
     /** From a supervisor on this node that stops. */
     public record Unsubscribe(ActorRef<Workers> subscriber) implements DirectoryCommand.Local {}
+
+    /** From this node, for an operator. */
+    public record GetLeases(ActorRef<List<NodeReport.Lease>> replyTo) implements DirectoryCommand.Local {}
 
     private record Tick() implements DirectoryCommand.Local {}
 
@@ -117,6 +122,7 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
                 .onMessage(DirectoryCommand.FoundDead.class, this::onFoundDead)
                 .onMessage(Subscribe.class, this::onSubscribe)
                 .onMessage(Unsubscribe.class, this::onUnsubscribe)
+                .onMessage(GetLeases.class, this::onGetLeases)
                 .onMessage(Tick.class, tick -> onTick())
                 .build();
     }
@@ -199,6 +205,19 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
         if (subscribers.remove(unsubscribe.subscriber())) {
             getContext().unwatch(unsubscribe.subscriber());
         }
+        return this;
+    }
+
+    private Behavior<DirectoryCommand> onGetLeases(GetLeases get) {
+        long now = nanoTime.getAsLong();
+        Set<String> leaving = leases.leaving();
+        get.replyTo()
+                .tell(leases.workers().stream()
+                        .map(worker -> new NodeReport.Lease(
+                                worker,
+                                TimeUnit.NANOSECONDS.toMillis(leases.silentNanos(worker.workerId(), now)),
+                                leaving.contains(worker.workerId())))
+                        .toList());
         return this;
     }
 

@@ -83,7 +83,7 @@ public final class SpaceGauge {
         return "no new graph is taken: the disk of " + where + " has " + (free >> 20) + " MiB free, and less than "
                 + (limits.admission() >> 20)
                 + " MiB (akkord.storage.stop-admission-below) is too little; make room, for"
-                + " example with \"akkord journal prune\", and submit again";
+                + " example with \"akkord journal prune --keep N --cluster HOST:PORT\", and submit again";
     }
 
     /** Why nothing is dispatched, and what to do about it. */

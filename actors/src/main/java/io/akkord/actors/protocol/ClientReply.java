@@ -3,6 +3,7 @@ package io.akkord.actors.protocol;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.TaskStatus;
+import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.coordination.Reply;
 import io.akkord.core.explain.Explanation;
 import io.akkord.core.message.Failure;
@@ -25,6 +26,8 @@ public sealed interface ClientReply {
     record Refused(String message) implements ClientReply {}
 
     record Status(GraphStatus status) implements ClientReply {}
+
+    record Described(GraphSummary summary) implements ClientReply {}
 
     /**
      * A page of the names of the graph's outputs.

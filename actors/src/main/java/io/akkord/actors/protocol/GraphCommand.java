@@ -17,6 +17,7 @@ import java.util.List;
     @JsonSubTypes.Type(value = GraphCommand.CancelGraph.class, name = "CancelGraph"),
     @JsonSubTypes.Type(value = GraphCommand.AcceptChanged.class, name = "AcceptChanged"),
     @JsonSubTypes.Type(value = GraphCommand.GetStatus.class, name = "GetStatus"),
+    @JsonSubTypes.Type(value = GraphCommand.DescribeGraph.class, name = "DescribeGraph"),
     @JsonSubTypes.Type(value = GraphCommand.GetOutputs.class, name = "GetOutputs"),
     @JsonSubTypes.Type(value = GraphCommand.WatchGraph.class, name = "WatchGraph"),
     @JsonSubTypes.Type(value = GraphCommand.GetResult.class, name = "GetResult"),
@@ -83,6 +84,9 @@ public sealed interface GraphCommand {
 
     /** From a client. Answer: {@link ClientReply.Status}. */
     record GetStatus(ActorRef<ClientReply> replyTo) implements GraphCommand {}
+
+    /** From an operator, once {@link AdminReply.Coordinators} says that all understand it. Answer: {@link ClientReply.Described}. */
+    record DescribeGraph(ActorRef<ClientReply> replyTo) implements GraphCommand {}
 
     /** From a client: the names of the outputs from an index on, as many as fit. Answer: {@link ClientReply.Outputs}. */
     record GetOutputs(int from, ActorRef<ClientReply> replyTo) implements GraphCommand {}

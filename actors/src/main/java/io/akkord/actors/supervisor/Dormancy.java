@@ -71,6 +71,7 @@ final class Dormancy {
         }
         return !(command instanceof GraphCommand.Local
                 || command instanceof GraphCommand.GetStatus
+                || command instanceof GraphCommand.DescribeGraph
                 || command instanceof GraphCommand.GetOutputs
                 || command instanceof GraphCommand.GetTasks
                 || command instanceof GraphCommand.ExplainTask

@@ -7,6 +7,8 @@ import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.SpaceGauge;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.DirectoryCommand;
+import io.akkord.api.GraphId;
+import io.akkord.core.space.CompactionRule;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
 import java.util.concurrent.TimeUnit;
 
@@ -36,6 +38,13 @@ public record Environment(
         Leftovers leftovers,
         SpaceGauge space,
         StoreChores chores) {
+
+    /** When the journal of a graph is cut. */
+    CompactionRule compaction(GraphId id) {
+        return id.isTransient()
+                ? CompactionRule.NEVER
+                : new CompactionRule(settings.coordinator().keepEvents());
+    }
 
     /** The node's settings, as the core takes them. */
     SchedulerSettings scheduling() {

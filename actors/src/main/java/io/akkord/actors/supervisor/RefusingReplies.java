@@ -24,6 +24,8 @@ public final class RefusingReplies {
             accept.replyTo().tell(reply);
         } else if (command instanceof GraphCommand.GetStatus get) {
             get.replyTo().tell(reply);
+        } else if (command instanceof GraphCommand.DescribeGraph describe) {
+            describe.replyTo().tell(reply);
         } else if (command instanceof GraphCommand.GetOutputs get) {
             get.replyTo().tell(reply);
         } else if (command instanceof GraphCommand.WatchGraph watch) {

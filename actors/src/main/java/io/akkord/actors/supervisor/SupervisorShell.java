@@ -2,6 +2,7 @@ package io.akkord.actors.supervisor;
 
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
+import io.akkord.actors.admin.GraphReports;
 import io.akkord.actors.errand.Errands;
 import io.akkord.actors.inline.InlineResults;
 import io.akkord.actors.line.Lines;
@@ -13,7 +14,6 @@ import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.actors.statistics.GraphMeter;
 import io.akkord.api.GraphId;
-import io.akkord.core.space.CompactionRule;
 import io.akkord.core.space.SpaceLevel;
 import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.decision.Decision;
@@ -61,6 +61,7 @@ final class SupervisorShell {
     private final Expiry expiry;
     private final Errands errands;
     private final Dormancy dormancy;
+    private final GraphReports reports;
     private boolean outlived;
     private boolean decideAsked;
     private boolean decidePostponed;
@@ -103,14 +104,9 @@ final class SupervisorShell {
         this.supply = new InputSupply(context, scheduler, inline, links);
         this.workers = new WorkerNews(context, environment, id, scheduler);
         this.knownDead = new KnownDead(scheduler, 30 * TICKS_A_SECOND);
-        this.cutting = new JournalCutting(
-                context, GraphSupervisor.persistenceId(id.value()).id(), scheduler, inline, rule(environment, id));
-    }
-
-    private static CompactionRule rule(Environment environment, GraphId id) {
-        return id.isTransient()
-                ? CompactionRule.NEVER
-                : new CompactionRule(environment.settings().coordinator().keepEvents());
+        String history = GraphSupervisor.persistenceId(id.value()).id();
+        this.cutting = new JournalCutting(context, history, scheduler, inline, environment.compaction(id));
+        this.reports = new GraphReports(context, id, history, scheduler, environment.settings());
     }
 
     /** The journal has lost its end; to be told before {@link #start}. */
@@ -184,7 +180,7 @@ final class SupervisorShell {
         } else if (command instanceof GraphCommand.PruneGraph prune) {
             prune.replyTo().tell(new CatalogueCommand.GraphStays(id.value()));
         } else {
-            return errands.take(command);
+            return reports.take(command) || errands.take(command);
         }
         return true;
     }
@@ -285,6 +281,7 @@ final class SupervisorShell {
         meter.eachSecond(id);
         entry.eachSecond();
         errands.eachSecond();
+        reports.eachSecond();
         if (!scheduler.isSubmitted() || scheduler.isEnded()) {
             expireIfIdle();
             return;

@@ -39,7 +39,9 @@ public final class RemoteMessages {
             RemovalCommand.class,
             CatalogueCommand.class,
             CatalogueReply.class,
-            GatewayCommand.class);
+            GatewayCommand.class,
+            AdminCommand.class,
+            AdminReply.class);
 
     private RemoteMessages() {}
 
@@ -107,6 +109,7 @@ public final class RemoteMessages {
         all.add(new GatewayCommand.AskToLeave("host:1", ref(refs, "client")));
         graphCommands(ref(refs, "client"), ref(refs, "catalogue"))
                 .forEach(command -> all.add(new GatewayCommand.ToGraph("g-1", command)));
+        all.addAll(AdminMessages.samples(ref(refs, "operator"), ref(refs, "client")));
         return all;
     }
 

@@ -98,6 +98,14 @@ class CuttingTest {
         return number + 1;
     }
 
+    private History<GraphEvent> throughCoordinator(String id) {
+        List<History<GraphEvent>> read = new ArrayList<>();
+        try (GraphJournal journal = GraphJournal.of(node.session().admin().journal())) {
+            journal.readAgainIfChanged("graph|" + id, () -> read.add(journal.history("graph|" + id)));
+        }
+        return read.get(0);
+    }
+
     private History<GraphEvent> history(String id) {
         try (GraphJournal journal = GraphJournal.open(settings.storage().journal())) {
             return journal.history("graph|" + id);
@@ -145,6 +153,9 @@ class CuttingTest {
         for (int i = 0; i < 4 * KEEP; i++) {
             Patience.get(graph.submit(Task.call(CuttingTest::next, i)).result());
         }
+        History<GraphEvent> live = throughCoordinator("cut");
+        assertThat(live.damage()).isEmpty();
+        assertThat(live.events().get(0).number()).isGreaterThan(1);
         node.crash();
         History<GraphEvent> history = history("cut");
         long first = history.events().get(0).number();

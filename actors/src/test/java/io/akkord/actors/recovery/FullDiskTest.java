@@ -15,6 +15,7 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Task;
+import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.space.SpaceLimits;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,6 +47,9 @@ class FullDiskTest {
                 disk.leaveFree(20);
                 GraphStatus paused = Conditions.until(graph, status -> isPaused(status));
                 assertThat(paused.message().orElseThrow()).contains("MiB free", "pause-dispatch-below");
+                assertThat(node.session().admin().describe(List.of(paused)))
+                        .extracting(GraphSummary::word)
+                        .containsExactly("PAUSED");
                 assertThatThrownBy(() -> Patience.get(submit(node, "refused").status()))
                         .isInstanceOf(GraphRejectedException.class)
                         .hasMessageContaining("no new graph is taken");

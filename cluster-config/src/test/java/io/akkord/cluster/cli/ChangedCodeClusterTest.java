@@ -14,12 +14,14 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
@@ -104,11 +106,17 @@ class ChangedCodeClusterTest {
                         .contains("Steps.second", "changing.Steps")
                         .containsPattern("[0-9a-f]{16} in the graph");
                 assertThat(command("resume", "changing").out()).contains(message);
+                assertThat(command("list", "--state", "waits-for-code", "--json")
+                                .out())
+                        .contains("\"state\":\"RUNNING\"", "\"condition\":\"WAITS-FOR-CODE\"")
+                        .contains("\"program\":\"changing.Steps\"");
+                awaitLogged("graph changing: WAITS-FOR-CODE: waits because code has changed");
                 lock.release();
                 CommandRun accepted = command("resume", "changing", "--accept-changed", "--json");
                 assertThat(accepted.code()).as(accepted.err()).isZero();
                 assertThat(await(status -> status.state().isFinal()).state()).isEqualTo(GraphStatus.State.COMPLETED);
                 assertThat(command("result", "changing").out()).contains("old first, new second");
+                awaitLogged("graph changing: WAITS-FOR-CODE has ended after");
                 assertThat(command("resume", "changing", "--accept-changed").code())
                         .as("of a graph that has ended there is nothing to accept")
                         .isZero();
@@ -131,6 +139,15 @@ class ChangedCodeClusterTest {
         all[2] = cluster.address().toString();
         System.arraycopy(words, 1, all, 3, words.length - 1);
         return CommandRun.of(ClusterClient::connect, all);
+    }
+
+    private void awaitLogged(String text) throws IOException {
+        long until = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
+        while (!Files.readString(cluster.coordinator().log(), StandardCharsets.ISO_8859_1)
+                .contains(text)) {
+            assertThat(until - System.nanoTime()).as("time left for: " + text).isPositive();
+            LockSupport.parkNanos(50_000_000);
+        }
     }
 
     /** The first state of the graph that is as wanted. */

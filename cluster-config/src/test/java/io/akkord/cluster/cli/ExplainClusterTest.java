@@ -16,6 +16,7 @@ import io.akkord.cluster.node.ClusterClient;
 import io.akkord.cluster.process.ProcessCluster;
 import io.akkord.cluster.process.ProcessCluster.Plan;
 import io.akkord.cluster.survival.Straggling;
+import io.akkord.core.admin.NodeReport;
 import io.akkord.core.explain.Explanation;
 import io.akkord.core.explain.Explanation.Attempt;
 import io.akkord.core.explain.Explanation.End;
@@ -71,6 +72,10 @@ class ExplainClusterTest {
                 access.session().submit(Task.gather(tasks).map(Straggling::sum), GraphOptions.DEFAULT.withId("blame"));
         Straggling.await(directory.resolve("hanging"));
         cluster.workers().get(0).kill();
+        assertThat(access.admin().nodes())
+                .as("until it is removed from the cluster")
+                .filteredOn(node -> !node.isCoordinator())
+                .allMatch(node -> node.state() == NodeReport.State.UNREACHABLE);
         cluster.addWorker();
         assertThat(get(handle)).isEqualTo(42 + 1 + 2);
         Explanation hanging = explain(access, "blame", "hanging");

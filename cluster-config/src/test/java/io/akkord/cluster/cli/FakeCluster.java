@@ -1,5 +1,7 @@
 package io.akkord.cluster.cli;
 
+import io.akkord.actors.client.ClusterAdmin;
+import io.akkord.api.ClusterVersionException;
 import io.akkord.api.Graph;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
@@ -68,6 +70,12 @@ final class FakeCluster implements ClusterAccess, Session {
     public CompletionStage<List<GraphStatus>> graphs() {
         return CompletableFuture.completedFuture(
                 graphs.keySet().stream().map(this::status).toList());
+    }
+
+    /** As that of an older release. */
+    @Override
+    public ClusterAdmin admin() {
+        throw new ClusterVersionException("the coordinator is of an older release");
     }
 
     private final Map<String, Explanation> explanations = new LinkedHashMap<>();

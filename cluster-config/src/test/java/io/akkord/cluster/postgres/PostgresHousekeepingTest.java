@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
+import io.akkord.actors.client.ClusterAdmin;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.OpenGraph;
@@ -12,7 +13,9 @@ import io.akkord.api.Task;
 import io.akkord.cluster.cli.CommandRun;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.node.AkkordNode;
+import io.akkord.persistence.manage.Backup;
 import io.akkord.persistence.postgres.PostgresAccess;
+import io.akkord.persistence.replay.GraphJournal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -20,6 +23,7 @@ import java.sql.ResultSet;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
@@ -135,6 +139,11 @@ class PostgresHousekeepingTest {
             assertThat(refused.code()).isEqualTo(ExitCode.NO_RESOURCES);
             assertThat(refused.err()).contains("in use by").contains("keep-graphs");
             assertThat(command("export", "two", file.toString()).code()).isZero();
+            ClusterAdmin admin = node.access().admin();
+            Backup.Report backup =
+                    Backup.take(() -> GraphJournal.of(admin.journal()), Optional.empty(), directory.resolve("backup"));
+            assertThat(backup.graphs()).isEqualTo(3);
+            assertThat(backup.damaged()).isEmpty();
         }
         JsonNode pruned =
                 JSON.readTree(command("prune", "--keep", "1", "--json").out());

@@ -3,6 +3,7 @@ package io.akkord.persistence.leveldb;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.Series;
+import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -83,6 +84,32 @@ public final class LevelDbRewriter {
             throw new JournalUnavailableException(
                     "the new journal " + target + " cannot be written: " + e.getMessage() + "; check space and rights",
                     e);
+        }
+    }
+
+    /** A journal that is written from nothing, one history after the other. One thread. */
+    public static final class NewJournal implements Closeable {
+        private final DB db;
+        private int number = LevelDbKey.FIRST_ID;
+
+        /** @param target a directory that does not exist yet */
+        public NewJournal(Path target) throws IOException {
+            this.db = LevelDbFiles.open(
+                    target, new Options().createIfMissing(true).errorIfExists(true));
+        }
+
+        /** @param events a whole history, not empty; it is durable when this returns */
+        public void add(String persistenceId, Series<JournalEntry> events) throws IOException {
+            try {
+                LevelDbRewriter.add(db, persistenceId, number++, events);
+            } catch (DBException e) {
+                throw new IOException(e.getMessage(), e);
+            }
+        }
+
+        @Override
+        public void close() throws IOException {
+            db.close();
         }
     }
 

@@ -50,6 +50,13 @@ final class CatalogueHistory {
         return history;
     }
 
+    /** One that has never been written, and knows these facts. */
+    static CatalogueHistory of(List<CatalogueEvent> facts) {
+        CatalogueHistory history = new CatalogueHistory();
+        facts.forEach(history.state::apply);
+        return history;
+    }
+
     /**
      * Reads what there is up to an event, and believes nothing behind it.
      *

@@ -1,5 +1,6 @@
 package io.akkord.persistence.manage;
 
+import io.akkord.api.StandingGraphs;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.Damage;
@@ -19,19 +20,28 @@ import java.util.TreeSet;
  * @param freeIds ids whose graph was deleted
  * @param halfDeleted those of them whose deletion was broken off: its last step, to delete the events before, is not done
  */
-record GraphCensus(
+public record GraphCensus(
         Set<String> graphs, List<RetentionPolicy.Ended> ended, List<String> freeIds, List<String> halfDeleted) {
 
     private static final String GRAPH = "graph|";
 
-    static GraphCensus of(GraphJournal histories) {
+    /** Reads all histories. */
+    public static GraphCensus of(GraphJournal histories) {
         GraphCensus census = new GraphCensus(new TreeSet<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         for (String id : histories.persistenceIds()) {
             if (id.startsWith(GRAPH) && histories.highestSequenceNumber(id) > 0) {
-                census.add(histories, id);
+                histories.readAgainIfChanged(id, () -> census.add(histories, id));
             }
         }
         return census;
+    }
+
+    /** The graphs that need not be kept, the oldest first. */
+    public List<String> expired(RetentionPolicy policy, long nowMillis) {
+        return policy.expired(ended, nowMillis).stream()
+                // When they were used last only a running catalogue says.
+                .filter(graph -> !StandingGraphs.isScattered(graph))
+                .toList();
     }
 
     private void add(GraphJournal histories, String id) {

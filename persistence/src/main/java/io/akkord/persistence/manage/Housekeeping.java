@@ -3,7 +3,6 @@ package io.akkord.persistence.manage;
 import static java.util.stream.Collectors.partitioningBy;
 
 import io.akkord.api.GraphId;
-import io.akkord.api.StandingGraphs;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.persistence.checkpoint.CheckpointStore;
 import io.akkord.persistence.postgres.PostgresAccess;
@@ -96,10 +95,7 @@ public final class Housekeeping {
 
     private Plan plan(GraphJournal histories, RetentionPolicy policy, long nowMillis) {
         GraphCensus census = GraphCensus.of(histories);
-        List<String> expired = policy.expired(census.ended(), nowMillis).stream()
-                // When they were used last only a running catalogue says.
-                .filter(graph -> !StandingGraphs.isScattered(graph))
-                .toList();
+        List<String> expired = census.expired(policy, nowMillis);
         Set<String> kept = new TreeSet<>(census.graphs());
         kept.removeAll(expired);
         Set<String> gone = new TreeSet<>(expired);

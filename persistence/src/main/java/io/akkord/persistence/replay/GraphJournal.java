@@ -10,6 +10,7 @@ import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.postgres.PostgresJournalReader;
 import io.akkord.persistence.schema.EventSchema;
 import io.akkord.persistence.schema.GraphEventSchema;
+import io.akkord.persistence.store.HistoryChangedException;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.JournalStore;
 import java.io.UncheckedIOException;
@@ -28,6 +29,8 @@ import org.jspecify.annotations.Nullable;
  * the original stays as it is; a database it reads as it is at this moment. Not safe for use by several threads.
  */
 public final class GraphJournal implements AutoCloseable {
+
+    private static final int MOST_READINGS = 4;
 
     private final JournalStore store;
     private final @Nullable Path marks;
@@ -51,13 +54,18 @@ public final class GraphJournal implements AutoCloseable {
         return new GraphJournal(copy, MarkFile.directoryBeside(journal));
     }
 
+    /** The histories of a store without marks, which closing this closes. */
+    public static GraphJournal of(JournalStore store) {
+        return new GraphJournal(store, null);
+    }
+
     /**
      * Opens the journal in a database, which keeps its end without marks.
      *
      * @throws io.akkord.persistence.store.JournalUnavailableException if it cannot be used
      */
     public static GraphJournal open(PostgresAccess database) {
-        return new GraphJournal(PostgresJournalReader.open(database), null);
+        return of(PostgresJournalReader.open(database));
     }
 
     public Set<String> persistenceIds() {
@@ -149,6 +157,23 @@ public final class GraphJournal implements AutoCloseable {
             verifier.fail(e);
         }
         return verifier.end(highest);
+    }
+
+    /**
+     * Runs what reads a history, and anew if a running coordinator has deleted some of it meanwhile.
+     *
+     * @throws HistoryChangedException if that happens again and again
+     */
+    public void readAgainIfChanged(String persistenceId, Runnable reading) {
+        for (int tries = 1; tries < MOST_READINGS; tries++) {
+            try {
+                reading.run();
+                return;
+            } catch (HistoryChangedException changed) {
+                store.refresh(persistenceId);
+            }
+        }
+        reading.run();
     }
 
     /** Hands over the records of an id as they are stored, unverified. */

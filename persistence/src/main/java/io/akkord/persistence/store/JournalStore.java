@@ -35,6 +35,9 @@ public interface JournalStore extends AutoCloseable {
      */
     default void requireUnchanged() {}
 
+    /** Of a journal that is being written: the history is to end where it does by now. */
+    default void refresh(String persistenceId) {}
+
     /** The key under which a store of files has an event, if the id is known; empty for others. */
     default Optional<byte[]> keyOf(String persistenceId, long sequenceNumber) {
         return Optional.empty();

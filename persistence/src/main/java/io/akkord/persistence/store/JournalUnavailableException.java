@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The journal's directory cannot be used; the message is one line with the cause and what to do. */
 public sealed class JournalUnavailableException extends AkkordException
-        permits JournalOpenElsewhereException, JournalVersionException {
+        permits HistoryChangedException, JournalOpenElsewhereException, JournalVersionException {
     private static final long serialVersionUID = 1L;
 
     public JournalUnavailableException(String message) {

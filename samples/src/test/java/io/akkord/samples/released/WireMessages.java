@@ -1,6 +1,8 @@
 package io.akkord.samples.released;
 
 import com.typesafe.config.ConfigFactory;
+import io.akkord.actors.protocol.AdminCommand;
+import io.akkord.actors.protocol.AdminReply;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.CatalogueReply;
 import io.akkord.actors.protocol.ClientReply;
@@ -22,6 +24,8 @@ final class WireMessages {
 
     private static final String PROTOCOL = "akkord-protocol";
     private static final List<Class<?>> NAMED = List.of(
+            AdminCommand.class,
+            AdminReply.class,
             CatalogueCommand.class,
             CatalogueReply.class,
             ClientReply.class,

@@ -5,6 +5,7 @@ import io.akkord.cluster.cli.command.CommandGroup;
 import io.akkord.cluster.cli.graph.CancelCommand;
 import io.akkord.cluster.cli.graph.DeleteCommand;
 import io.akkord.cluster.cli.graph.ExplainCommand;
+import io.akkord.cluster.cli.graph.FailuresCommand;
 import io.akkord.cluster.cli.graph.ListCommand;
 import io.akkord.cluster.cli.graph.ResultCommand;
 import io.akkord.cluster.cli.graph.ResumeCommand;
@@ -17,6 +18,7 @@ import io.akkord.cluster.cli.journal.RerunCommand;
 import io.akkord.cluster.cli.node.CertsCommand;
 import io.akkord.cluster.cli.node.DrainCommand;
 import io.akkord.cluster.cli.node.NodeCommand;
+import io.akkord.cluster.cli.node.NodesCommand;
 import io.akkord.cluster.cli.node.SettingsCommand;
 import io.akkord.cluster.cli.output.ErrorReport;
 import io.akkord.cluster.cli.output.ExitCode;
@@ -50,6 +52,7 @@ public final class Main {
         AkkordCommand root = new AkkordCommand();
         CommandGroup commands = CommandGroup.of(root)
                 .add("node", () -> new NodeCommand(context))
+                .add("nodes", () -> new NodesCommand(context))
                 .add("submit", () -> new SubmitCommand(context))
                 .add("list", () -> new ListCommand(context))
                 .add("status", () -> new StatusCommand(context))
@@ -59,6 +62,7 @@ public final class Main {
                 .add("resume", () -> new ResumeCommand(context))
                 .add("result", () -> new ResultCommand(context))
                 .add("explain", () -> new ExplainCommand(context))
+                .add("failures", () -> new FailuresCommand(context))
                 .add("journal", () -> JournalCommand.group(context))
                 .add("simulate", () -> SimulateCommand.group(context))
                 .add("diff", () -> new DiffCommand(context))

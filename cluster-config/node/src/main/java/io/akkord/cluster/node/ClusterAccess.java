@@ -1,5 +1,7 @@
 package io.akkord.cluster.node;
 
+import io.akkord.actors.client.ClusterAdmin;
+import io.akkord.actors.client.ClusterSession;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
@@ -28,6 +30,11 @@ public interface ClusterAccess extends AutoCloseable {
 
     /** Why a task of a graph ran where and when it did, from the coordinator's journal. */
     CompletionStage<Explanation> explain(GraphId graph, String task);
+
+    /** What operators ask: nodes, conditions of graphs, the journal. */
+    default ClusterAdmin admin() {
+        return ((ClusterSession) session()).admin();
+    }
 
     /** Ends what was started for this access, never a durable graph. */
     @Override

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
  * else could have, what it waited for, its attempts, and why it was not earlier. Nothing but the events counts, so that a
  * journal can be asked anywhere and at any time later. Memory: the state of the graph and 40 bytes a task.
  */
-public final class Explainer {
+public final class Explainer implements EventSink {
 
     private static final int SHOWN_INPUTS = 20;
     private static final int MOST_NAMES = 20_000;
@@ -50,7 +50,7 @@ public final class Explainer {
         this.attempts = new AttemptHistory(past.workers());
     }
 
-    /** Takes the next event with its number and the wall time of writing, milliseconds since 1970; 0 if not known. */
+    @Override
     public void accept(long number, long wallMillis, GraphEvent event) {
         past.apply(event, task, dispatched -> attempts.begin(dispatched, number, wallMillis));
         if (event instanceof GraphEvent.GraphSubmitted submitted) {

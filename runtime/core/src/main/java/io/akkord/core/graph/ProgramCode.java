@@ -4,13 +4,15 @@ import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * What a graph says of the code of the program that submitted it. It stands in the first row of the operation table, which every
  * worker gets before any task. Like a fingerprint it is a version, and no part of the graph's content.
  *
  * @param hash SHA-256 of the list of its jars, by which workers find them; empty if they were not sent
- * @param hindrance why they were not sent, and what to do; else empty
+ * @param hindrance why they were not sent, and what to do, if they were not; then a line with the {@link Provenance}, which
+ *     builds that know none store and pass on with the rest
  * @param classes those of the submitted operations: a worker that has all of them needs nothing else
  */
 public record ProgramCode(String hash, String hindrance, List<ClassVersion> classes) {
@@ -18,11 +20,33 @@ public record ProgramCode(String hash, String hindrance, List<ClassVersion> clas
     /** Of a program that sends no code. */
     public static final ProgramCode NONE = new ProgramCode("", "", List.of());
 
+    private static final String BY = "\nSubmitted by ";
+    private static final String WITH = " with ";
+
     /** A class as the program has it; the fingerprint is 0 if it holds no operation. */
     public record ClassVersion(String name, long fingerprint) {}
 
     public ProgramCode {
         classes = List.copyOf(classes);
+    }
+
+    public ProgramCode from(Provenance client) {
+        return new ProgramCode(hash, whyNotSent() + BY + client.owner() + WITH + client.program(), classes);
+    }
+
+    public Optional<Provenance> provenance() {
+        int by = hindrance.lastIndexOf(BY);
+        int with = hindrance.lastIndexOf(WITH);
+        return by < 0 || with < by + BY.length()
+                ? Optional.empty()
+                : Optional.of(new Provenance(
+                        hindrance.substring(by + BY.length(), with), hindrance.substring(with + WITH.length())));
+    }
+
+    /** Empty if the jars were sent. */
+    public String whyNotSent() {
+        int by = hindrance.lastIndexOf(BY);
+        return by < 0 ? hindrance : hindrance.substring(0, by);
     }
 
     /** The fingerprint of a class in the jars; 0 if it is not known without looking into them. */

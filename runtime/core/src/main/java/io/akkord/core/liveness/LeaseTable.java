@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -101,6 +102,11 @@ public final class LeaseTable {
     public Optional<WorkerInfo> leave(String workerId) {
         leaving.remove(workerId);
         return Optional.ofNullable(leases.remove(workerId)).map(lease -> lease.worker);
+    }
+
+    /** How long ago a registered worker was heard of. */
+    public long silentNanos(String workerId, long nowNanos) {
+        return nowNanos - (Objects.requireNonNull(leases.get(workerId)).endsAt - leaseNanos);
     }
 
     /** The registered workers in the order of registration. */

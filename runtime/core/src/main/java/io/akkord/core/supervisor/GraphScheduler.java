@@ -3,6 +3,8 @@ package io.akkord.core.supervisor;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
+import io.akkord.core.admin.Condition;
+import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
 import io.akkord.core.liveness.WorkerInfo;
@@ -22,6 +24,7 @@ import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.StatusReport;
 import io.akkord.core.supervisor.status.ResultQueries;
 import io.akkord.core.supervisor.status.StallReason;
+import io.akkord.core.supervisor.status.Summaries;
 import io.akkord.core.supervisor.status.TaskProgress;
 import io.akkord.core.supervisor.status.UninterruptibleBodies;
 import io.akkord.core.supervisor.waits.Passivation;
@@ -66,7 +69,7 @@ public final class GraphScheduler {
     private final Dispatcher dispatcher;
     private final Speculation speculation;
     private final Submission submission;
-    private final StallReason stallReason;
+    private final Hindrances hindrances;
     private final UninterruptibleBodies uninterruptible;
     private final Compaction compaction;
     private final ResultQueries results;
@@ -115,7 +118,8 @@ public final class GraphScheduler {
         this.submission = new Submission(state, recorder);
         this.missing = new MissingWorkers(state, arrivals, settings);
         this.ending = new GraphCompletion(state, truth.pending(), recorder);
-        this.stallReason = new StallReason(state, sessions, settings);
+        this.hindrances = new Hindrances(
+                state, new StallReason(state, sessions, settings), missing, changedCode, dispatcher, links, leaving);
         this.uninterruptible = new UninterruptibleBodies(state);
         this.compaction = new Compaction(state, recorder);
         this.results = new ResultQueries(state, sessions);
@@ -416,24 +420,18 @@ public final class GraphScheduler {
     }
 
     public GraphStatus status(GraphId id) {
+        Optional<String> waits = hindrances.first(pause).map(Hindrances.Hindrance::text);
         return StatusReport.of(
-                state, id, sessions.adoptedCount(), uninterruptible.behind(StatusReport.message(state, hindrance())));
+                state, id, sessions.adoptedCount(), uninterruptible.behind(StatusReport.message(state, waits)));
     }
 
-    private Optional<String> hindrance() {
-        if (state.isEnded()) {
-            return Optional.empty();
-        }
-        if (pause.isEmpty() && state.passivation().isPresent()) {
-            return state.passivation().map(GraphEvent.GraphPassivated::waitsFor);
-        }
-        return pause.isEmpty()
-                ? stallReason
-                        .reason(missing.waitedFor())
-                        .or(dispatcher::waitsFor)
-                        .or(links::message)
-                        .or(stallReason::fullMemory)
-                        .or(leaving::message)
-                : Optional.of(pause);
+    /** @param status as it is now */
+    public Condition condition(GraphStatus status) {
+        return hindrances.condition(status, pause);
+    }
+
+    public GraphSummary summary(GraphId id, String coordinator) {
+        GraphStatus status = status(id);
+        return Summaries.of(state, status, condition(status), coordinator);
     }
 }

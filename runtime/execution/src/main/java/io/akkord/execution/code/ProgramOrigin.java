@@ -1,5 +1,6 @@
 package io.akkord.execution.code;
 
+import io.akkord.core.graph.Provenance;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -33,6 +34,16 @@ public record ProgramOrigin(ClassLoader loader, Set<String> fromSource) {
             }
         });
         return all.stream().filter(ProgramOrigin::isUsers).toList();
+    }
+
+    /** This account, and the class whose main method has led here; in another thread, the caller. */
+    public static Provenance provenance(Class<?> caller) {
+        String program = StackWalker.getInstance()
+                .walk(frames -> frames.filter(frame -> frame.getMethodName().equals("main"))
+                        .map(StackWalker.StackFrame::getClassName)
+                        .findFirst())
+                .orElseGet(caller::getName);
+        return new Provenance(System.getProperty("user.name", ""), program);
     }
 
     /**

@@ -56,7 +56,7 @@ public final class WorkerCode {
             return installed;
         }
         if (program.hash().isEmpty()) {
-            return installed.because("The program's code was not sent: " + program.hindrance());
+            return installed.because("The program's code was not sent: " + program.whyNotSent());
         }
         if (stores == null) {
             return installed.because(

@@ -66,10 +66,13 @@ public final class JournalOptions {
         return json;
     }
 
-    /** These options with another directory; null for the usual ones. */
-    public JournalOptions in(@Nullable Path given) {
-        directory = given;
-        return this;
+    List<String> settings() {
+        return settings;
+    }
+
+    /** Whether a directory or a coordinator's settings are given. */
+    boolean namesJournal() {
+        return directory != null || conf != null || !profiles.isEmpty();
     }
 
     /** The journal that should have a graph, if there is any journal; one that was asked for must be there. */

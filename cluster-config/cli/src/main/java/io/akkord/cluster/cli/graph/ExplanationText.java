@@ -1,5 +1,7 @@
 package io.akkord.cluster.cli.graph;
 
+import static io.akkord.cluster.cli.output.Figures.duration;
+
 import io.akkord.core.explain.Explanation;
 import io.akkord.core.explain.Explanation.Attempt;
 import io.akkord.core.explain.Explanation.Candidate;
@@ -133,15 +135,6 @@ final class ExplanationText {
     private String at(long micros) {
         long since = micros - of.times().submittedMillis() * 1000;
         return (since < 0 ? "-" : "+") + duration(Math.abs(since));
-    }
-
-    static String duration(long micros) {
-        if (micros < 1_000) {
-            return micros + " µs";
-        }
-        return micros < 1_000_000
-                ? String.format(Locale.ROOT, "%.1f ms", micros / 1e3)
-                : String.format(Locale.ROOT, "%,.3f s", micros / 1e6);
     }
 
     private void times() {

@@ -1,24 +1,39 @@
 package io.akkord.cluster.cli.graph;
 
+import io.akkord.api.ClusterVersionException;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.Results;
 import io.akkord.cluster.cli.command.ClusterOptions;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.output.ExitCode;
+import io.akkord.cluster.cli.output.Figures;
+import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.Terminal;
+import io.akkord.cluster.cli.output.TextTable;
 import io.akkord.cluster.node.ClusterAccess;
+import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.graph.Provenance;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-@Command(name = "list", description = "Show the graphs that the cluster knows.")
+@Command(
+        name = "list",
+        description =
+                "Show the graphs that the cluster knows: what each does or waits for, since when, and whose it is.")
 public final class ListCommand implements Callable<Integer> {
 
     private final CommandContext context;
 
     @Mixin
     private final ClusterOptions cluster = new ClusterOptions();
+
+    @Mixin
+    private final ListFilter filter = new ListFilter();
 
     public ListCommand(CommandContext context) {
         this.context = context;
@@ -27,18 +42,87 @@ public final class ListCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (ClusterAccess access = cluster.connect(context)) {
-            List<GraphStatus> all = Answers.of(access.graphs()).stream()
-                    .sorted(Comparator.comparing(GraphStatus::id))
-                    .toList();
-            Terminal terminal = context.terminal();
-            if (cluster.json()) {
-                all.forEach(status -> terminal.data(StatusView.json(status)));
-            } else if (all.isEmpty()) {
-                terminal.say("The cluster knows no graphs. Next: akkord submit JAR --main CLASS");
-            } else {
-                terminal.data(StatusView.table(all));
-            }
+            List<GraphStatus> found = filter.isGiven()
+                    ? Results.await(access.session().graphs(filter.search()))
+                    : Answers.of(access.graphs());
+            long now = System.currentTimeMillis();
+            print(
+                    describe(access, found).stream()
+                            .filter(graph -> filter.accepts(graph, now))
+                            .sorted(Comparator.comparing(graph -> graph.status().id()))
+                            .toList(),
+                    now);
             return ExitCode.OK;
         }
+    }
+
+    /** During a rolling restart, what older coordinators tell is better than nothing. */
+    private List<GraphSummary> describe(ClusterAccess access, List<GraphStatus> graphs) {
+        try {
+            return access.admin().describe(graphs);
+        } catch (ClusterVersionException older) {
+            if (filter.needsSummaries()) {
+                throw older;
+            }
+            context.terminal().say("Conditions, times and owners are left out: " + older.getMessage());
+            return graphs.stream().map(GraphSummary::of).toList();
+        }
+    }
+
+    private void print(List<GraphSummary> graphs, long nowMillis) {
+        Terminal terminal = context.terminal();
+        if (cluster.json()) {
+            graphs.forEach(graph -> terminal.data(json(graph)));
+        } else if (graphs.isEmpty()) {
+            terminal.say(
+                    filter.isGiven()
+                            ? "The cluster knows no such graphs."
+                            : "The cluster knows no graphs. Next: akkord submit JAR --main CLASS");
+        } else {
+            terminal.data(table(graphs, nowMillis));
+            graphs.stream()
+                    .filter(graph -> graph.condition().needsAttention())
+                    .map(GraphSummary::status)
+                    .forEach(status ->
+                            terminal.say(status.id() + ": " + status.message().orElse("")));
+        }
+    }
+
+    /** What is not known is left out. */
+    private static Json json(GraphSummary graph) {
+        Json json = StatusView.json(graph.status());
+        if (!graph.coordinator().isEmpty()) {
+            json.put("condition", graph.word()).put("coordinator", graph.coordinator());
+        }
+        if (graph.submittedMillis() > 0) {
+            json.put("submittedMillis", graph.submittedMillis());
+        }
+        if (graph.endedMillis() > 0) {
+            json.put("endedMillis", graph.endedMillis());
+        }
+        return json.put("owner", graph.provenance().map(Provenance::owner))
+                .put("program", graph.provenance().map(Provenance::program));
+    }
+
+    private static TextTable table(List<GraphSummary> graphs, long nowMillis) {
+        TextTable table = new TextTable(
+                "GRAPH", "STATE", ">RECORDED", ">TASKS", ">FAILED", ">EPOCH", "SUBMITTED", ">TIME", "OWNER", "PROGRAM");
+        for (GraphSummary graph : graphs) {
+            GraphStatus status = graph.status();
+            long submitted = graph.submittedMillis();
+            long until = graph.endedMillis() > 0 ? graph.endedMillis() : nowMillis;
+            table.add(
+                    status.id(),
+                    graph.word(),
+                    status.recorded(),
+                    status.tasks(),
+                    status.failed(),
+                    status.epoch(),
+                    submitted == 0 ? "" : Instant.ofEpochMilli(submitted).truncatedTo(ChronoUnit.SECONDS),
+                    submitted == 0 ? "" : Figures.clock(until - submitted),
+                    graph.provenance().map(Provenance::owner).orElse(""),
+                    graph.provenance().map(Provenance::program).orElse(""));
+        }
+        return table;
     }
 }

@@ -4,13 +4,10 @@ import io.akkord.api.GraphStatus;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.Terminal;
-import java.util.List;
 import java.util.Locale;
 
 /** The state of a graph as JSON and as text. */
 public final class StatusView {
-
-    private static final String ROW = "%-32s  %-13s  %9s  %9s  %8s  %7s%n";
 
     private StatusView() {}
 
@@ -34,23 +31,6 @@ public final class StatusView {
                 .put("recomputed", status.recomputed())
                 .put("attemptsLost", status.attemptsLost())
                 .put("epoch", status.epoch());
-    }
-
-    static String table(List<GraphStatus> all) {
-        StringBuilder text = new StringBuilder(
-                String.format(Locale.ROOT, ROW, "GRAPH", "STATE", "RECORDED", "TASKS", "FAILED", "EPOCH"));
-        for (GraphStatus status : all) {
-            text.append(String.format(
-                    Locale.ROOT,
-                    ROW,
-                    status.id(),
-                    status.state(),
-                    status.recorded(),
-                    status.tasks(),
-                    status.failed(),
-                    status.epoch()));
-        }
-        return text.toString().stripTrailing();
     }
 
     public static String text(GraphStatus status) {

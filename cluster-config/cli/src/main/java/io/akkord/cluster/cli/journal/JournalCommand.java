@@ -7,12 +7,13 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
-/** The commands that read a journal's directory; none starts an actor system. */
+/** The commands that look after a journal. */
 @Command(
         name = "journal",
         description = {
-            "Read the journal of a coordinator, without a cluster.",
-            "No process may have a directory open; one in a database can be read at any time."
+            "Read the journal of a coordinator, and look after it.",
+            "list, show, prune and backup ask a running coordinator (--cluster). Otherwise no process may have a directory"
+                    + " open; one in a database can be read at any time."
         })
 public final class JournalCommand implements Runnable {
 
@@ -28,6 +29,7 @@ public final class JournalCommand implements Runnable {
                 .add("replay", () -> new JournalReplayCommand(context))
                 .add("verify", () -> new JournalVerifyCommand(context))
                 .addContributions("journal")
+                .add("backup", () -> new JournalBackupCommand(context))
                 .add("export", () -> new JournalExportCommand(context))
                 .add("import", () -> new JournalImportCommand(context))
                 .add("prune", () -> new JournalPruneCommand(context))

@@ -2,6 +2,7 @@ package io.akkord.cluster.cli.journal;
 
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.JournalOptions;
+import io.akkord.cluster.cli.command.JournalSource;
 import io.akkord.cluster.cli.graph.StatusView;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
@@ -22,7 +23,7 @@ final class JournalListCommand implements Callable<Integer> {
     private final CommandContext context;
 
     @Mixin
-    private final JournalOptions options = new JournalOptions();
+    private final JournalSource source = new JournalSource();
 
     JournalListCommand(CommandContext context) {
         this.context = context;
@@ -30,22 +31,27 @@ final class JournalListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        List<GraphPast> all = new ArrayList<>();
-        try (GraphJournal journal = options.open()) {
-            for (String graph : JournalOptions.graphs(journal)) {
-                GraphPast past = GraphPast.read(journal, JournalOptions.persistenceId(journal, graph));
-                if (past.events() > 0 || past.damage().isPresent()) {
-                    all.add(past);
-                }
-            }
-        }
+        List<GraphPast> all = source.use(
+                context, () -> read(source.options().open()), access -> read(JournalSource.journalOf(access)));
         print(all);
         return ExitCode.of(all.stream().flatMap(past -> past.damage().stream()).toList());
     }
 
+    private static List<GraphPast> read(GraphJournal opened) {
+        List<GraphPast> all = new ArrayList<>();
+        try (GraphJournal journal = opened) {
+            for (String graph : JournalOptions.graphs(journal)) {
+                String id = JournalOptions.persistenceId(journal, graph);
+                journal.readAgainIfChanged(id, () -> all.add(GraphPast.read(journal, id)));
+            }
+        }
+        all.removeIf(past -> past.events() == 0 && past.damage().isEmpty());
+        return all;
+    }
+
     private void print(List<GraphPast> all) {
         Terminal terminal = context.terminal();
-        if (options.json()) {
+        if (source.json()) {
             all.forEach(past -> terminal.data(json(past)));
         } else if (all.isEmpty()) {
             terminal.say("The journal has no graphs.");

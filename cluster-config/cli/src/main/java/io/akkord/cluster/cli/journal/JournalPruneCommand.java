@@ -1,11 +1,19 @@
 package io.akkord.cluster.cli.journal;
 
+import io.akkord.actors.client.ClusterAdmin;
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphRejectedException;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.DurationConverter;
-import io.akkord.cluster.cli.command.JournalOptions;
+import io.akkord.cluster.cli.command.JournalSource;
 import io.akkord.cluster.cli.output.ExitCode;
+import io.akkord.cluster.cli.output.Json;
+import io.akkord.cluster.cli.output.Terminal;
+import io.akkord.cluster.node.ClusterAccess;
 import io.akkord.core.space.RetentionPolicy;
+import io.akkord.persistence.manage.GraphCensus;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -31,7 +39,7 @@ final class JournalPruneCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Mixin
-    private final JournalOptions options = new JournalOptions();
+    private final JournalSource source = new JournalSource();
 
     @Option(
             names = "--older-than",
@@ -60,8 +68,40 @@ final class JournalPruneCommand implements Callable<Integer> {
         }
         RetentionPolicy policy = new RetentionPolicy(
                 keep == null ? Integer.MAX_VALUE : keep, olderThan == null ? Long.MAX_VALUE : olderThan.toMillis());
-        HousekeepingReport report = new HousekeepingReport(context.terminal(), options);
-        report.run(policy, dryRun, options.json());
+        return source.use(context, () -> pruneClosed(policy), access -> pruneRunning(policy, access));
+    }
+
+    private int pruneClosed(RetentionPolicy policy) {
+        new HousekeepingReport(context.terminal(), source.options()).run(policy, dryRun, source.json());
         return ExitCode.OK;
+    }
+
+    /** The oldest first; those that the coordinator refuses stay, and the others go. */
+    private int pruneRunning(RetentionPolicy policy, ClusterAccess access) {
+        Terminal terminal = context.terminal();
+        GraphCensus census = GraphCensus.of(JournalSource.journalOf(access));
+        List<String> expired = census.expired(policy, System.currentTimeMillis());
+        ClusterAdmin admin = access.admin();
+        List<String> gone =
+                expired.stream().filter(graph -> dryRun || prune(admin, graph)).toList();
+        int kept = census.graphs().size() - gone.size();
+        if (source.json()) {
+            terminal.data(
+                    Json.object().put("dryRun", dryRun).put("graphs", gone).put("kept", kept));
+        } else {
+            gone.forEach(terminal::data);
+        }
+        terminal.say((dryRun ? "Would delete " : "Deleted ") + gone.size() + " graphs; " + kept + " graphs stay");
+        return gone.size() == expired.size() ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private boolean prune(ClusterAdmin admin, String graph) {
+        try {
+            admin.prune(new GraphId(graph));
+            return true;
+        } catch (GraphRejectedException stays) {
+            context.terminal().error(String.valueOf(stays.getMessage()));
+            return false;
+        }
     }
 }

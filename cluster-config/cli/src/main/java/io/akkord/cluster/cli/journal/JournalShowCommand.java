@@ -2,6 +2,7 @@ package io.akkord.cluster.cli.journal;
 
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.JournalOptions;
+import io.akkord.cluster.cli.command.JournalSource;
 import io.akkord.cluster.cli.command.StoredGraphArgument;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.persistence.chain.Damage;
@@ -21,7 +22,7 @@ final class JournalShowCommand implements Callable<Integer> {
     private final CommandContext context;
 
     @Mixin
-    private final JournalOptions options = new JournalOptions();
+    private final JournalSource source = new JournalSource();
 
     @Mixin
     private final StoredGraphArgument graph = new StoredGraphArgument();
@@ -35,7 +36,14 @@ final class JournalShowCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (GraphJournal journal = options.open(graph.name())) {
+        return source.use(
+                context,
+                () -> show(source.options().open(graph.name())),
+                access -> show(JournalSource.journalOf(access)));
+    }
+
+    private int show(GraphJournal opened) {
+        try (GraphJournal journal = opened) {
             String id = JournalOptions.persistenceId(journal, graph.name());
             Optional<Damage> damage = print(journal, id, JournalCheck.schemaOf(id));
             damage.ifPresent(found -> context.terminal().error(found.message()));
@@ -46,6 +54,6 @@ final class JournalShowCommand implements Callable<Integer> {
     private <E> Optional<Damage> print(GraphJournal journal, String id, EventSchema<E> schema) {
         EventRenderer<E> renderer = new EventRenderer<>(schema);
         return journal.forEach(id, schema, stored -> context.terminal()
-                .data(options.json() ? renderer.json(stored, full) : renderer.line(stored)));
+                .data(source.json() ? renderer.json(stored, full) : renderer.line(stored)));
     }
 }

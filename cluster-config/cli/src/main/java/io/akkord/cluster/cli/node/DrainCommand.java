@@ -1,5 +1,7 @@
 package io.akkord.cluster.cli.node;
 
+import io.akkord.api.GraphFilter;
+import io.akkord.api.GraphStatus;
 import io.akkord.cluster.cli.command.ClusterOptions;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.DurationConverter;
@@ -9,6 +11,9 @@ import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.Stopwatch;
 import io.akkord.cluster.node.ClusterAccess;
 import io.akkord.cluster.settings.Nearest;
+import io.akkord.core.admin.DrainPlan;
+import io.akkord.core.admin.NodeReport;
+import io.akkord.core.liveness.WorkerInfo;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -38,9 +43,7 @@ public final class DrainCommand implements Callable<Integer> {
     @Mixin
     private final ClusterOptions cluster = new ClusterOptions();
 
-    @Parameters(
-            paramLabel = "NODE",
-            description = "Address of the node, HOST:PORT, as akkord status and its log show it.")
+    @Parameters(paramLabel = "NODE", description = "Address of the node, HOST:PORT, as akkord nodes shows it.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private String node;
 
@@ -53,6 +56,9 @@ public final class DrainCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // set by picocli
     private Duration timeout;
 
+    @Option(names = "--dry-run", description = "Only say what would move, and what the cluster would lack.")
+    private boolean dryRun;
+
     public DrainCommand(CommandContext context) {
         this.context = context;
     }
@@ -60,6 +66,9 @@ public final class DrainCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         try (ClusterAccess access = cluster.connect(context)) {
+            if (dryRun) {
+                return plan(access);
+            }
             Stopwatch watch = new Stopwatch();
             Optional<List<String>> others = Answers.of(access.askToLeave(node));
             if (others.isPresent()) {
@@ -83,6 +92,25 @@ public final class DrainCommand implements Callable<Integer> {
                                     : node + " has left");
             return ExitCode.OK;
         }
+    }
+
+    private int plan(ClusterAccess access) {
+        List<NodeReport> all = access.admin().nodes();
+        Optional<NodeReport> named = all.stream()
+                .filter(each -> each.isNamed(node)
+                        && (each.isCoordinator() || each.worker().isPresent()))
+                .findFirst();
+        if (named.isEmpty()) {
+            return unknown(all.stream()
+                    .flatMap(each -> each.worker().stream())
+                    .map(WorkerInfo::node)
+                    .toList());
+        }
+        List<GraphStatus> unfinished = Answers.of(
+                access.session().graphs(GraphFilter.ALL.withStates(GraphStatus.State.RUNNING, GraphStatus.State.IDLE)));
+        DrainPlan plan = DrainPlan.of(named.get(), all, access.admin().describe(unfinished));
+        context.terminal().data(cluster.json() ? DrainPlanView.json(plan) : DrainPlanView.text(plan));
+        return plan.refused() ? ExitCode.FAILED : ExitCode.OK;
     }
 
     private int unknown(List<String> nodes) {

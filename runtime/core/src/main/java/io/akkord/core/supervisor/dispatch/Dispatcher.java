@@ -127,7 +127,12 @@ public final class Dispatcher {
 
     /** Why some task waits although there are workers, if one does. */
     public Optional<String> waitsFor() {
-        return changedCode.message().or(unplaceable::message).or(gate::waitsFor);
+        return gate.waitsFor();
+    }
+
+    /** Which task no worker may run, for people. */
+    public Optional<String> lackOfWorkers() {
+        return unplaceable.message();
     }
 
     private DispatchPolicy policy() {

@@ -167,6 +167,13 @@ public interface GraphView {
         return tasks().worker(task) == worker && !tasks().has(task, TaskTable.DISPATCHED);
     }
 
+    /** Whether the result is needed, and neither the journal nor the checkpoint store has it beside this worker. */
+    default boolean isHeldAlone(int task, int worker) {
+        return isHolder(task, worker)
+                && tasks().place(task) == TaskTable.PLACE_HELD
+                && (tasks().isWanted(task) || isKept(task));
+    }
+
     /**
      * While more tasks may come, results that the user gave a key stay with their workers: later tasks may read them. Not so the
      * states that a stateful object has had, which are durable.

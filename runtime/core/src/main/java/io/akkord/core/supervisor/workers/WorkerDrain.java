@@ -111,17 +111,11 @@ public final class WorkerDrain {
         for (int task = 0;
                 task < state.counts().dispatchedEnd() && state.workers().held(worker) > 0;
                 task++) {
-            if (isHeldAlone(task, worker)) {
+            if (state.isHeldAlone(task, worker)) {
                 alone.add(task);
             }
         }
         return alone;
-    }
-
-    private boolean isHeldAlone(int task, int worker) {
-        return state.isHolder(task, worker)
-                && state.tasks().place(task) == TaskTable.PLACE_HELD
-                && (state.tasks().isWanted(task) || state.isKept(task));
     }
 
     /**
@@ -133,7 +127,7 @@ public final class WorkerDrain {
         moving.entrySet().removeIf(entry -> {
             int task = entry.getKey();
             Moving move = entry.getValue();
-            boolean goesOn = isPresent(move.from()) && stays(move.to()) && isHeldAlone(task, move.from().worker);
+            boolean goesOn = isPresent(move.from()) && stays(move.to()) && state.isHeldAlone(task, move.from().worker);
             if (!goesOn && isPresent(move.to()) && !isMakingIt(task, move.to().worker)) {
                 dropped.add(move.to().worker, task);
             }

@@ -1,0 +1,108 @@
+package io.akkord.actors.admin;
+
+import akka.actor.Address;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorRefResolver;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.Props;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Adapter;
+import akka.actor.typed.javadsl.Behaviors;
+import io.akkord.actors.membership.Addresses;
+import io.akkord.actors.membership.NamePlate;
+import io.akkord.actors.node.NodeSettings;
+import io.akkord.actors.protocol.AdminCommand;
+import io.akkord.actors.protocol.AdminReply;
+import io.akkord.actors.protocol.DirectoryCommand;
+import io.akkord.actors.statistics.WorkerFigures;
+import io.akkord.api.Results;
+import io.akkord.core.admin.NodeReport;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** The actor of a node that answers operators. It has no state, and waits for nothing: answers are sent by whoever finds them. */
+public final class AdminEndpoint {
+
+    private static final String NAME = "akkord-admin";
+
+    /**
+     * What the endpoint needs of its node.
+     *
+     * @param worker tells the load of its worker; empty if it has none
+     * @param transferPort where stored results are served
+     */
+    public record Node(
+            NodeSettings settings,
+            ActorRef<DirectoryCommand> directory,
+            Supplier<Optional<WorkerFigures>> worker,
+            int transferPort) {}
+
+    private final ActorContext<AdminCommand> context;
+    private final Node node;
+
+    private AdminEndpoint(ActorContext<AdminCommand> context, Node node) {
+        this.context = context;
+        this.node = node;
+    }
+
+    /** Before the gateway starts: a node that has a gateway and no endpoint is of an older release. */
+    public static void start(ActorSystem<?> system, Node node) {
+        Behavior<AdminCommand> behavior =
+                Behaviors.setup(context -> Behaviors.receiveMessage(new AdminEndpoint(context, node)::onCommand));
+        system.systemActorOf(behavior, NAME, Props.empty());
+    }
+
+    /** The endpoint of a node; empty if it is of an older release. Fails if the node does not answer, or is still starting. */
+    public static CompletionStage<Optional<ActorRef<AdminCommand>>> of(ActorSystem<?> system, Address node) {
+        return NamePlate.find(system, node, Addresses.GATEWAY)
+                .thenApply(gateway -> gateway.orElseThrow(() -> new IllegalStateException(node + " is still starting")))
+                .thenCompose(started -> NamePlate.find(system, node, NAME))
+                .thenApply(found -> found.map(path ->
+                        ActorRefResolver.get(system).<AdminCommand>resolveActorRef(Addresses.path(node, NAME))));
+    }
+
+    private Behavior<AdminCommand> onCommand(AdminCommand command) {
+        if (command instanceof AdminCommand.GetEnd get) {
+            Adapter.actorOf(context, HistoryEnd.props(get));
+        } else {
+            CompletableFuture.completedStage(command)
+                    .thenCompose(this::answer)
+                    .exceptionally(error ->
+                            new AdminReply.Failed(Results.causeOf(error).toString()))
+                    .thenAccept(command.replyTo()::tell);
+        }
+        return Behaviors.same();
+    }
+
+    private CompletionStage<AdminReply> answer(AdminCommand command) {
+        ActorSystem<?> system = context.getSystem();
+        LiveJournal journal = new LiveJournal(system, node.settings().storage().backend());
+        if (command instanceof AdminCommand.GetNodes) {
+            return new NodeSurvey(system).nodes(node.directory());
+        } else if (command instanceof AdminCommand.GetCoordinators) {
+            return new NodeSurvey(system).coordinators();
+        } else if (command instanceof AdminCommand.ListHistories list) {
+            return journal.histories(list.behind());
+        } else if (command instanceof AdminCommand.ReadEvents read) {
+            return journal.events(read);
+        }
+        return CompletableFuture.completedStage(
+                command instanceof AdminCommand.LocateResults
+                        ? new AdminReply.ResultsAt(node.settings().transfer().host(), node.transferPort())
+                        : new AdminReply.Load(load()));
+    }
+
+    private NodeReport.Load load() {
+        Runtime jvm = Runtime.getRuntime();
+        Optional<WorkerFigures> worker = node.worker().get();
+        return new NodeReport.Load(
+                worker.map(WorkerFigures::busySlots).orElse(0),
+                worker.map(WorkerFigures::memoryBytes).orElse(0L),
+                worker.map(WorkerFigures::diskBytes).orElse(0L),
+                jvm.totalMemory() - jvm.freeMemory(),
+                jvm.maxMemory());
+    }
+}

@@ -1,0 +1,74 @@
+package io.akkord.actors.admin;
+
+import akka.actor.typed.javadsl.ActorContext;
+import io.akkord.actors.membership.Addresses;
+import io.akkord.actors.node.NodeSettings;
+import io.akkord.actors.protocol.ClientReply;
+import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphStatus;
+import io.akkord.core.admin.Condition;
+import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.supervisor.GraphScheduler;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+
+/** What a supervisor tells operators: a summary when asked, and in the log when its graph begins and ends to wait. For its thread. */
+public final class GraphReports {
+
+    private final ActorContext<GraphCommand> context;
+    private final GraphId id;
+    private final String history;
+    private final GraphScheduler scheduler;
+    private final LiveJournal journal;
+    private Condition seen = Condition.NONE;
+    private Condition logged = Condition.NONE;
+    private long loggedNanos;
+
+    /** @param history the graph's persistence id */
+    public GraphReports(
+            ActorContext<GraphCommand> context,
+            GraphId id,
+            String history,
+            GraphScheduler scheduler,
+            NodeSettings settings) {
+        this.context = context;
+        this.id = id;
+        this.history = history;
+        this.scheduler = scheduler;
+        this.journal = new LiveJournal(context.getSystem(), settings.storage().backend());
+    }
+
+    /** Answers an operator; false if the command is another. */
+    public boolean take(GraphCommand command) {
+        if (!(command instanceof GraphCommand.DescribeGraph describe)) {
+            return false;
+        }
+        GraphSummary summary = scheduler.summary(id, Addresses.of(context.getSystem()));
+        CompletionStage<Long> began = id.isTransient() || !scheduler.isBegun()
+                ? CompletableFuture.completedStage(0L)
+                : journal.beganMillis(history).exceptionally(unreadable -> 0L);
+        began.thenAccept(millis -> describe.replyTo().tell(new ClientReply.Described(summary.submittedAt(millis))));
+        return true;
+    }
+
+    /** What passes between two looks, as while workers answer a new supervisor, is not worth a line. */
+    public void eachSecond() {
+        GraphStatus status = scheduler.status(id);
+        Condition found = scheduler.condition(status);
+        Condition now = found.needsAttention() ? found : Condition.NONE;
+        if (logged != Condition.NONE && now != logged) {
+            long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - loggedNanos);
+            context.getLog().info("graph {}: {} has ended after {} s", id, logged.word(), seconds);
+            logged = Condition.NONE;
+        }
+        if (now == seen && now != logged) {
+            context.getLog()
+                    .warn("graph {}: {}: {}", id, now.word(), status.message().orElse(""));
+            logged = now;
+            loggedNanos = System.nanoTime();
+        }
+        seen = now;
+    }
+}

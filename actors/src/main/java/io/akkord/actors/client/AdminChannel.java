@@ -1,0 +1,92 @@
+package io.akkord.actors.client;
+
+import akka.actor.Address;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.AskPattern;
+import io.akkord.actors.admin.AdminEndpoint;
+import io.akkord.actors.membership.Addresses;
+import io.akkord.actors.membership.AwakeClock;
+import io.akkord.actors.protocol.AdminCommand;
+import io.akkord.actors.protocol.AdminReply;
+import io.akkord.api.AkkordException;
+import io.akkord.api.ClusterVersionException;
+import io.akkord.api.Results;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Asks the endpoint of one coordinator, and of another if that does not answer. Questions change nothing. Safe for several threads. */
+final class AdminChannel {
+
+    private static final Duration TRY = Duration.ofSeconds(20);
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+    private final GatewayClient gateway;
+    private volatile @Nullable ActorRef<AdminCommand> endpoint;
+
+    AdminChannel(GatewayClient gateway) {
+        this.gateway = gateway;
+    }
+
+    <R extends AdminReply> R ask(Class<R> kind, Function<ActorRef<AdminReply>, AdminCommand> question) {
+        for (long since = AwakeClock.nanoTime(); !AwakeClock.isOver(PATIENCE, since) && !gateway.isClosed(); ) {
+            Optional<AdminReply> reply = endpoint().flatMap(found -> tryOnce(found, question));
+            if (reply.isPresent()) {
+                return expect(kind, reply.get());
+            }
+            endpoint = null;
+            CompletableFuture<Void> pause = new CompletableFuture<>();
+            GatewayClient.later(() -> pause.complete(null));
+            Results.await(pause);
+        }
+        throw gateway.unavailable(PATIENCE);
+    }
+
+    private static <R> R expect(Class<R> kind, AdminReply reply) {
+        if (reply instanceof AdminReply.Failed failed) {
+            throw new AkkordException("the coordinator could not answer: " + failed.message() + "; look into its log");
+        }
+        return kind.cast(reply);
+    }
+
+    private Optional<AdminReply> tryOnce(
+            ActorRef<AdminCommand> found, Function<ActorRef<AdminReply>, AdminCommand> question) {
+        return answer(AskPattern.<AdminCommand, AdminReply>ask(
+                found, question::apply, TRY, gateway.system().scheduler()));
+    }
+
+    private static <T> Optional<T> answer(CompletionStage<T> asked) {
+        return Results.await(asked.handle((reply, silent) -> Optional.ofNullable(reply)));
+    }
+
+    /** Empty if no coordinator answers now. */
+    private Optional<ActorRef<AdminCommand>> endpoint() {
+        ActorRef<AdminCommand> known = endpoint;
+        if (known != null) {
+            return Optional.of(known);
+        }
+        List<String> older = new ArrayList<>();
+        for (Address coordinator : gateway.coordinators()) {
+            Optional<Optional<ActorRef<AdminCommand>>> said = answer(AdminEndpoint.of(gateway.system(), coordinator));
+            if (said.isPresent() && said.get().isPresent()) {
+                endpoint = said.get().get();
+                return said.get();
+            }
+            said.ifPresent(none -> older.add(Addresses.of(coordinator)));
+        }
+        requireNone(older);
+        return Optional.empty();
+    }
+
+    static void requireNone(List<String> older) {
+        if (!older.isEmpty()) {
+            throw new ClusterVersionException("the coordinator at " + String.join(", ", older)
+                    + " is of an older release, which does not answer this question; restart it with this release");
+        }
+    }
+}

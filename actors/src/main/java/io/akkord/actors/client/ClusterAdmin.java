@@ -1,0 +1,39 @@
+package io.akkord.actors.client;
+
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphStatus;
+import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.admin.NodeReport;
+import io.akkord.persistence.store.JournalStore;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What operators ask of a cluster. Methods wait for their answers. They throw a {@link io.akkord.api.ClusterVersionException} where a
+ * coordinator is of a release that does not know the question, and a {@link io.akkord.api.ClusterUnavailableException} if none answers.
+ * Safe for use by several threads.
+ */
+public interface ClusterAdmin {
+
+    /** All members and registered workers, in the order of their addresses. Takes some seconds if one does not answer. */
+    List<NodeReport> nodes();
+
+    /** More about these graphs, as they are now; without those that were deleted meanwhile. */
+    List<GraphSummary> describe(List<GraphStatus> graphs);
+
+    /**
+     * The journal, for one thread. Each history ends where it did when it was first asked for. Reading throws a {@link
+     * io.akkord.persistence.store.HistoryChangedException} if the coordinator deletes events that have not been read yet.
+     */
+    JournalStore journal();
+
+    /** A result from the checkpoint store, encoded; empty if it is not there intact. */
+    Optional<byte[]> storedResult(GraphId graph, int task);
+
+    /**
+     * Deletes a graph if it has ended, and never ends one.
+     *
+     * @throws io.akkord.api.GraphRejectedException if it stays
+     */
+    void prune(GraphId graph);
+}

@@ -1,0 +1,113 @@
+package io.akkord.actors.client;
+
+import io.akkord.actors.protocol.AdminCommand;
+import io.akkord.actors.protocol.AdminReply;
+import io.akkord.actors.protocol.ClientReply;
+import io.akkord.actors.protocol.GatewayCommand;
+import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.api.AkkordException;
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphStatus;
+import io.akkord.api.Results;
+import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.admin.NodeReport;
+import io.akkord.execution.transfer.TransferClient;
+import io.akkord.execution.transfer.TransferException;
+import io.akkord.persistence.store.JournalStore;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Asks what concerns the cluster at a coordinator's endpoint, and what concerns a graph through the gateways. */
+final class GatewayAdmin implements ClusterAdmin {
+
+    /** So many supervisors are asked, and perhaps started, at a time. */
+    private static final int AT_A_TIME = 32;
+
+    private final GatewayClient gateway;
+    private final TransferClient transfer;
+    private final AdminChannel channel;
+
+    GatewayAdmin(GatewayClient gateway, TransferClient transfer) {
+        this.gateway = gateway;
+        this.transfer = transfer;
+        this.channel = new AdminChannel(gateway);
+    }
+
+    @Override
+    public List<NodeReport> nodes() {
+        return channel.ask(AdminReply.Nodes.class, AdminCommand.GetNodes::new).nodes();
+    }
+
+    @Override
+    public List<GraphSummary> describe(List<GraphStatus> graphs) {
+        AdminChannel.requireNone(channel.ask(AdminReply.Coordinators.class, AdminCommand.GetCoordinators::new)
+                .older());
+        List<GraphSummary> all = new ArrayList<>();
+        for (int from = 0; from < graphs.size(); from += AT_A_TIME) {
+            graphs.subList(from, Math.min(graphs.size(), from + AT_A_TIME)).stream()
+                    .map(this::describe)
+                    .toList()
+                    .forEach(asked -> Results.await(asked).ifPresent(all::add));
+        }
+        return all;
+    }
+
+    private CompletionStage<Optional<GraphSummary>> describe(GraphStatus graph) {
+        if (graph.state() == GraphStatus.State.NOT_ANSWERING) {
+            return CompletableFuture.completedStage(Optional.of(GraphSummary.of(graph)));
+        }
+        return gateway.ask(graph.id().value(), GraphCommand.DescribeGraph::new).thenApply(reply -> {
+            if (reply instanceof ClientReply.Described described) {
+                return Optional.of(described.summary())
+                        .filter(summary -> summary.status().epoch() > 0);
+            }
+            if (reply instanceof ClientReply.Damaged damaged) {
+                return Optional.of(GraphSummary.of(damaged.asStatus(graph.id())));
+            }
+            throw ResultFetcher.exception(reply);
+        });
+    }
+
+    /** See {@link ClusterSession#askToLeave}; coordinators of all releases answer it. */
+    static CompletionStage<Optional<List<String>>> askToLeave(GatewayClient gateway, String node) {
+        return gateway.askGateway(client -> new GatewayCommand.AskToLeave(node, client), Duration.ofSeconds(5))
+                .thenApply(reply -> {
+                    if (reply instanceof ClientReply.NodeUnknown unknown) {
+                        return Optional.of(unknown.nodes());
+                    }
+                    if (reply instanceof ClientReply.NodeLeaves) {
+                        return Optional.empty();
+                    }
+                    throw reply instanceof ClientReply.Refused refused
+                            ? new AkkordException(refused.message())
+                            : ResultFetcher.exception(reply);
+                });
+    }
+
+    @Override
+    public JournalStore journal() {
+        return new RemoteJournal(channel);
+    }
+
+    @Override
+    public Optional<byte[]> storedResult(GraphId graph, int task) {
+        AdminReply.ResultsAt server = channel.ask(AdminReply.ResultsAt.class, AdminCommand.LocateResults::new);
+        try {
+            return Optional.of(Results.await(transfer.fetch(server.host(), server.port(), graph.value(), task)));
+        } catch (TransferException e) {
+            if (e.reason() != TransferException.Reason.MISSING) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void prune(GraphId graph) {
+        GraphRequests.deleteEnded(gateway, graph);
+    }
+}

@@ -1,0 +1,122 @@
+package io.akkord.actors.client;
+
+import akka.actor.typed.ActorRef;
+import io.akkord.actors.protocol.AdminCommand;
+import io.akkord.actors.protocol.AdminReply;
+import io.akkord.persistence.chain.JournalRecord;
+import io.akkord.persistence.store.HistoryChangedException;
+import io.akkord.persistence.store.JournalEntry;
+import io.akkord.persistence.store.JournalStore;
+import java.io.ByteArrayOutputStream;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** The journal of a running coordinator, page by page; see {@link ClusterAdmin#journal}. One thread. */
+final class RemoteJournal implements JournalStore {
+
+    private static final int FIRST_COUNT = 16;
+
+    private final AdminChannel channel;
+    private final Map<String, Long> ends = new HashMap<>();
+    private @Nullable Set<String> ids;
+
+    RemoteJournal(AdminChannel channel) {
+        this.channel = channel;
+    }
+
+    @Override
+    public Set<String> persistenceIds() {
+        if (ids == null) {
+            ids = readIds();
+        }
+        return ids;
+    }
+
+    private Set<String> readIds() {
+        TreeSet<String> all = new TreeSet<>();
+        AdminReply.Histories page;
+        do {
+            String behind = all.isEmpty() ? "" : all.last();
+            page = channel.ask(AdminReply.Histories.class, asker -> new AdminCommand.ListHistories(behind, asker));
+            all.addAll(page.ids());
+        } while (page.more());
+        return all;
+    }
+
+    @Override
+    public long highestSequenceNumber(String persistenceId) {
+        return ends.computeIfAbsent(
+                persistenceId, id -> channel.ask(AdminReply.End.class, asker -> new AdminCommand.GetEnd(id, asker))
+                        .number());
+    }
+
+    @Override
+    public void forEach(String persistenceId, Consumer<JournalEntry> consumer) {
+        Reading reading = new Reading(persistenceId, highestSequenceNumber(persistenceId), consumer);
+        while (reading.next <= reading.last) {
+            reading.take(channel.ask(AdminReply.Events.class, reading::question).pieces());
+        }
+    }
+
+    @Override
+    public void refresh(String persistenceId) {
+        ends.remove(persistenceId);
+    }
+
+    /** One pass over a history. */
+    private static final class Reading {
+        final String history;
+        final long last;
+        final Consumer<JournalEntry> consumer;
+        final ByteArrayOutputStream record = new ByteArrayOutputStream();
+        long next = 1;
+        int count = FIRST_COUNT;
+
+        Reading(String history, long last, Consumer<JournalEntry> consumer) {
+            this.history = history;
+            this.last = last;
+            this.consumer = consumer;
+        }
+
+        AdminCommand question(ActorRef<AdminReply> asker) {
+            return new AdminCommand.ReadEvents(history, next, record.size(), count, last, asker);
+        }
+
+        /** Large events fill a page: the coordinator is asked to read little more than fitted into this one. */
+        void take(List<AdminReply.Piece> pieces) {
+            if (pieces.isEmpty()) {
+                throw new HistoryChangedException(history, next);
+            }
+            pieces.forEach(this::take);
+            count = 2 * pieces.size();
+        }
+
+        private void take(AdminReply.Piece piece) {
+            boolean hasBegun = next > 1 || record.size() > 0;
+            if (hasBegun && piece.number() != next) {
+                throw new HistoryChangedException(history, next);
+            }
+            next = piece.number();
+            record.writeBytes(piece.bytes());
+            if (!piece.more()) {
+                consumer.accept(JournalEntry.of(next++, new JournalRecord(record.toByteArray()), piece.wallMillis()));
+                record.reset();
+            }
+        }
+    }
+
+    /** The coordinator vouches for its files. */
+    @Override
+    public Optional<String> logDamage() {
+        return Optional.empty();
+    }
+
+    @Override
+    public void close() {}
+}

@@ -1,0 +1,41 @@
+package io.akkord.actors.membership;
+
+import akka.actor.Address;
+import akka.actor.typed.ActorSystem;
+import akka.cluster.Member;
+import akka.cluster.MemberStatus;
+import akka.cluster.typed.Cluster;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.StreamSupport;
+
+/** The members of a node's cluster, as it knows them now. For any thread. */
+public final class Members {
+
+    private Members() {}
+
+    /** None for a node that is in no cluster. */
+    public static List<Member> all(ActorSystem<?> system) {
+        return Addresses.isAlone(system)
+                ? List.of()
+                : StreamSupport.stream(Cluster.get(system).state().getMembers().spliterator(), false)
+                        .toList();
+    }
+
+    /** Those in the cluster and not about to leave it, in a fixed order. */
+    public static List<Address> coordinators(ActorSystem<?> system) {
+        return Addresses.isAlone(system)
+                ? List.of(system.address())
+                : all(system).stream()
+                        .filter(member -> member.hasRole("coordinator") && isStaying(member.status()))
+                        .map(Member::address)
+                        .sorted(Comparator.comparing(Addresses::of))
+                        .toList();
+    }
+
+    public static boolean isStaying(MemberStatus status) {
+        return status.equals(MemberStatus.up())
+                || status.equals(MemberStatus.joining())
+                || status.equals(MemberStatus.weaklyUp());
+    }
+}

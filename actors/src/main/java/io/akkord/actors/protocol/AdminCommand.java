@@ -1,0 +1,38 @@
+package io.akkord.actors.protocol;
+
+import akka.actor.typed.ActorRef;
+
+/** What operators ask a node. Releases before this protocol have no actor for it, which askers find out first. */
+public sealed interface AdminCommand {
+
+    ActorRef<AdminReply> replyTo();
+
+    /** To any node. Answer: {@link AdminReply.Load}. */
+    record GetLoad(ActorRef<AdminReply> replyTo) implements AdminCommand {}
+
+    /** To a coordinator, as are all that follow. Answer: {@link AdminReply.Nodes}. */
+    record GetNodes(ActorRef<AdminReply> replyTo) implements AdminCommand {}
+
+    /** Answer: {@link AdminReply.Coordinators}. */
+    record GetCoordinators(ActorRef<AdminReply> replyTo) implements AdminCommand {}
+
+    /** Answer: {@link AdminReply.Histories}, with the persistence ids behind this one. */
+    record ListHistories(String behind, ActorRef<AdminReply> replyTo) implements AdminCommand {}
+
+    /** Answer: {@link AdminReply.End}. */
+    record GetEnd(String history, ActorRef<AdminReply> replyTo) implements AdminCommand {}
+
+    /**
+     * Answer: {@link AdminReply.Events}, with what fits of the next events.
+     *
+     * @param from number of the first that is wanted; if that was deleted, the answer begins with the first that was not
+     * @param offset how many bytes of it the asker has
+     * @param count how many events are to be read at most
+     * @param last number of the last event that is wanted at all
+     */
+    record ReadEvents(String history, long from, int offset, int count, long last, ActorRef<AdminReply> replyTo)
+            implements AdminCommand {}
+
+    /** Answer: {@link AdminReply.ResultsAt}. */
+    record LocateResults(ActorRef<AdminReply> replyTo) implements AdminCommand {}
+}

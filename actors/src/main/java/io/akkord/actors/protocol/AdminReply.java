@@ -1,0 +1,38 @@
+package io.akkord.actors.protocol;
+
+import io.akkord.core.admin.NodeReport;
+import java.util.List;
+
+/** What operators are answered. */
+public sealed interface AdminReply {
+
+    record Load(NodeReport.Load load) implements AdminReply {}
+
+    /** In the order of their addresses. */
+    record Nodes(List<NodeReport> nodes) implements AdminReply {}
+
+    /** @param older addresses of those that answer no operator, and whose supervisors describe no graph */
+    record Coordinators(List<String> older) implements AdminReply {}
+
+    /** A page of persistence ids in ascending order. */
+    record Histories(List<String> ids, boolean more) implements AdminReply {}
+
+    /** Number of the last event that is committed; 0 if there is none. */
+    record End(long number) implements AdminReply {}
+
+    /** None if there are no more. */
+    record Events(List<Piece> pieces) implements AdminReply {}
+
+    /** The transfer server that gives stored results. */
+    record ResultsAt(String host, int port) implements AdminReply {}
+
+    /** The question could not be answered. */
+    record Failed(String message) implements AdminReply {}
+
+    /**
+     * The next bytes of a record as it is stored, which may be larger than a message.
+     *
+     * @param more whether the record goes on
+     */
+    record Piece(long number, long wallMillis, byte[] bytes, boolean more) {}
+}

@@ -1,0 +1,59 @@
+package io.akkord.actors.protocol;
+
+import akka.actor.typed.ActorRef;
+import io.akkord.core.admin.Condition;
+import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.admin.NodeReport;
+import io.akkord.core.graph.Provenance;
+import java.util.List;
+import java.util.Optional;
+
+/** One sample of every message between an operator and a node. */
+final class AdminMessages {
+
+    private static final NodeReport.Load LOAD = new NodeReport.Load(3, 1L << 32, 5, 6, 1L << 34);
+
+    private AdminMessages() {}
+
+    static List<Object> samples(ActorRef<AdminReply> operator, ActorRef<ClientReply> client) {
+        return List.of(
+                new AdminCommand.GetLoad(operator),
+                new AdminCommand.GetNodes(operator),
+                new AdminCommand.GetCoordinators(operator),
+                new AdminCommand.ListHistories("graph|a", operator),
+                new AdminCommand.GetEnd("graph|g-1", operator),
+                new AdminCommand.ReadEvents("graph|g-1", 7, 100, 16, 99, operator),
+                new AdminCommand.LocateResults(operator),
+                new AdminReply.Load(LOAD),
+                new AdminReply.Nodes(nodes()),
+                new AdminReply.Coordinators(List.of("host:1")),
+                new AdminReply.Histories(List.of("catalogue", "graph|g-1"), true),
+                new AdminReply.End(99),
+                new AdminReply.Events(List.of(new AdminReply.Piece(7, 1_767_225_600_123L, new byte[] {1, 2}, true))),
+                new AdminReply.ResultsAt("host", 1234),
+                new AdminReply.Failed("the journal is away"),
+                new GraphCommand.DescribeGraph(client),
+                new ClientReply.Described(new GraphSummary(
+                        RemoteMessages.status(),
+                        Condition.WAITS_FOR_CODE,
+                        Optional.of(new Provenance("ada", "example.Main")),
+                        1_767_225_600_123L,
+                        0,
+                        "host:1",
+                        List.of(new GraphSummary.Share("w-1", 2, 3, 1L << 33)))));
+    }
+
+    private static List<NodeReport> nodes() {
+        NodeReport.Lease lease = new NodeReport.Lease(RemoteMessages.worker("w-1"), 250, true);
+        return List.of(
+                new NodeReport(
+                        "host:1",
+                        List.of("worker"),
+                        NodeReport.State.LEAVING,
+                        "1.2",
+                        Optional.of(lease),
+                        Optional.of(LOAD)),
+                new NodeReport(
+                        "host:2", List.of(), NodeReport.State.UNREACHABLE, "", Optional.empty(), Optional.empty()));
+    }
+}

@@ -1,0 +1,58 @@
+package io.akkord.cluster.cli.command;
+
+import com.typesafe.config.Config;
+import io.akkord.cluster.settings.HostPort;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import picocli.CommandLine.Option;
+
+/** Where a cluster is, and what lets a command in. */
+final class ConnectionOptions {
+
+    @Option(
+            names = "--cluster",
+            split = ",",
+            paramLabel = "HOST:PORT",
+            description = "Coordinators to ask. Where one is needed and none is named: the environment variable"
+                    + " AKKORD_CLUSTER, else 127.0.0.1:2551.")
+    private List<String> cluster = new ArrayList<>();
+
+    @Option(
+            names = "--certs",
+            paramLabel = "DIR",
+            description = "Connect by TLS, with ca.pem, node.pem and node-key.pem of this directory.")
+    private List<Path> certs = new ArrayList<>();
+
+    @Option(
+            names = "--secret-file",
+            paramLabel = "FILE",
+            description = "The cluster's secret, where it is another account's and has no certificates.")
+    private List<Path> secret = new ArrayList<>();
+
+    List<HostPort> addresses() {
+        return cluster.stream().map(HostPort::parse).toList();
+    }
+
+    /** As system properties. */
+    Map<String, String> properties() {
+        Map<String, String> all = new TreeMap<>();
+        certs.forEach(directory -> {
+            all.put("akkord.tls.directory", directory.toAbsolutePath().toString());
+            all.put("akkord.profile", "secure");
+        });
+        secret.forEach(
+                file -> all.put("akkord.secret-file", file.toAbsolutePath().toString()));
+        return all;
+    }
+
+    /** These options and further settings, over those of files. */
+    Config config(List<String> settings) {
+        ConfigOptions options = new ConfigOptions().setAll(settings);
+        certs.forEach(options::certificates);
+        secret.forEach(options::secret);
+        return options.load();
+    }
+}

@@ -1,0 +1,98 @@
+package io.akkord.cluster.cli.graph;
+
+import io.akkord.api.GraphFilter;
+import io.akkord.api.GraphStatus;
+import io.akkord.cluster.cli.command.DurationConverter;
+import io.akkord.core.admin.Condition;
+import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.graph.Provenance;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** Which graphs are listed. With any of these options all that the cluster keeps are looked at. */
+final class ListFilter {
+
+    @Option(names = "--all", description = "All graphs that have ended and are kept, not only the last 20.")
+    private boolean all;
+
+    @Option(
+            names = "--state",
+            split = ",",
+            paramLabel = "STATE",
+            converter = StateConverter.class,
+            description = "Those in one of these states or conditions, such as running, failed or waits-for-code.")
+    private List<String> states = new ArrayList<>();
+
+    @Option(names = "--prefix", paramLabel = "TEXT", description = "Those whose id begins with this.")
+    private String prefix = "";
+
+    @Option(names = "--owner", paramLabel = "ACCOUNT", description = "Those that this account submitted.")
+    private @Nullable String owner;
+
+    @Option(names = "--program", paramLabel = "TEXT", description = "Those whose main class has this in its name.")
+    private @Nullable String program;
+
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            converter = DurationConverter.class,
+            description = "Those that were submitted no longer ago, such as 2h.")
+    private @Nullable Duration since;
+
+    /** Takes a state or a condition, however it is written. */
+    static final class StateConverter implements ITypeConverter<String> {
+        @Override
+        public String convert(String text) {
+            List<String> words = Stream.concat(
+                            Stream.of(GraphStatus.State.values()).map(Enum::name), conditions())
+                    .toList();
+            return words.stream()
+                    .filter(word -> word.replace('_', '-').equalsIgnoreCase(text.replace('_', '-')))
+                    .findFirst()
+                    .orElseThrow(() -> new TypeConversionException(
+                            "\"" + text + "\" is no state; give some of " + String.join(", ", words)));
+        }
+    }
+
+    private static Stream<String> conditions() {
+        return Stream.of(Condition.values())
+                .filter(each -> each != Condition.NONE)
+                .map(Condition::word);
+    }
+
+    boolean isGiven() {
+        return all || !states.isEmpty() || !prefix.isEmpty() || needsSummaries();
+    }
+
+    /** Whether the status of a graph does not tell if it is wanted. */
+    boolean needsSummaries() {
+        return owner != null || program != null || since != null || conditions().anyMatch(states::contains);
+    }
+
+    /** What the cluster is to search for; it may find more than is wanted. */
+    GraphFilter search() {
+        GraphFilter filter = GraphFilter.ALL.withPrefix(prefix);
+        GraphStatus.State[] wanted = states.stream()
+                .map(word -> conditions().anyMatch(word::equals)
+                        ? GraphStatus.State.RUNNING
+                        : GraphStatus.State.valueOf(word))
+                .toArray(GraphStatus.State[]::new);
+        return wanted.length == 0 ? filter : filter.withStates(wanted[0], wanted);
+    }
+
+    boolean accepts(GraphSummary graph, long nowMillis) {
+        Provenance from = graph.provenance().orElse(new Provenance("", ""));
+        return (states.isEmpty()
+                        || states.contains(graph.word())
+                        || states.contains(graph.status().state().name()))
+                && (owner == null || from.owner().equals(owner))
+                && (program == null || from.program().contains(program))
+                && (since == null || graph.submittedMillis() >= nowMillis - since.toMillis());
+    }
+}

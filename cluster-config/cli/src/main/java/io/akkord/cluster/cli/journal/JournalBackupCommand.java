@@ -1,0 +1,96 @@
+package io.akkord.cluster.cli.journal;
+
+import io.akkord.cluster.cli.command.ClusterOptions;
+import io.akkord.cluster.cli.command.CommandContext;
+import io.akkord.cluster.cli.command.JournalSource;
+import io.akkord.cluster.cli.output.ExitCode;
+import io.akkord.cluster.cli.output.Json;
+import io.akkord.cluster.cli.output.Terminal;
+import io.akkord.cluster.node.ClusterAccess;
+import io.akkord.execution.code.SharedCode;
+import io.akkord.persistence.chain.Damage;
+import io.akkord.persistence.manage.Backup;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+@Command(
+        name = "backup",
+        description = {
+            "Copy the journal of a running cluster, with its stored results, into a new directory.",
+            "To restore, start a coordinator with a copy of that as its --directory."
+        })
+final class JournalBackupCommand implements Callable<Integer> {
+
+    private final CommandContext context;
+
+    @Mixin
+    private final ClusterOptions cluster = new ClusterOptions();
+
+    @Parameters(paramLabel = "DIR", description = "On this machine; it must not be there yet.")
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private Path directory;
+
+    @Option(
+            names = "--journal-only",
+            description = "Leave the stored results out, as for a bucket that is kept anyway.")
+    private boolean journalOnly;
+
+    JournalBackupCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() {
+        try (ClusterAccess access = cluster.connect(context)) {
+            Optional<Backup.ResultSource> results =
+                    journalOnly ? Optional.empty() : Optional.of(access.admin()::storedResult);
+            Backup.Report report = Backup.take(() -> JournalSource.journalOf(access), results, directory);
+            if (cluster.json()) {
+                context.terminal().data(json(report));
+            }
+            say(report, context.terminal());
+            return report.missing().isEmpty() ? ExitCode.of(report.damaged()) : ExitCode.DAMAGED;
+        }
+    }
+
+    private Json json(Backup.Report report) {
+        return Json.object()
+                .put("directory", directory.toString())
+                .put("graphs", report.graphs())
+                .put("unfinished", report.unfinished())
+                .put("events", report.events())
+                .put("results", copied(report))
+                .put("missing", report.missing())
+                .put(
+                        "damaged",
+                        report.damaged().stream().map(Damage::persistenceId).toList());
+    }
+
+    private long copied(Backup.Report report) {
+        return journalOnly ? 0 : report.results() - report.missing().size();
+    }
+
+    private void say(Backup.Report report, Terminal terminal) {
+        terminal.say("Copied " + report.graphs() + " graphs (" + report.unfinished() + " unfinished), "
+                + report.events() + " events and " + copied(report) + " stored results to " + directory);
+        terminal.say(
+                journalOnly
+                        ? "A restore also needs akkord.storage.checkpoints, with " + report.results()
+                                + " stored results and the code that programs have sent"
+                        : "Code that programs have sent is not in it: if workers run such, copy the folder "
+                                + SharedCode.FOLDER + " of akkord.storage.checkpoints to "
+                                + directory.resolve("checkpoints"));
+        report.damaged().forEach(damage -> terminal.error("left out of the backup: " + damage.message()));
+        if (!report.missing().isEmpty()) {
+            terminal.error(
+                    report.missing().size() + " stored results are left out, as the coordinator does not have them"
+                            + " intact, the first that of " + report.missing().get(0)
+                            + "; check that all nodes share akkord.storage.checkpoints");
+        }
+    }
+}

@@ -1,0 +1,224 @@
+package io.akkord.persistence.manage;
+
+import io.akkord.api.GraphId;
+import io.akkord.api.StandingGraphs;
+import io.akkord.persistence.chain.Damage;
+import io.akkord.persistence.chain.Mark;
+import io.akkord.persistence.chain.MarkFile;
+import io.akkord.persistence.checkpoint.CheckpointStore;
+import io.akkord.persistence.checkpoint.DurableFiles;
+import io.akkord.persistence.checkpoint.ResultBytes;
+import io.akkord.persistence.leveldb.LevelDbRewriter;
+import io.akkord.persistence.replay.GraphJournal;
+import io.akkord.persistence.schema.CatalogueEvent;
+import io.akkord.persistence.store.HistoryChangedException;
+import io.akkord.persistence.store.JournalUnavailableException;
+import io.akkord.persistence.store.StorePlace;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Copies the journal of a running cluster, with its stored results, into a directory that a coordinator can start from.
+ *
+ * <p>Each history is copied up to one of its commits, so it is what a crash at that moment would have left. Histories do not depend
+ * on each other's state, but may name graphs that began meanwhile, as a schedule names its runs: the ids are listed a second time. The
+ * catalogue is made from the copies, so that it agrees with them. The directory gets its name when it is whole. One thread.
+ */
+public final class Backup {
+
+    private static final String GRAPH = "graph|";
+    private static final int LISTINGS = 2;
+
+    /** Gives the stored result of a task; empty if it is not there intact. */
+    public interface ResultSource {
+        Optional<byte[]> read(GraphId graph, int task);
+    }
+
+    /**
+     * What was copied, and what was not.
+     *
+     * @param unfinished those of the graphs that go on after a restore
+     * @param results stored results that the copies name
+     * @param damaged histories that are left out
+     * @param missing stored results that are left out, for people
+     */
+    public record Report(
+            int graphs, int unfinished, long events, long results, List<Damage> damaged, List<String> missing) {}
+
+    private final Path directory;
+    private final Optional<ResultSource> source;
+    private final CheckpointStore checkpoints;
+    private final Set<String> seen = new HashSet<>(Set.of(CatalogueHistory.ID));
+    private final Map<String, Mark> ends = new LinkedHashMap<>();
+    private final List<CatalogueEvent.GraphOpened> open = new ArrayList<>();
+    private final List<CatalogueEvent.GraphClosed> closed = new ArrayList<>();
+    private final List<Damage> damaged = new ArrayList<>();
+    private final List<String> missing = new ArrayList<>();
+    private final long nowMillis = System.currentTimeMillis();
+    private long events;
+    private long results;
+
+    private Backup(Path directory, Optional<ResultSource> source) {
+        this.directory = directory;
+        this.source = source;
+        this.checkpoints = new CheckpointStore(StorePlace.of(directory.resolve("checkpoints")));
+    }
+
+    /**
+     * Makes a backup, or nothing. Only this account may read it.
+     *
+     * @param journal gives the journal as it is by then, each time
+     * @param results empty if stored results are not to be copied
+     * @throws JournalUnavailableException if the directory is there already, or cannot be written
+     */
+    public static Report take(Supplier<GraphJournal> journal, Optional<ResultSource> results, Path directory) {
+        Path target = directory.toAbsolutePath().normalize();
+        if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
+            throw new JournalUnavailableException(target + " is there already; name a new directory for the backup");
+        }
+        try {
+            Path above = Files.createDirectories(Objects.requireNonNull(target.getParent()));
+            Path unfinished = Files.createTempDirectory(above, target.getFileName() + ".unfinished-");
+            try {
+                Report report = new Backup(unfinished, results).write(journal);
+                Files.move(unfinished, target);
+                DurableFiles.sync(above);
+                return report;
+            } finally {
+                DurableFiles.deleteTree(unfinished);
+            }
+        } catch (IOException | UncheckedIOException e) {
+            throw new JournalUnavailableException(
+                    "the backup " + target + " cannot be written: " + e + "; check space and rights", e);
+        }
+    }
+
+    private Report write(Supplier<GraphJournal> journal) throws IOException {
+        Path copy = directory.resolve("journal");
+        try (LevelDbRewriter.NewJournal target = new LevelDbRewriter.NewJournal(copy)) {
+            for (int listing = 0; listing < LISTINGS; listing++) {
+                copyNew(journal.get(), target);
+            }
+            closed.sort(Comparator.comparingLong(CatalogueEvent.GraphClosed::wallMillis));
+            CatalogueHistory catalogue =
+                    CatalogueHistory.of(Stream.<CatalogueEvent>concat(open.stream(), closed.stream())
+                            .toList());
+            target.add(CatalogueHistory.ID, catalogue.without(Set.of(), nowMillis));
+            ends.put(CatalogueHistory.ID, catalogue.end());
+        }
+        new MarkMoves(Set.of(), ends).carryOut(MarkFile.directoryBeside(copy));
+        Files.deleteIfExists(spool());
+        DurableFiles.sync(directory);
+        return new Report(open.size() + closed.size(), open.size(), events, results, damaged, missing);
+    }
+
+    private Path spool() {
+        return directory.resolve("history");
+    }
+
+    private void copyNew(GraphJournal opened, LevelDbRewriter.NewJournal target) {
+        try (GraphJournal histories = opened) {
+            for (String id : histories.persistenceIds()) {
+                if (!seen.contains(id)) {
+                    new Copying(histories, id, target).run();
+                }
+            }
+        }
+    }
+
+    /** One history and its stored results. */
+    private final class Copying {
+        final GraphJournal histories;
+        final String id;
+        final LevelDbRewriter.NewJournal target;
+        final Map<Integer, Integer> copied = new HashMap<>();
+        boolean hasMissed;
+
+        Copying(GraphJournal histories, String id, LevelDbRewriter.NewJournal target) {
+            this.histories = histories;
+            this.id = id;
+            this.target = target;
+        }
+
+        void run() {
+            histories.readAgainIfChanged(id, () -> {
+                try {
+                    copy(HistoryCopy.of(histories, id, spool()));
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
+            });
+        }
+
+        private void copy(HistoryCopy history) throws IOException {
+            if (history.damage().isPresent()) {
+                seen.add(id);
+                damaged.add(history.damage().get());
+            } else if (!history.isEmpty()) {
+                source.ifPresent(from -> copyResults(from, history));
+                target.add(id, history.events());
+                note(history);
+            }
+        }
+
+        /** A result goes when its graph ends or is deleted: one counts as missing if a later reading still names it. */
+        private void copyResults(ResultSource from, HistoryCopy history) {
+            List<Integer> lacking = history.stored().entrySet().stream()
+                    .filter(result -> !copyResult(from, result.getKey(), result.getValue()))
+                    .map(Map.Entry::getKey)
+                    .toList();
+            if (!lacking.isEmpty() && !hasMissed) {
+                hasMissed = true;
+                throw new HistoryChangedException(id, history.end().number());
+            }
+            lacking.forEach(task -> missing.add("task " + task + " of graph " + graph()));
+        }
+
+        private boolean copyResult(ResultSource from, int task, Integer digest) {
+            if (!digest.equals(copied.get(task))) {
+                from.read(graph(), task)
+                        .map(ResultBytes::of)
+                        .filter(bytes -> bytes.digest() == digest)
+                        .ifPresent(bytes -> copied.put(task, checkpoints.store(graph(), task, bytes, () -> {})));
+            }
+            return digest.equals(copied.get(task));
+        }
+
+        private GraphId graph() {
+            return new GraphId(id.substring(GRAPH.length()));
+        }
+
+        /** A scattered value counts as used now: when it was is not in its history. */
+        private void note(HistoryCopy history) {
+            seen.add(id);
+            ends.put(id, history.end());
+            events += history.events().size();
+            results += history.stored().size();
+            if (id.startsWith(GRAPH)) {
+                String graph = graph().value();
+                history.outcome()
+                        .ifPresentOrElse(
+                                end -> closed.add(new CatalogueEvent.GraphClosed(
+                                        graph,
+                                        end.outcome().name(),
+                                        StandingGraphs.isScattered(graph) ? nowMillis : end.wallMillis())),
+                                () -> open.add(new CatalogueEvent.GraphOpened(graph, nowMillis)));
+            }
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package io.akkord.persistence.manage;
+
+import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.persistence.chain.Damage;
+import io.akkord.persistence.chain.JournalRecordSerializer;
+import io.akkord.persistence.chain.Mark;
+import io.akkord.persistence.replay.GraphJournal;
+import io.akkord.persistence.replay.HistoryVerifier;
+import io.akkord.persistence.replay.StoredEvent;
+import io.akkord.persistence.store.JournalEntry;
+import io.akkord.persistence.store.Series;
+import io.akkord.persistence.verify.CheckpointLedger;
+import io.akkord.persistence.verify.JournalCheck;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * One history of a journal that is being written, read once into a file and verified. One thread.
+ *
+ * @param events read from that file, until it is written again
+ * @param end the last one's place in the chain
+ * @param isEmpty whether there is nothing, or nothing but the record that the graph was deleted
+ * @param outcome how the graph has ended, if it has
+ * @param stored task numbers and CRC32C of the stored results that it names
+ */
+record HistoryCopy(
+        Series<JournalEntry> events,
+        Mark end,
+        Optional<Damage> damage,
+        boolean isEmpty,
+        Optional<GraphEvent.GraphCompleted> outcome,
+        Map<Integer, Integer> stored) {
+
+    static HistoryCopy of(GraphJournal histories, String id, Path spool) throws IOException {
+        Reading reading = new Reading(id);
+        try (DataOutputStream out = new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(spool)))) {
+            histories.forEachStored(id, entry -> {
+                write(out, entry);
+                reading.take(entry);
+            });
+        }
+        int count = reading.count;
+        return new HistoryCopy(
+                new Series<>(count, consumer -> read(spool, count, consumer)),
+                reading.verifier.head(),
+                reading.verifier.end(histories.highestSequenceNumber(id)),
+                count == 0 || reading.isPruned,
+                reading.outcome,
+                reading.ledger.digests());
+    }
+
+    private static final class Reading {
+        final HistoryVerifier<?> verifier;
+        final CheckpointLedger ledger = new CheckpointLedger();
+        Optional<GraphEvent.GraphCompleted> outcome = Optional.empty();
+        boolean isPruned;
+        int count;
+
+        Reading(String id) {
+            this.verifier = new HistoryVerifier<>(id, JournalCheck.schemaOf(id), null);
+        }
+
+        void take(JournalEntry entry) {
+            count++;
+            if (verifier.next(entry).map(StoredEvent::event).orElse(null) instanceof GraphEvent event) {
+                ledger.apply(event);
+                isPruned = event instanceof GraphEvent.GraphPruned;
+                outcome = event instanceof GraphEvent.GraphCompleted ended ? Optional.of(ended) : outcome;
+            }
+        }
+    }
+
+    private static void write(DataOutputStream out, JournalEntry entry) {
+        try {
+            out.writeLong(entry.sequenceNumber());
+            out.writeLong(entry.wallMillis());
+            ArchiveFile.write(out, entry.payload());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void read(Path spool, int count, Consumer<JournalEntry> consumer) {
+        try (DataInputStream in = new DataInputStream(new BufferedInputStream(Files.newInputStream(spool)))) {
+            for (int i = 0; i < count; i++) {
+                long number = in.readLong();
+                long wallMillis = in.readLong();
+                consumer.accept(new JournalEntry(
+                        number, JournalRecordSerializer.IDENTIFIER, ArchiveFile.bytes(in), "backup", wallMillis));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,25 @@
+package io.akkord.core.admin;
+
+/** What a graph that has not ended does, or waits for. */
+public enum Condition {
+    /** Nothing holds it up. */
+    NONE,
+    /** Tasks wait for a time, a signal, another graph or a limit, as the program wants, and none is with a worker. */
+    WAITING,
+    /** No task is dispatched: a coordinator's disk is full, or the program that was its cluster has ended. */
+    PAUSED,
+    /** The workers have other code than it was submitted with. */
+    WAITS_FOR_CODE,
+    /** There is no worker, none that may run some task, or those that had a part of it are not back. */
+    WAITS_FOR_WORKERS;
+
+    /** Whether somebody may have to do something. */
+    public boolean needsAttention() {
+        return this != NONE && this != WAITING;
+    }
+
+    /** As commands and logs write it. */
+    public String word() {
+        return name().replace('_', '-');
+    }
+}

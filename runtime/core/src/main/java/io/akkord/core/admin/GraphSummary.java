@@ -1,0 +1,50 @@
+package io.akkord.core.admin;
+
+import io.akkord.api.GraphStatus;
+import io.akkord.core.graph.Provenance;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * A graph as its supervisor describes it. Times are milliseconds since 1970, 0 where they are not known.
+ *
+ * @param provenance empty if its client has not said
+ * @param coordinator address of the node where its supervisor is
+ * @param shares what it has at workers; none once it has ended
+ */
+public record GraphSummary(
+        GraphStatus status,
+        Condition condition,
+        Optional<Provenance> provenance,
+        long submittedMillis,
+        long endedMillis,
+        String coordinator,
+        List<Share> shares) {
+
+    public GraphSummary {
+        shares = List.copyOf(shares);
+    }
+
+    /**
+     * What a graph has at one worker.
+     *
+     * @param tasks dispatched there, running or not
+     * @param results those that are still needed, and nowhere else
+     * @param bytes of these results
+     */
+    public record Share(String workerId, int tasks, int results, long bytes) {}
+
+    /** Of a graph of which nothing else is known. */
+    public static GraphSummary of(GraphStatus status) {
+        return new GraphSummary(status, Condition.NONE, Optional.empty(), 0, 0, "", List.of());
+    }
+
+    public GraphSummary submittedAt(long millis) {
+        return new GraphSummary(status, condition, provenance, millis, endedMillis, coordinator, shares);
+    }
+
+    /** Its condition if it has one, else its state. */
+    public String word() {
+        return condition == Condition.NONE ? status.state().name() : condition.word();
+    }
+}

@@ -1,0 +1,122 @@
+package io.akkord.core.explain;
+
+import io.akkord.api.GraphId;
+import io.akkord.core.message.Failure;
+import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.state.GraphState;
+import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.state.TaskFailures;
+import io.akkord.core.supervisor.state.TaskTable;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Makes the {@link FailureReport} of a graph from its events. Memory: the state of the graph, and a message for each failed task. */
+public final class FailureAnalysis implements EventSink {
+
+    private static final int KEYS = 5;
+    private static final Pattern OF_JDK = Pattern.compile("(java|javax|jdk|sun|com\\.sun)\\..*");
+    private static final Pattern NUMBER = Pattern.compile("\\d+");
+    private static final Failure DELETED =
+            Failure.of("unknown", "the event with its failure was deleted (akkord.journal.keep-events)");
+
+    /** What is kept of a task's failure. */
+    private record Root(String type, String message, String place, String node) {
+
+        static Root of(Failure failure, String node) {
+            Failure root = failure;
+            while (!root.causes().isEmpty()) {
+                root = root.causes().get(0);
+            }
+            return new Root(root.type(), root.message(), placeOf(root), node);
+        }
+
+        /** Without a place it is the message that tells causes apart, but for its numbers. */
+        List<String> kind(String operation) {
+            return List.of(
+                    operation, type, place.isEmpty() ? NUMBER.matcher(message).replaceAll("#") : place);
+        }
+    }
+
+    private final GraphState past = new GraphState();
+    private final GraphView state = past.view();
+    private final Map<Integer, Root> roots = new HashMap<>();
+    private final List<String> lostWorkers = new ArrayList<>();
+
+    @Override
+    public void accept(long number, long wallMillis, GraphEvent event) {
+        past.apply(event);
+        if (event instanceof GraphEvent.TaskFailed failed) {
+            String node = failed.worker() < 0 ? "" : state.workers().node(failed.worker());
+            roots.put(failed.task(), Root.of(failed.failure(), node));
+        } else if (event instanceof GraphEvent.WorkerLost lost && lost.tasks().length > 0) {
+            lostWorkers.add(state.workers().node(lost.worker()));
+        }
+    }
+
+    /** Frames are {@code class|method|file|line}. */
+    private static String placeOf(Failure failure) {
+        return failure.stack().stream()
+                .filter(frame -> !OF_JDK.matcher(frame).matches())
+                .map(frame -> frame.split("\\|", -1))
+                .filter(frame -> frame.length == 4)
+                .map(frame -> frame[0] + "." + frame[1] + "(" + frame[2] + ":" + frame[3] + ")")
+                .findFirst()
+                .orElse("");
+    }
+
+    /** What the events so far tell; tasks that were retried since they failed are not in it. */
+    public FailureReport report(GraphId id) {
+        Map<List<String>, List<Integer>> byKind = new LinkedHashMap<>();
+        halted(TaskTable.FAILED)
+                .forEach(task -> byKind.computeIfAbsent(root(task).kind(operation(task)), kind -> new ArrayList<>())
+                        .add(task));
+        return new FailureReport(
+                past.status(id, 0),
+                byKind.values().stream()
+                        .map(this::cause)
+                        .sorted(Comparator.comparingInt(FailureReport.Cause::tasks)
+                                .reversed())
+                        .toList(),
+                (int) halted(TaskTable.CANCELLED).count(),
+                (int) halted(TaskTable.BARRED).count(),
+                List.copyOf(lostWorkers));
+    }
+
+    private IntStream halted(int how) {
+        return IntStream.range(0, past.taskCount()).filter(task -> state.halt(task) == how);
+    }
+
+    private String operation(int task) {
+        return OperationNames.of(state.graph(), state.graph().operationRow(task));
+    }
+
+    /** Of failures whose events were deleted the state has the first ones. */
+    private Root root(int task) {
+        return roots.computeIfAbsent(task, earlier -> {
+            TaskFailures.Entry kept = state.failures().get(earlier);
+            return kept == null ? Root.of(DELETED, "") : Root.of(kept.failure(), kept.node());
+        });
+    }
+
+    private FailureReport.Cause cause(List<Integer> tasks) {
+        Root first = root(tasks.get(0));
+        Map<String, Integer> nodes = new TreeMap<>();
+        tasks.forEach(task -> nodes.merge(root(task).node(), 1, Integer::sum));
+        nodes.remove("");
+        return new FailureReport.Cause(
+                tasks.size(),
+                operation(tasks.get(0)),
+                first.type(),
+                first.message(),
+                first.place(),
+                tasks.stream().limit(KEYS).map(state.graph()::key).toList(),
+                nodes);
+    }
+}

@@ -1,0 +1,23 @@
+package io.akkord.core.explain;
+
+import io.akkord.core.graph.CompiledGraph;
+import io.akkord.core.graph.OperationSpec;
+import java.util.Arrays;
+import java.util.stream.Collectors;
+
+/** Names of operations by which their tasks are told apart from others. */
+final class OperationNames {
+
+    private OperationNames() {}
+
+    /** A fused chain is named by its operations, each once. */
+    static String of(CompiledGraph graph, int row) {
+        OperationSpec spec = graph.operationAt(row);
+        return spec.kind() != OperationSpec.Kind.FUSED
+                ? spec.displayName()
+                : Arrays.stream(spec.steps())
+                        .mapToObj(step -> graph.operationAt(step).displayName())
+                        .distinct()
+                        .collect(Collectors.joining(" + "));
+    }
+}

@@ -1,0 +1,16 @@
+package io.akkord.core.graph;
+
+/**
+ * What the client of a graph says of itself. Nobody checks it.
+ *
+ * @param owner name of the account that ran the program
+ * @param program its main class
+ */
+public record Provenance(String owner, String program) {
+
+    /** Both end up on terminals and in logs. */
+    public Provenance {
+        owner = owner.replaceAll("\\p{Cc}", "?");
+        program = program.replaceAll("[\\p{Cc} ]", "?");
+    }
+}

@@ -1,0 +1,50 @@
+package io.akkord.core.supervisor.status;
+
+import io.akkord.api.GraphStatus;
+import io.akkord.core.admin.Condition;
+import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.graph.Provenance;
+import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.state.WorkerTable;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Describes a graph to an operator. Takes time in proportion to its tasks while it runs. */
+public final class Summaries {
+
+    private Summaries() {}
+
+    /** Without the time of its submission, which only the journal has. */
+    public static GraphSummary of(GraphView state, GraphStatus status, Condition condition, String node) {
+        Optional<Provenance> provenance = state.graph().operationCount() == 0
+                ? Optional.empty()
+                : state.graph().operationAt(0).program().provenance();
+        return new GraphSummary(
+                status,
+                condition,
+                provenance,
+                0,
+                state.endedMillis(),
+                node,
+                state.isEnded() ? List.of() : shares(state));
+    }
+
+    private static List<GraphSummary.Share> shares(GraphView state) {
+        WorkerTable workers = state.workers();
+        int[] results = new int[workers.count()];
+        long[] bytes = new long[workers.count()];
+        for (int task = 0; task < state.counts().dispatchedEnd(); task++) {
+            int holder = state.tasks().worker(task);
+            if (holder >= 0 && state.isHeldAlone(task, holder)) {
+                results[holder]++;
+                bytes[holder] += state.tasks().size(task);
+            }
+        }
+        return IntStream.range(0, workers.count())
+                .filter(worker -> workers.inFlight(worker) > 0 || results[worker] > 0)
+                .mapToObj(worker -> new GraphSummary.Share(
+                        workers.id(worker), workers.inFlight(worker), results[worker], bytes[worker]))
+                .toList();
+    }
+}
