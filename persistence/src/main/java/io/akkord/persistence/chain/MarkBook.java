@@ -1,5 +1,6 @@
 package io.akkord.persistence.chain;
 
+import io.akkord.api.scratch.Fsync;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -39,17 +40,16 @@ final class MarkBook implements AutoCloseable {
 
     /** A book of blank pages, on the disk. */
     static MarkBook make(Path path) throws IOException {
-        Path directory = path.toAbsolutePath().getParent();
+        Path directory = path.toAbsolutePath().resolveSibling("");
         Files.createDirectories(directory);
-        try (FileChannel file = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-                FileChannel entries = FileChannel.open(directory)) {
+        try (FileChannel file = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             ByteBuffer blank = ByteBuffer.allocate(PAGES * PAGE);
             while (blank.hasRemaining()) {
                 file.write(blank);
             }
             file.force(true);
-            entries.force(true);
         }
+        Fsync.folder(directory);
         return new MarkBook(path);
     }
 

@@ -1,5 +1,6 @@
 package io.akkord.persistence.checkpoint;
 
+import io.akkord.api.scratch.Fsync;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -115,8 +116,6 @@ public final class DurableFiles {
 
     /** Makes the entries of a directory durable. */
     public static void sync(Path folder) throws IOException {
-        try (FileChannel entries = FileChannel.open(folder)) {
-            entries.force(true);
-        }
+        Fsync.folder(folder);
     }
 }

@@ -78,14 +78,11 @@ public final class LevelDbPreflight {
     }
 
     private static void requireSpace(Path directory, long minFreeBytes) {
-        try {
-            long free = Files.getFileStore(directory).getUsableSpace();
-            if (free < minFreeBytes) {
-                throw new JournalUnavailableException("the journal " + directory + " has " + (free >> 20)
-                        + " MiB free, and needs " + (minFreeBytes >> 20) + " MiB; make room or name another directory");
-            }
-        } catch (IOException e) {
-            throw new JournalUnavailableException("the free space of " + directory + " cannot be read: " + e, e);
+        // A FileStore would look for the mount point, and finds none in a chroot.
+        long free = directory.toFile().getUsableSpace();
+        if (free < minFreeBytes) {
+            throw new JournalUnavailableException("the journal " + directory + " has " + (free >> 20)
+                    + " MiB free, and needs " + (minFreeBytes >> 20) + " MiB; make room or name another directory");
         }
     }
 

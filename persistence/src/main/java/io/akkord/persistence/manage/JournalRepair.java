@@ -1,5 +1,6 @@
 package io.akkord.persistence.manage;
 
+import io.akkord.api.scratch.Fsync;
 import io.akkord.persistence.chain.Mark;
 import io.akkord.persistence.chain.MarkFile;
 import io.akkord.persistence.leveldb.LevelDbJournalReader;
@@ -13,7 +14,6 @@ import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.Series;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -113,11 +113,8 @@ public final class JournalRepair {
     }
 
     private static void sync(@Nullable Path directory) throws IOException {
-        if (directory == null) {
-            return;
-        }
-        try (FileChannel entries = FileChannel.open(directory)) {
-            entries.force(true);
+        if (directory != null) {
+            Fsync.folder(directory);
         }
     }
 }

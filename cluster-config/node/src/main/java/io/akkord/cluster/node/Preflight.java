@@ -140,11 +140,7 @@ final class Preflight {
     }
 
     private static long free(Path directory) {
-        try {
-            return Files.getFileStore(directory).getUsableSpace();
-        } catch (IOException e) {
-            return 0;
-        }
+        return directory.toFile().getUsableSpace();
     }
 
     /** A directory that LevelDB has not written to yet has no such file. */

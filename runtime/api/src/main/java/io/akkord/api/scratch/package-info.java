@@ -1,2 +1,5 @@
-/** For runtimes: the temporary files behind blobs, and when they are deleted. Safe for use by several threads. */
+/**
+ * For runtimes: the temporary files behind blobs, when they are deleted, and how a file is made to stay. Safe for use by
+ * several threads.
+ */
 package io.akkord.api.scratch;

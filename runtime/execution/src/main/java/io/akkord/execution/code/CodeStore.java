@@ -1,8 +1,8 @@
 package io.akkord.execution.code;
 
+import io.akkord.api.scratch.Fsync;
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -154,7 +154,7 @@ public final class CodeStore implements SharedCode {
         if (above != null && !Files.isDirectory(folder)) {
             make(above);
             Files.createDirectories(folder);
-            sync(above);
+            Fsync.folder(above);
         }
     }
 
@@ -164,16 +164,10 @@ public final class CodeStore implements SharedCode {
             Files.delete(written);
             return false;
         }
-        sync(written);
+        Fsync.file(written);
         Files.move(written, file(hash), StandardCopyOption.ATOMIC_MOVE);
-        sync(directory);
+        Fsync.folder(directory);
         return true;
-    }
-
-    private static void sync(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path)) {
-            channel.force(true);
-        }
     }
 
     private Path unfinished(String hash, String writer) throws IOException {

@@ -1,5 +1,6 @@
 package io.akkord.storage.store;
 
+import io.akkord.api.scratch.Fsync;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -80,9 +81,9 @@ public final class LocalStore implements RenamingStore {
             try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(draft), 1 << 16)) {
                 bytes.writeTo(out);
             }
-            force(draft);
+            Fsync.file(draft);
             boolean written = publish(draft, file.toPath(), replace);
-            force(file.parent().toPath());
+            Fsync.folder(file.parent().toPath());
             return written;
         } catch (AccessDeniedException e) {
             throw draft.toString().equals(e.getFile()) ? denied(file, "write", e) : e;
@@ -141,7 +142,7 @@ public final class LocalStore implements RenamingStore {
             throw new FileAlreadyExistsException(to.toString());
         }
         Files.move(from.toPath(), to.toPath(), StandardCopyOption.ATOMIC_MOVE);
-        force(to.parent().toPath());
+        Fsync.folder(to.parent().toPath());
     }
 
     /** Where a location really is, behind all links; it need not exist. */
@@ -152,12 +153,6 @@ public final class LocalStore implements RenamingStore {
         return Files.exists(location.toPath(), LinkOption.NOFOLLOW_LINKS)
                 ? Location.of(location.toPath().toRealPath())
                 : real(location.parent()).resolve(location.name());
-    }
-
-    private static void force(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path)) {
-            channel.force(true);
-        }
     }
 
     private static IOException denied(Location location, String right, AccessDeniedException cause) {

@@ -1,0 +1,33 @@
+package io.akkord.api.scratch;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+
+/** Makes what is written stay when the power fails. */
+public final class Fsync {
+
+    private static final boolean IS_WINDOWS = System.getProperty("os.name", "").startsWith("Windows");
+
+    private Fsync() {}
+
+    /** The bytes of a file. */
+    public static void file(Path file) throws IOException {
+        // Windows flushes only what is open for writing.
+        force(file, IS_WINDOWS ? StandardOpenOption.WRITE : StandardOpenOption.READ);
+    }
+
+    /** The entries of a folder. On Windows Java cannot open one, and they are left to the file system. */
+    public static void folder(Path folder) throws IOException {
+        if (!IS_WINDOWS) {
+            force(folder, StandardOpenOption.READ);
+        }
+    }
+
+    private static void force(Path path, StandardOpenOption mode) throws IOException {
+        try (FileChannel channel = FileChannel.open(path, mode)) {
+            channel.force(true);
+        }
+    }
+}
