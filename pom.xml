@@ -1,6 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>io.akkord</groupId>
@@ -16,6 +17,21 @@
       <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
     </license>
   </licenses>
+  <!-- The project has no public address yet. Whoever publishes it replaces akkord.example: see docs/releasing.md. -->
+  <url>https://akkord.example</url>
+  <scm child.scm.connection.inherit.append.path="false" child.scm.developerConnection.inherit.append.path="false"
+       child.scm.url.inherit.append.path="false">
+    <connection>scm:git:https://akkord.example/akkord.git</connection>
+    <developerConnection>scm:git:ssh://git@akkord.example/akkord.git</developerConnection>
+    <url>https://akkord.example/akkord</url>
+  </scm>
+  <developers>
+    <developer>
+      <id>maintainers</id>
+      <name>Akkord maintainers</name>
+      <email>maintainers@akkord.example</email>
+    </developer>
+  </developers>
 
   <modules>
     <module>bom</module>
@@ -630,6 +646,92 @@
         <native.platform>macosx-x86_64</native.platform>
         <opendal.platform>osx-x86_64</opendal.platform>
       </properties>
+    </profile>
+    <profile>
+      <id>windows</id>
+      <activation>
+        <os>
+          <family>windows</family>
+          <arch>amd64</arch>
+        </os>
+      </activation>
+      <properties>
+        <native.platform>windows-x86_64</native.platform>
+        <opendal.platform>windows-x86_64</opendal.platform>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The archive, and on Linux the Debian package and the image. -->
+      <id>dist</id>
+      <modules>
+        <module>samples/dist</module>
+      </modules>
+    </profile>
+    <profile>
+      <!-- What Maven Central asks for beside the jars: see docs/releasing.md. -->
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-source-plugin</artifactId>
+            <version>3.4.0</version>
+            <executions>
+              <execution>
+                <id>sources</id>
+                <goals>
+                  <goal>jar-no-fork</goal>
+                </goals>
+                <configuration>
+                  <!-- Also of modules without code. -->
+                  <forceCreation>true</forceCreation>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-javadoc-plugin</artifactId>
+            <version>3.12.0</version>
+            <executions>
+              <execution>
+                <id>javadoc</id>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <!-- There is no javadoc on what its name already says. -->
+                  <doclint>all,-missing</doclint>
+                  <quiet>true</quiet>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution>
+                <id>sign</id>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>versions-maven-plugin</artifactId>
+            <version>2.23.0</version>
+            <configuration>
+              <!-- The BOM has no parent. -->
+              <processAllModules>true</processAllModules>
+              <generateBackupPoms>false</generateBackupPoms>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- libtorch for CUDA in place of that for processors. A program that depends on Akkord can only give the property. -->

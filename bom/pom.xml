@@ -17,6 +17,19 @@
       <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
     </license>
   </licenses>
+  <url>https://akkord.example</url>
+  <scm>
+    <connection>scm:git:https://akkord.example/akkord.git</connection>
+    <developerConnection>scm:git:ssh://git@akkord.example/akkord.git</developerConnection>
+    <url>https://akkord.example/akkord</url>
+  </scm>
+  <developers>
+    <developer>
+      <id>maintainers</id>
+      <name>Akkord maintainers</name>
+      <email>maintainers@akkord.example</email>
+    </developer>
+  </developers>
 
   <dependencyManagement>
     <dependencies>
@@ -160,4 +173,33 @@
       </plugins>
     </pluginManagement>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- As in the root pom. -->
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution>
+                <id>sign</id>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-deploy-plugin</artifactId>
+            <version>3.1.3</version>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

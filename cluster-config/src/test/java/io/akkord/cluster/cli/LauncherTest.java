@@ -22,8 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The launcher script in a small tree of its own, with stand-ins for java and mvn that print how they were called. */
 class LauncherTest {
 
-    private static final List<String> TOOLS =
-            List.of("sh", "cat", "dirname", "find", "head", "mkdir", "mv", "readlink", "rm", "sed", "sleep", "touch");
+    private static final List<String> TOOLS = List.of(
+            "sh", "cat", "cksum", "dirname", "find", "head", "mkdir", "mv", "readlink", "rm", "sed", "sleep", "touch");
 
     @TempDir
     Path directory;
@@ -210,6 +210,73 @@ class LauncherTest {
         assertThat(run.err()).contains("cannot compile", "the build failed");
     }
 
+    @Test
+    void anInstallationIsFoundThroughALinkAndNeitherBuiltNorWritten() throws Exception {
+        Path lib = installed().resolve("lib");
+        Path link = Files.createSymbolicLink(bin.resolve("akkord"), Path.of("../an installation/bin/akkord"));
+
+        CommandRun run = start(link, "simulate", "mutants");
+
+        assertThat(run.out())
+                .contains("-cp " + lib.resolve("akkord-samples-1.jar") + ":" + lib.resolve("akkord-second.jar"))
+                .contains("-XX:SharedArchiveFile=" + directory.resolve("home/.cache/akkord"));
+        assertThat(lib.toFile().list())
+                .containsExactlyInAnyOrder("akkord-samples-1.jar", "akkord-second.jar", "classpath.txt");
+        assertThat(start(link, "simulate", "mutants").err()).isEmpty();
+    }
+
+    @Test
+    void anUpgradeIsNoticedThoughItsJarsHaveTheSameTimeAndSize() throws Exception {
+        Path jar = installed().resolve("lib/akkord-second.jar");
+        String before = run("list").out();
+
+        FileTime time = Files.getLastModifiedTime(jar);
+        Files.setLastModifiedTime(Files.writeString(jar, "JAR"), time);
+
+        assertThat(run("list").out()).contains("-XX:SharedArchiveFile=").isNotEqualTo(before);
+    }
+
+    @Test
+    void anInstallationStartsWithoutACache() throws Exception {
+        installed();
+        environment.remove("HOME");
+        assertStartsWithoutArchive();
+        environment.put("AKKORD_CACHE", "off");
+        assertStartsWithoutArchive();
+        environment.put("AKKORD_CACHE", root.resolve("akkord/below a file").toString());
+        assertStartsWithoutArchive();
+    }
+
+    @Test
+    void theRuntimeOfAnInstallationComesFirstAndNeedsNoOtherProgram() throws Exception {
+        Path runtime = Files.move(jdk("25"), installed().resolve("runtime"));
+        environment.put("PATH", directory.resolve("nowhere").toString());
+        environment.put("AKKORD_CACHE", "off");
+
+        CommandRun run = run("list");
+        assertThat(run.out()).contains("--enable-native-access");
+        assertThat(run.err()).isEmpty();
+
+        Files.delete(runtime.resolve("bin/java"));
+        assertRefused("there is no bin/java in " + runtime);
+    }
+
+    @Test
+    void anInstallationThatIsNotWholeSaysSo() throws Exception {
+        Path lib = installed().resolve("lib");
+
+        Files.delete(lib.resolve("akkord-samples-1.jar"));
+        assertRefused("jars are missing in " + lib);
+        Files.delete(lib.resolve("classpath.txt"));
+        assertRefused("make a symbolic link to it");
+    }
+
+    private void assertStartsWithoutArchive() throws Exception {
+        CommandRun run = run("list");
+        assertThat(run.out()).contains("io.akkord.cluster.cli.Main list").doesNotContain("SharedArchiveFile");
+        assertThat(run.err()).isEmpty();
+    }
+
     private void assertRefused(String message) throws Exception {
         CommandRun run = run("list");
         assertThat(run.err()).contains(message).startsWith("akkord: ");
@@ -245,6 +312,21 @@ class LauncherTest {
         for (String jar : List.of("akkord-samples-1.jar", "lib/akkord-second.jar")) {
             age(target.resolve(jar), 10);
         }
+    }
+
+    /** A tree as the archive has it; its script is the one that is run from then on. */
+    private Path installed() throws IOException {
+        Path installation = directory.toRealPath().resolve("an installation");
+        Path lib = Files.createDirectories(installation.resolve("lib"));
+        for (String jar : List.of("akkord-samples-1.jar", "akkord-second.jar")) {
+            age(Files.writeString(lib.resolve(jar), "jar"), 10);
+        }
+        Files.writeString(lib.resolve("classpath.txt"), "./akkord-second.jar");
+        Path script = root.resolve("akkord");
+        root = Files.createDirectories(installation.resolve("bin"));
+        Files.move(script, root.resolve("akkord"));
+        environment.put("HOME", directory.resolve("home").toString());
+        return installation;
     }
 
     private void maven() throws IOException {

@@ -50,6 +50,7 @@ public final class SettingsPage {
             | `AKKORD_LOG` | level of the log on standard error, `WARN` by default, of what `./akkord` starts; a `logback.xml` on the class path wins |
             | `AKKORD_JAVA_OPTS` | options for Java, such as `-Xmx4g`, when it is started by `./akkord` |
             | `AKKORD_NO_BUILD` | if set, `./akkord` does not look for changed sources |
+            | `AKKORD_CACHE` | the folder in which an [installed](installing.md) `akkord` keeps what makes its start faster, `~/.cache/akkord` by default; `off` for none |
             | `JAVA_HOME` | the JDK that `./akkord` uses |
             | `NO_COLOR` | if set, messages have no colours |
 
