@@ -56,6 +56,15 @@ groups:
           summary: 'The {{ $labels.place }} disk of {{ $labels.instance }} has {{ $value | humanize1024 }}B free.'
           description: 'A coordinator takes no new graphs now, and pauses those that run next. Make room.'
 
+      - alert: AkkordGraphsHeldUp
+        expr: sum by (job, state) (akkord_graphs{state=~"paused|waits_for_code|waits_for_workers"}) > 0
+        for: 10m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $value }} graphs of {{ $labels.job }} are in the state {{ $labels.state }}.'
+          description: 'They are named by "akkord list", and "akkord status GRAPH" says what to do.'
+
       - alert: AkkordGraphDamaged
         expr: akkord_graphs{state="damaged"} > 0
         labels:

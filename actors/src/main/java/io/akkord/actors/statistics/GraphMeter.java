@@ -4,8 +4,8 @@ import akka.actor.typed.ActorSystem;
 import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.statistics.Statistics.AttemptEnd;
 import io.akkord.api.GraphId;
-import io.akkord.core.graph.CompiledGraph;
-import io.akkord.core.graph.OperationSpec;
+import io.akkord.api.GraphStatus;
+import io.akkord.core.explain.OperationNames;
 import io.akkord.core.message.Completions;
 import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
@@ -13,17 +13,13 @@ import io.akkord.core.supervisor.dispatch.WorkSurvey;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What one supervisor tells of its graph: the facts that it has recorded, and from time to time where the tasks stand. */
 public final class GraphMeter {
     /** A larger graph is looked at less often, so that the looks take the same small share of its supervisor's time. */
     private static final int TASKS_A_SECOND = 250_000;
-
-    private static final int STEPS_NAMED = 3;
 
     private final Statistics statistics;
     private final GraphView state;
@@ -74,22 +70,10 @@ public final class GraphMeter {
         }
         OperationTimes.Times times = byOperation.get(row);
         if (times == null) {
-            times = statistics.operations().named(name(state.graph(), row));
+            times = statistics.operations().named(OperationNames.of(state.graph(), row));
             byOperation.set(row, times);
         }
         return times;
-    }
-
-    /** A chain that runs as one task is named by its first operations. */
-    private static String name(CompiledGraph graph, int row) {
-        OperationSpec operation = graph.operationAt(row);
-        return operation.kind() != OperationSpec.Kind.FUSED
-                ? operation.displayName()
-                : Arrays.stream(operation.steps())
-                        .mapToObj(step -> graph.operationAt(step).displayName())
-                        .distinct()
-                        .limit(STEPS_NAMED)
-                        .collect(Collectors.joining("+"));
     }
 
     public void eachSecond(GraphId id) {
@@ -100,8 +84,8 @@ public final class GraphMeter {
             survey = look(survey);
             secondsToNext = state.tasks().count() / TASKS_A_SECOND;
         }
-        statistics.graphs.put(
-                this, new GraphFigures(scheduler.status(id).state().name(), survey));
+        GraphStatus status = scheduler.status(id);
+        statistics.graphs.put(this, new GraphFigures(status.state(), scheduler.condition(status), survey));
     }
 
     private WorkSurvey look(@Nullable WorkSurvey before) {

@@ -149,6 +149,7 @@ class WatchedClusterTest {
 
     @Test
     void workThatWaitsAsksForWorkers() {
+        assertThat(withoutWorker).contains("akkord_graphs{state=\"waits_for_workers\"} 1.0");
         assertThat(value(withoutWorker, "akkord_tasks{state=\"waiting\"}")).isEqualTo(1);
         assertThat(value(withoutWorker, "akkord_expected_work_seconds")).isCloseTo(360, within(1.0));
         assertThat(value(withoutWorker, "akkord_desired_workers")).isEqualTo(3);

@@ -1,5 +1,7 @@
 package io.akkord.core.admin;
 
+import io.akkord.api.GraphStatus;
+
 /** What a graph that has not ended does, or waits for. */
 public enum Condition {
     /** Nothing holds it up. */
@@ -16,6 +18,11 @@ public enum Condition {
     /** Whether somebody may have to do something. */
     public boolean needsAttention() {
         return this != NONE && this != WAITING;
+    }
+
+    /** What a graph in this condition is said to be: its state, unless something holds it up. */
+    public String orElse(GraphStatus.State state) {
+        return this == NONE ? state.name() : word();
     }
 
     /** As commands and logs write it. */

@@ -45,6 +45,6 @@ public record GraphSummary(
 
     /** Its condition if it has one, else its state. */
     public String word() {
-        return condition == Condition.NONE ? status.state().name() : condition.word();
+        return condition.orElse(status.state());
     }
 }

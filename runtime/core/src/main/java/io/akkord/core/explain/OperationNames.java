@@ -6,12 +6,12 @@ import java.util.Arrays;
 import java.util.stream.Collectors;
 
 /** Names of operations by which their tasks are told apart from others. */
-final class OperationNames {
+public final class OperationNames {
 
     private OperationNames() {}
 
     /** A fused chain is named by its operations, each once. */
-    static String of(CompiledGraph graph, int row) {
+    public static String of(CompiledGraph graph, int row) {
         OperationSpec spec = graph.operationAt(row);
         return spec.kind() != OperationSpec.Kind.FUSED
                 ? spec.displayName()

@@ -54,11 +54,11 @@ final class CoordinatorMeters {
 
     private void addGraphs(Meters meters) {
         String help = "Graphs that have a supervisor here and have not ended.";
-        for (String state : GraphFigures.STATES) {
+        for (String state : GraphFigures.words()) {
             meters.gauge(
                     "akkord.graphs",
                     help,
-                    () -> graphs().filter(graph -> graph.state().equals(state)).count(),
+                    () -> graphs().filter(graph -> graph.word().equals(state)).count(),
                     "state",
                     Meters.word(state));
         }
