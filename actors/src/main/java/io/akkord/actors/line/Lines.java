@@ -7,9 +7,11 @@ import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
+import com.typesafe.config.Config;
 import io.akkord.execution.handshake.Connection;
 import io.akkord.execution.handshake.Handshake;
 import io.akkord.execution.transfer.OtherProtocol;
+import io.akkord.execution.transfer.PortRange;
 import io.akkord.execution.transfer.TransferServer;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -124,17 +126,27 @@ public final class Lines implements Extension, OtherProtocol {
             return;
         }
         try {
-            TransferServer own = TransferServer.start(
-                    new InetSocketAddress(host.get(), 0),
-                    handshake,
-                    (graph, task) -> Optional.empty(),
-                    MOST_OF_A_CLIENT);
+            TransferServer own = portRange()
+                    .listen(
+                            0,
+                            port -> TransferServer.start(
+                                    new InetSocketAddress(host.get(), port),
+                                    handshake,
+                                    (graph, task) -> Optional.empty(),
+                                    MOST_OF_A_CLIENT));
             own.speakToo(this);
             system.getWhenTerminated().thenAccept(done -> own.close());
             start(host.get(), own.port(), handshake);
         } catch (IOException e) {
             system.log().info("this client has no lines to coordinators: {}", e.toString());
         }
+    }
+
+    private PortRange portRange() {
+        Config config = system.settings().config();
+        return config.hasPath(PortRange.SETTING)
+                ? PortRange.parse(config.getString(PortRange.SETTING)).orElseThrow()
+                : PortRange.ANY;
     }
 
     /** Where this node listens for lines; empty if it has none. */

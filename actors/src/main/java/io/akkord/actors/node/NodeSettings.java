@@ -4,12 +4,14 @@ import io.akkord.core.space.RetentionPolicy;
 import io.akkord.core.space.SpaceLimits;
 import io.akkord.core.worker.slots.GraphOrdering;
 import io.akkord.execution.handshake.Handshake;
+import io.akkord.execution.transfer.PortRange;
 import io.akkord.persistence.chain.ChainedJournal;
 import io.akkord.persistence.chain.KnownEnds;
 import io.akkord.persistence.chain.MarkFile;
 import io.akkord.persistence.schema.EventSchema;
 import io.akkord.persistence.store.JournalBackend;
 import io.akkord.persistence.store.StorePlace;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -134,10 +136,18 @@ public record NodeSettings(
      * The channel on which large results travel between nodes.
      *
      * @param host address to listen on; loopback unless TLS is on
-     * @param port 0 for any free one
+     * @param port 0 for any free one of the range
+     * @param range of all ports of the node that no setting names
      * @param handshake begins each connection, in both directions
      */
-    public record Transfer(String host, int port, Handshake handshake) {}
+    public record Transfer(String host, int port, PortRange range, Handshake handshake) {
+
+        /** Why its port is not to be had, and what to do. */
+        public String cannotListen(IOException why) {
+            return "akkord.transfer: cannot listen on " + host + (port == 0 ? "" : ":" + port) + ": " + why.getMessage()
+                    + "; " + range.remedy("akkord.transfer.port", port);
+        }
+    }
 
     /**
      * Where things are kept.

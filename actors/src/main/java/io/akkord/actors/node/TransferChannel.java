@@ -26,11 +26,16 @@ public final class TransferChannel {
      */
     public static TransferServer serve(NodeSettings.Transfer settings, ResultSource source) {
         try {
-            return TransferServer.start(
-                    new InetSocketAddress(settings.host(), settings.port()), settings.handshake(), source, CONNECTIONS);
+            return settings.range()
+                    .listen(
+                            settings.port(),
+                            port -> TransferServer.start(
+                                    new InetSocketAddress(settings.host(), port),
+                                    settings.handshake(),
+                                    source,
+                                    CONNECTIONS));
         } catch (IOException e) {
-            throw new SettingsException("akkord.transfer: cannot listen on " + settings.host() + ":" + settings.port()
-                    + ": " + e.getMessage() + "; set akkord.transfer.port to 0 or a free port");
+            throw new SettingsException(settings.cannotListen(e));
         }
     }
 

@@ -64,6 +64,7 @@ record ResultEncoder(WorkerHost host, Runnable beforeVisible) {
 
     private Encoded store(TaskRow task, Encoded result, ValueCodec codec) throws InterruptedException {
         GraphId graph = new GraphId(task.graphId());
+        host.requireMayStore();
         host.space().awaitRoom(result.size());
         ResultBytes bytes =
                 new ResultBytes(result.size(), result.digest(), result.value().content(codec)::writeTo);

@@ -77,6 +77,7 @@ public final class WorkerHost implements AutoCloseable {
     private final LeaseTimes leases = new LeaseTimes(SleeplessClock::nanoTime);
     private final Optional<EmptySlots> emptySlots;
     private long lastIncarnation;
+    private volatile Runnable beforeStoring = () -> {};
     private volatile boolean closing;
     private volatile boolean closed;
 
@@ -178,6 +179,15 @@ public final class WorkerHost implements AutoCloseable {
     /** Waits while a bucket is away: for slots and readers. */
     CheckpointStore checkpoints() {
         return checkpoints;
+    }
+
+    /** The check runs in a slot's thread before each result is stored; if it throws, the task fails. */
+    public void beforeStoring(Runnable check) {
+        beforeStoring = check;
+    }
+
+    void requireMayStore() {
+        beforeStoring.run();
     }
 
     SlotExecutor slots() {

@@ -4,6 +4,7 @@ import io.akkord.core.space.RetentionPolicy;
 import io.akkord.core.space.SpaceLimits;
 import io.akkord.core.worker.slots.GraphOrdering;
 import io.akkord.execution.handshake.SecretHandshake;
+import io.akkord.execution.transfer.PortRange;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -104,7 +105,7 @@ public final class TestSettings {
                         256L << 20,
                         List.of("*"),
                         true),
-                new NodeSettings.Transfer("127.0.0.1", 0, SecretHandshake.ofThisProcess()),
+                new NodeSettings.Transfer("127.0.0.1", 0, PortRange.ANY, SecretHandshake.ofThisProcess()),
                 TestNode.storage(directory, limits),
                 allow,
                 new NodeSettings.Code(false, false, directory.resolve("code")));

@@ -88,6 +88,21 @@ class HousekeepingCommandsTest {
     }
 
     @Test
+    void anImportBeginsTheJournalWhereThereIsNone() {
+        Path here = directory.resolve("here");
+        Path there = directory.resolve("there");
+        run(here, "travels");
+        String file = directory.resolve("travels.akkord").toString();
+        assertThat(journal(here, "export", "travels", file).code()).isZero();
+
+        assertThat(journal(there, "import", file).code()).isZero();
+
+        assertThat(journal(there, "show", "travels").out())
+                .isEqualTo(journal(here, "show", "travels").out());
+        assertThat(CommandRun.of("journal", "verify", there.toString()).code()).isZero();
+    }
+
+    @Test
     void anExportedGraphIsTheSameGraphElsewhere() throws IOException {
         Path here = directory.resolve("here");
         Path there = directory.resolve("there");

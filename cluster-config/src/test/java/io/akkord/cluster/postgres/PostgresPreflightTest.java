@@ -18,6 +18,7 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
@@ -138,6 +139,29 @@ class PostgresPreflightTest {
         assertThat(made.code()).isZero();
         assertThat(made.out()).isEqualTo("{\"schema\":\"" + journal.schema() + "\",\"ready\":true}\n");
         new PostgresSchema(journal).check("a test");
+    }
+
+    @Test
+    void theDoctorWritesToTheDatabaseAndLeavesNothingThere() throws IOException, SQLException {
+        PostgresAccess journal = SharedServer.journal();
+        assertThat(doctor(journal).lines()).anyMatch(line -> line.matches("ok +database .*"));
+        try (Connection connection = journal.connect("a test");
+                Statement statement = connection.createStatement();
+                ResultSet rows =
+                        statement.executeQuery("SELECT 1 FROM %1$s.event_journal UNION SELECT 1 FROM %1$s.snapshot"
+                                .formatted(journal.schema()))) {
+            assertThat(rows.next()).isFalse();
+        }
+
+        execute(journal, "ALTER TABLE " + journal.schema() + ".snapshot ADD CHECK (FALSE)");
+        CommandRun refused = doctor(journal);
+        assertThat(refused.lines()).anyMatch(line -> line.matches("failed +database .*"));
+        assertThat(refused.code()).isEqualTo(8);
+    }
+
+    private CommandRun doctor(PostgresAccess journal) throws IOException {
+        Path conf = Files.writeString(directory.resolve("journal.conf"), SharedServer.settings(journal));
+        return CommandRun.of("doctor", "--role=coordinator", "--port=0", "--conf=" + conf, "--directory=" + directory);
     }
 
     @Test

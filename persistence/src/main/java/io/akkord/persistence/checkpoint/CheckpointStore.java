@@ -34,9 +34,7 @@ public final class CheckpointStore {
 
     private CheckpointStore(StorePlace place, boolean waits) {
         this.place = place;
-        this.files = place.directory()
-                .<ResultFiles>map(DiskResults::new)
-                .orElseGet(() -> new BucketResults(new Bucket(place, waits)));
+        this.files = ResultFiles.of(place, waits);
     }
 
     /** The same store for threads that wait until a bucket answers again, or they are interrupted. */

@@ -1,5 +1,6 @@
 package io.akkord.persistence.checkpoint;
 
+import io.akkord.persistence.store.StorePlace;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
@@ -20,6 +21,13 @@ sealed interface ResultFiles permits DiskResults, BucketResults {
             out.write(header.toBytes());
             result.writing().to(out);
         }
+    }
+
+    /** @param waits whether calls wait until a bucket answers */
+    static ResultFiles of(StorePlace place, boolean waits) {
+        return place.directory()
+                .<ResultFiles>map(DiskResults::new)
+                .orElseGet(() -> new BucketResults(new Bucket(place, waits)));
     }
 
     /** Makes a file appear whole and durably; false if one is there that is not to be replaced. */

@@ -133,6 +133,23 @@ public final class LevelDbFiles {
                 cause);
     }
 
+    /**
+     * Makes a journal without events, as the first start of a coordinator does.
+     *
+     * @throws JournalUnavailableException if that fails
+     */
+    public static void create(Path directory) {
+        try {
+            open(Files.createDirectories(directory), new Options().createIfMissing(true))
+                    .close();
+        } catch (IOException e) {
+            throw new JournalUnavailableException(
+                    "the journal " + directory + " cannot be made: " + e
+                            + "; name a directory that this user can write",
+                    e);
+        }
+    }
+
     /** With the native LevelDB where it loads, as Akka should; else with the one in Java. */
     static DB open(Path directory, Options options) throws IOException {
         DBFactory factory = nativeProblem().isEmpty() ? JniDBFactory.factory : Iq80DBFactory.factory;

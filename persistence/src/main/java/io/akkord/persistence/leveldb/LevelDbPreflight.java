@@ -59,6 +59,21 @@ public final class LevelDbPreflight {
         }
     }
 
+    /**
+     * Those of the checks that change nothing, for who will not open the journal.
+     *
+     * @throws JournalUnavailableException with the first finding
+     */
+    public static void inspect(Path directory, boolean nativeLibrary) {
+        if (Files.isDirectory(directory)) {
+            LevelDbFiles.requireClosed(directory);
+            LevelDbFiles.requireSane(directory);
+        }
+        if (nativeLibrary) {
+            loadNative();
+        }
+    }
+
     private static void make(Path directory) {
         try {
             Files.createDirectories(directory);

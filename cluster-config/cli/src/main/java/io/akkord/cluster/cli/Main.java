@@ -16,6 +16,7 @@ import io.akkord.cluster.cli.journal.DiffCommand;
 import io.akkord.cluster.cli.journal.JournalCommand;
 import io.akkord.cluster.cli.journal.RerunCommand;
 import io.akkord.cluster.cli.node.CertsCommand;
+import io.akkord.cluster.cli.node.DoctorCommand;
 import io.akkord.cluster.cli.node.DrainCommand;
 import io.akkord.cluster.cli.node.NodeCommand;
 import io.akkord.cluster.cli.node.NodesCommand;
@@ -53,6 +54,7 @@ public final class Main {
         CommandGroup commands = CommandGroup.of(root)
                 .add("node", () -> new NodeCommand(context))
                 .add("nodes", () -> new NodesCommand(context))
+                .add("doctor", () -> new DoctorCommand(context))
                 .add("submit", () -> new SubmitCommand(context))
                 .add("list", () -> new ListCommand(context))
                 .add("status", () -> new StatusCommand(context))

@@ -38,6 +38,11 @@ final class ActorEntry implements NodeActors {
         }
 
         @Override
+        public void beforeStoring(Runnable check) {
+            worker.beforeStoring(check);
+        }
+
+        @Override
         public CompletionStage<String> unwell() {
             return worker.unwell();
         }

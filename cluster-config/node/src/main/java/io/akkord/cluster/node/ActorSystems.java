@@ -8,10 +8,16 @@ import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.Cluster;
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
+import io.akkord.cluster.check.OwnEnd;
+import io.akkord.cluster.settings.Endpoint;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.execution.log.LogFields;
+import io.akkord.execution.transfer.PortRange;
+import java.io.IOException;
+import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -38,17 +44,39 @@ final class ActorSystems {
      * @throws NodeStartException if its port is taken
      */
     static ActorSystem<Void> create(NodePlan plan) {
+        return create(plan, ConfigFactory.empty());
+    }
+
+    /** As above, with settings of Akka's that win over the plan's. */
+    static ActorSystem<Void> create(NodePlan plan, Config above) {
+        Config config = above.isEmpty() ? config(plan) : above.withFallback(config(plan));
+        Endpoint endpoint = Endpoint.of(config);
+        boolean isOpen = !plan.isAlone()
+                && endpoint.known().port() == 0
+                && endpoint.bound().port() == 0;
+        PortRange range = isOpen ? plan.settings().transfer().range() : PortRange.ANY;
         try {
-            ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), plan.name(), config(plan));
+            return range.listen(0, port -> start(plan.name(), port == 0 ? config : onPort(config, port)));
+        } catch (IOException e) {
+            throw new NodeStartException(new OwnEnd(plan).cannotListen(e), e);
+        }
+    }
+
+    /** Akka takes long to find out that a port is taken, and logs it as an error. */
+    private static Config onPort(Config config, int port) throws IOException {
+        OwnEnd.tryPort(Endpoint.of(config).bound().host(), port);
+        return ConfigFactory.parseMap(Map.of(Endpoint.KNOWN_PORT, port, Endpoint.BOUND_PORT, port))
+                .withFallback(config);
+    }
+
+    private static ActorSystem<Void> start(String name, Config config) throws IOException {
+        try {
+            ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), name, config);
             LogFields.node(address(system).toString());
             return system;
         } catch (RuntimeException e) {
             if (e.getClass().getName().startsWith("akka.remote.")) {
-                throw new NodeStartException(
-                        "the node cannot listen on " + new HostPort(plan.host(), plan.port())
-                                + "; maybe another process has the port: choose another with --port, or 0 for any: "
-                                + e.getMessage(),
-                        e);
+                throw new IOException(String.valueOf(e.getMessage()).replaceFirst("(?s).*: ", ""), e);
             }
             throw e;
         }
@@ -96,7 +124,10 @@ final class ActorSystems {
 
     /** The address by which other nodes reach this one. */
     static HostPort address(ActorSystem<?> system) {
-        Address address = system.address();
+        return address(system.address());
+    }
+
+    static HostPort address(Address address) {
         return new HostPort(
                 address.getHost().orElse("localhost"), address.getPort().orElse(0));
     }

@@ -86,7 +86,7 @@ public final class AkkordExtension implements Extension {
                 .map(settings -> AkkordNode.openPort(settings, plan, vitals))
                 .ifPresent(port -> system.getWhenTerminated().thenRun(port::close));
         SystemMembership membership = SystemMembership.begin(system, plan);
-        ClusterAccess access = start(system, plan, actors.reportingTo(vitals));
+        ClusterAccess access = start(system, plan, actors.reportingTo(vitals), membership);
         return new AkkordExtension(() -> {
             membership.require();
             return access;
@@ -104,8 +104,10 @@ public final class AkkordExtension implements Extension {
         return new AkkordExtension(node::access);
     }
 
-    private static ClusterAccess start(ActorSystem<?> system, NodePlan plan, NodeActors actors) {
+    private static ClusterAccess start(
+            ActorSystem<?> system, NodePlan plan, NodeActors actors, SystemMembership membership) {
         if (!plan.is(Role.WORKER)) {
+            membership.accompany(new Joining(plan, actors, Optional.empty()));
             return run(system, plan.settings(), actors, Optional.empty());
         }
         ProcessSpillDirectory spill =
@@ -116,6 +118,7 @@ public final class AkkordExtension implements Extension {
             host.close();
             spill.close();
         });
+        membership.accompany(new Joining(plan, actors, Optional.of(host)));
         return run(system, settings, actors, Optional.of(host));
     }
 

@@ -3,9 +3,12 @@ package io.akkord.cluster.node;
 import akka.actor.ActorSystem;
 import akka.actor.Address;
 import akka.actor.ExtendedActorSystem;
+import akka.actor.typed.javadsl.Adapter;
 import akka.remote.artery.tcp.SSLEngineProvider;
 import com.typesafe.config.Config;
+import io.akkord.cluster.check.Greeter;
 import io.akkord.cluster.settings.SettingsReader;
+import io.akkord.cluster.tls.AnsweringEngine;
 import io.akkord.cluster.tls.ExpiryWatch;
 import io.akkord.cluster.tls.SecretEngine;
 import io.akkord.cluster.tls.TlsMaterial;
@@ -49,8 +52,10 @@ public final class ArteryTls implements SSLEngineProvider {
 
     @Override
     public SSLEngine createServerSSLEngine(String hostname, int port) {
-        return material.<SSLEngine>map(files -> files.get().serverEngine(hostname, port))
+        SSLEngine guard = material.<SSLEngine>map(files -> files.get().serverEngine(hostname, port))
                 .orElseGet(() -> SecretEngine.listening(secret.get(), ownAddress()));
+        return new AnsweringEngine(
+                guard, () -> Greeter.of(Adapter.toTyped(system)).greeting());
     }
 
     @Override

@@ -4,9 +4,16 @@ import akka.actor.Cancellable;
 import akka.actor.typed.ActorSystem;
 import com.typesafe.config.Config;
 import io.akkord.actors.client.ClusterSession;
+import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
+import io.akkord.cluster.check.Aside;
+import io.akkord.cluster.check.Check;
+import io.akkord.cluster.check.CoordinatorProbe;
+import io.akkord.cluster.check.Finding;
+import io.akkord.cluster.check.Visit;
+import io.akkord.cluster.check.WayBack;
 import io.akkord.cluster.settings.ConfigLayers;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.cluster.settings.NodePlan;
@@ -40,12 +47,17 @@ public final class ClusterClient implements ClusterAccess {
     public static ClusterClient connect(Config config, List<HostPort> coordinators) {
         NodePlan here = plan(config);
         List<HostPort> addresses = coordinators.isEmpty() ? SettingsReader.cluster(here.config()) : coordinators;
-        InetAddress own = new CoordinatorProbe(here.settings().transfer().handshake()).requireOne(addresses);
+        Visit visit = enter(here, addresses);
+        InetAddress own = visit.ownAddress();
         NodePlan plan = own.isLoopbackAddress()
                 ? here
                 : plan(ConfigLayers.withHost(config, own.getHostAddress(), "this machine's address for " + addresses));
+        Preflight.requireOwnEnd(plan);
         ActorSystem<?> system = ActorSystems.create(plan);
         try {
+            if (!own.isLoopbackAddress() || !visit.wasGreeted()) {
+                Aside.run(() -> explainSilence(system, visit));
+            }
             return new ClusterClient(
                     system,
                     new ActorEntry()
@@ -56,6 +68,29 @@ public final class ClusterClient implements ClusterAccess {
         } catch (RuntimeException e) {
             ActorSystems.abandon(system);
             throw e;
+        }
+    }
+
+    /** That versions do not fit is said by the session, whenever it meets such a coordinator. */
+    private static Visit enter(NodePlan plan, List<HostPort> coordinators) {
+        Visit visit = CoordinatorProbe.ofClient(plan).best(coordinators);
+        if (visit.outcome() == Visit.Outcome.NOBODY_LISTENS) {
+            throw new ClusterUnavailableException("nothing listens at " + coordinators
+                    + ". Start a coordinator there with \"akkord node --role coordinator\", or name another"
+                    + " address with --cluster host:port or the environment variable AKKORD_CLUSTER");
+        }
+        if (visit.failure().filter(failure -> failure.check() != Check.VERSION).isPresent()) {
+            throw visit.refusal();
+        }
+        return visit;
+    }
+
+    /** Questions are repeated for much longer, as the coordinator may only be busy. */
+    private static void explainSilence(ActorSystem<?> system, Visit visit) {
+        Finding wayBack = WayBack.check(system, visit, CoordinatorProbe.PATIENCE);
+        if (wayBack.isFailure()
+                && !system.getWhenTerminated().toCompletableFuture().isDone()) {
+            Notice.give("waiting for the cluster: " + wayBack.text());
         }
     }
 

@@ -10,8 +10,10 @@ import akka.cluster.Cluster;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.remote.artery.ThisActorSystemQuarantinedEvent;
+import io.akkord.cluster.settings.HostPort;
 import io.akkord.cluster.settings.Role;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -78,6 +80,17 @@ record MembershipWatch(CompletableFuture<Void> up, CompletableFuture<Void> cutOf
         if (up.isDone() && coordinators(cluster).noneMatch(each -> isReachable(cluster, each))) {
             cutOff.complete(null);
         }
+    }
+
+    /** Those that a member knows and reaches, without itself. */
+    static List<HostPort> otherCoordinators(ActorSystem<?> system) {
+        Cluster cluster = ActorSystems.cluster(system);
+        return coordinators(cluster)
+                .filter(each -> isReachable(cluster, each))
+                .map(Member::address)
+                .filter(address -> !address.equals(cluster.selfAddress()))
+                .map(ActorSystems::address)
+                .toList();
     }
 
     private static Stream<Member> coordinators(Cluster cluster) {

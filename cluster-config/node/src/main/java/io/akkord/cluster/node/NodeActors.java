@@ -19,6 +19,9 @@ interface NodeActors {
         /** Says that the worker is about to end for good, so that it gives its lease back. */
         void announceClose();
 
+        /** The check runs before each result is stored; if it throws, the task fails. */
+        void beforeStoring(Runnable check);
+
         /** Completes, with what to tell people, when the worker had better be started anew. */
         CompletionStage<String> unwell();
 

@@ -6,7 +6,6 @@ import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.supervisor.Leftovers;
 import io.akkord.api.AkkordException;
-import io.akkord.api.ClusterUnavailableException;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.Role;
@@ -66,6 +65,7 @@ final class NodeLife {
     private final NodeActors actors;
     private final Optional<NodeActors.Host> host;
     private final Leftovers leftovers;
+    private final Joining joining;
     private final Runnable close;
     private final CompletableFuture<String> unwell;
     private final CompletableFuture<Void> closing = new CompletableFuture<>();
@@ -90,6 +90,7 @@ final class NodeLife {
         this.actors = actors;
         this.host = host;
         this.leftovers = leftovers;
+        this.joining = new Joining(plan, actors, host);
     }
 
     /** Begins the first life and waits until it is a member of the cluster, and its worker is known there. */
@@ -235,12 +236,13 @@ final class NodeLife {
         ActorSystem<Void> system = ActorSystems.create(plan);
         Optional<Founding> founding = Optional.empty();
         try {
+            joining.introduce(system);
             MembershipWatch membership = ActorSystems.join(system, plan);
             if (Founding.isFor(plan)) {
                 founding = Optional.of(Founding.begin(system, plan));
             }
             CompletableFuture<Void> up = membership.up();
-            CompletableFuture<?> shutOut = JoinRefusal.watch(system, plan.join(), actors);
+            CompletableFuture<?> shutOut = joining.watch(system, up);
             CompletableFuture<?> refused = founding.map(Founding::refused).orElseGet(CompletableFuture::new);
             waitFor(
                     CompletableFuture.anyOf(
@@ -254,6 +256,7 @@ final class NodeLife {
                 throw new NodeStartException("the actor system ended while it joined " + plan.join(), null);
             }
             founding.ifPresent(Founding::member);
+            joining.joined(system);
             NodeActors.Running running = startActors(system);
             return new Life(system, running, membership.cutOff(), ActorSystems.atExit(system, close), founding);
         } catch (RuntimeException e) {
@@ -331,11 +334,7 @@ final class NodeLife {
         try {
             AwakeClock.get(future, Duration.ofNanos(deadline - AwakeClock.nanoTime()));
         } catch (TimeoutException e) {
-            Duration timeout = settings.worker().orphanTimeout();
-            throw new ClusterUnavailableException("no coordinator answered at " + plan.join() + " for "
-                    + Units.show(timeout) + " (akkord.worker.orphan-timeout); is one running, under the name "
-                    + plan.name() + ", and can it reach this node at " + plan.host()
-                    + "? Another address is set with --host or akkord.host");
+            throw joining.timedOut();
         } catch (ExecutionException e) {
             if (e.getCause() instanceof AkkordException refusal) {
                 throw refusal;

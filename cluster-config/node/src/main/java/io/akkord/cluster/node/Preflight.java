@@ -1,7 +1,14 @@
 package io.akkord.cluster.node;
 
 import io.akkord.actors.node.NodeSettings.Storage;
+import io.akkord.api.SettingsException;
+import io.akkord.cluster.check.Clocks;
+import io.akkord.cluster.check.CoordinatorProbe;
+import io.akkord.cluster.check.Finding;
+import io.akkord.cluster.check.OwnEnd;
+import io.akkord.cluster.check.Visit;
 import io.akkord.cluster.settings.FileNameEncoding;
+import io.akkord.cluster.settings.MisspeltAkkaKeys;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.Role;
 import io.akkord.cluster.settings.SettingsReader;
@@ -43,8 +50,10 @@ final class Preflight {
             FileNameEncoding.requireKnown(plan.directory());
         }
         if (!plan.isAlone()) {
+            MisspeltAkkaKeys.in(plan.config()).forEach(Notice::give);
             plan.settings().transfer().handshake().prepare();
-            new CoordinatorProbe(plan.settings().transfer().handshake()).requireNoRefusal(plan.join());
+            requireOwnEnd(plan);
+            requireNoRefusal(plan);
         }
         boolean stores = plan.is(Role.COORDINATOR) || plan.is(Role.WORKER);
         Optional<Path> checkpoints = storage.checkpoints().directory();
@@ -59,8 +68,34 @@ final class Preflight {
         }
     }
 
+    /** Fails if nobody could connect to this process, whatever its ports are. */
+    static void requireOwnEnd(NodePlan plan) {
+        OwnEnd own = new OwnEnd(plan);
+        own.foreignAddress().ifPresent(finding -> {
+            throw new NodeStartException(finding.text(), null);
+        });
+        own.certificate().filter(Finding::isFailure).ifPresent(finding -> {
+            throw new SettingsException(finding.text());
+        });
+    }
+
+    /** A node waits for coordinators that are not there, but not for those that will never let it in. */
+    private static void requireNoRefusal(NodePlan plan) {
+        if (plan.join().isEmpty()) {
+            return;
+        }
+        Visit visit = CoordinatorProbe.ofNode(plan, CoordinatorProbe.PATIENCE).best(plan.join());
+        if (visit.outcome() == Visit.Outcome.REFUSED) {
+            throw visit.refusal();
+        }
+        Optional.of(Clocks.check(visit))
+                .filter(Finding::isFailure)
+                .map(Finding::text)
+                .ifPresent(Notice::give);
+    }
+
     /** The URL is left to the cause, which names it unless it holds a password. */
-    private static void probe(Bucket bucket) {
+    static void probe(Bucket bucket) {
         try {
             bucket.probe();
         } catch (IOException | IllegalArgumentException e) {
@@ -76,15 +111,7 @@ final class Preflight {
             new PostgresSchema(plan.database().get()).check("akkord preflight");
         } else {
             JournalEdit.finish(storage.journal());
-            boolean nativeLibrary = plan.config().getBoolean("akka.persistence.journal.leveldb.native");
-            if (!nativeLibrary && !SettingsReader.acceptsJavaLevelDb(plan.config())) {
-                throw new JournalUnavailableException("the journal " + storage.journal()
-                        + " would be kept by the LevelDB in Java, as there is no native one for "
-                        + System.getProperty("os.arch")
-                        + " or it is turned off: power loss could take events that were acknowledged. Keep the journal in"
-                        + " PostgreSQL (--profile postgresql), or accept that: akkord.journal.java-leveldb = accept");
-            }
-            LevelDbPreflight.check(storage.journal(), plan.minFreeSpace(), nativeLibrary);
+            LevelDbPreflight.check(storage.journal(), plan.minFreeSpace(), requireFitLevelDb(plan));
             make("akkord.storage.snapshots", storage.snapshots());
             setForeignSnapshotsAside(storage);
             prune(plan.settings().coordinator().retention(), storage, plan.minFreeSpace());
@@ -92,6 +119,20 @@ final class Preflight {
             new TransientNotes(MarkFile.directoryBeside(storage.journal()))
                     .deleteResults(new CheckpointStore(storage.checkpoints()));
         }
+    }
+
+    /** Whether it is the native one; the other must have been accepted. */
+    static boolean requireFitLevelDb(NodePlan plan) {
+        boolean nativeLibrary = plan.config().getBoolean("akka.persistence.journal.leveldb.native");
+        if (!nativeLibrary && !SettingsReader.acceptsJavaLevelDb(plan.config())) {
+            throw new JournalUnavailableException(
+                    "the journal " + plan.settings().storage().journal()
+                            + " would be kept by the LevelDB in Java, as there is no native one for "
+                            + System.getProperty("os.arch")
+                            + " or it is turned off: power loss could take events that were acknowledged. Keep the journal in"
+                            + " PostgreSQL (--profile postgresql), or accept that: akkord.journal.java-leveldb = accept");
+        }
+        return nativeLibrary;
     }
 
     /**

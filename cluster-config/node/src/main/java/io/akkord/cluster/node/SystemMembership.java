@@ -17,11 +17,11 @@ final class SystemMembership {
 
     private static final long PATIENCE_SECONDS = 1;
 
-    private final String system;
+    private final ActorSystem<?> system;
     private final CompletableFuture<Void> up;
     private final boolean joinsLater;
 
-    private SystemMembership(String system, CompletableFuture<Void> up, boolean joinsLater) {
+    private SystemMembership(ActorSystem<?> system, CompletableFuture<Void> up, boolean joinsLater) {
         this.system = system;
         this.up = up;
         this.joinsLater = joinsLater;
@@ -35,7 +35,13 @@ final class SystemMembership {
         if (!joinsLater && (isWholeCluster(plan) || isSet(config, "akkord.join"))) {
             ActorSystems.requestMembership(system, plan);
         }
-        return new SystemMembership(system.name(), up, joinsLater);
+        return new SystemMembership(system, up, joinsLater);
+    }
+
+    /** Others learn what node this is, and it compares its checkpoint store with theirs when it is a member. */
+    void accompany(Joining joining) {
+        joining.introduce(system);
+        up.minimalCompletionStage().thenRun(() -> joining.joined(system));
     }
 
     /** A coordinator that no other node can find. */
@@ -54,9 +60,10 @@ final class SystemMembership {
      */
     void require() {
         if (!joinsLater && !isUpSoon()) {
-            throw new ClusterUnavailableException("the actor system " + system + " is in no cluster. Add to its"
+            throw new ClusterUnavailableException("the actor system " + system.name() + " is in no cluster. Add to its"
                     + " configuration akkord.join = [\"host:port\"] with the coordinators of a cluster whose actor systems are"
-                    + " called " + system + " too, or include \"akkord/local.conf\" to make it a cluster by itself");
+                    + " called " + system.name()
+                    + " too, or include \"akkord/local.conf\" to make it a cluster by itself");
         }
     }
 

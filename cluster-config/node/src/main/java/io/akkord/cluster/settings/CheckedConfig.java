@@ -2,6 +2,7 @@ package io.akkord.cluster.settings;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueType;
@@ -15,12 +16,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Reads settings and checks each against its {@link Setting}. What is wrong is a {@link SettingsException} with the
  * place, the key, the value and what is allowed.
  */
 final class CheckedConfig {
+
+    private static final Pattern NUMBER_AND_UNIT = Pattern.compile("[0-9.]+ *(\\p{L}*)");
 
     private final Config config;
 
@@ -106,8 +111,36 @@ final class CheckedConfig {
 
     /** The complaint that the value of a setting is not among those allowed. */
     SettingsException refuse(Setting setting) {
-        return new SettingsException(
-                setting.path() + " is " + shown(setting) + " (" + origin(setting) + "); allowed: " + setting.allowed());
+        return new SettingsException(setting.path() + " is " + shown(setting) + " (" + origin(setting) + ")"
+                + unitHint(setting) + "; allowed: " + setting.allowed());
+    }
+
+    /** A value that seems to be in the range is not, if its unit is missing or misspelt. */
+    private String unitHint(Setting setting) {
+        boolean isTime = setting instanceof Setting.Time;
+        if (!isTime && !(setting instanceof Setting.Size)) {
+            return "";
+        }
+        Matcher value = NUMBER_AND_UNIT.matcher(
+                String.valueOf(config.getAnyRef(setting.path())).strip());
+        if (!value.matches()) {
+            return "";
+        }
+        String unit = value.group(1);
+        String units = isTime ? "ms, s, minutes, h or d" : "B, KiB, MiB, GiB or TiB";
+        if (unit.isEmpty()) {
+            return ", which without a unit means " + (isTime ? "milliseconds" : "bytes") + ": add " + units;
+        }
+        return isUnit(unit, isTime) ? "" : ", and " + unit + " is no unit: write " + units;
+    }
+
+    private static boolean isUnit(String unit, boolean ofTime) {
+        Config zero = ConfigFactory.parseMap(Map.of("value", "0 " + unit));
+        try {
+            return ofTime ? zero.getDuration("value").isZero() : zero.getBytes("value") == 0;
+        } catch (ConfigException e) {
+            return false;
+        }
     }
 
     String origin(Setting setting) {

@@ -53,7 +53,7 @@ public record NodePlan(
         NodeSettings closed = new NodeSettings(
                 settings.coordinator(),
                 settings.worker(),
-                new NodeSettings.Transfer(open.host(), open.port(), SecretHandshake.ofThisProcess()),
+                new NodeSettings.Transfer(open.host(), open.port(), open.range(), SecretHandshake.ofThisProcess()),
                 settings.storage(),
                 settings.allow(),
                 settings.code());

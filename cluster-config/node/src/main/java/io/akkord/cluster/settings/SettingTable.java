@@ -10,6 +10,7 @@ import io.akkord.cluster.settings.Setting.Text;
 import io.akkord.cluster.settings.Setting.Texts;
 import io.akkord.cluster.settings.Setting.Time;
 import io.akkord.execution.log.LogFields;
+import io.akkord.execution.transfer.PortRange;
 import io.akkord.persistence.store.JournalBackend;
 import java.time.Duration;
 import java.util.List;
@@ -31,6 +32,7 @@ public final class SettingTable {
     static final Texts ROLES = new Texts("akkord.roles", "a list of coordinator, worker, client");
     static final Text HOST = new Text("akkord.host", ADDRESS);
     static final Count PORT = new Count("akkord.port", 0, 65_535);
+    static final Text PORT_RANGE = new Text(PortRange.SETTING, "any, or first-last, such as 2552-2599");
     static final Texts JOIN = new Texts("akkord.join", ADDRESSES);
     static final Texts CLUSTER = new Texts("akkord.cluster", ADDRESSES);
     static final Text SECRET_FILE = new Text("akkord.secret-file", "a path; ~/ is the home of the account");
@@ -128,6 +130,7 @@ public final class SettingTable {
             ROLES,
             HOST,
             PORT,
+            PORT_RANGE,
             JOIN,
             CLUSTER,
             SECRET_FILE,

@@ -1,6 +1,7 @@
 package io.akkord.cluster.settings;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.api.SettingsException;
 import java.io.IOException;
@@ -8,6 +9,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * Settings from files as people and editors save them. HOCON reads UTF-8 with or without a byte-order mark; of anything else
@@ -15,12 +18,15 @@ import java.util.Optional;
  */
 public final class SettingsFiles {
 
+    private static final Pattern UNCLOSED =
+            Pattern.compile("(close parentheses '\\)' here, not:|close brace } or a comma, got) end of file");
+
     private SettingsFiles() {}
 
     /** As {@link ConfigFactory#load()}: {@code application.conf}, or the file that {@code -Dconfig.file} names. */
     public static Config load() {
         checkNamed();
-        return ConfigFactory.load();
+        return closed(ConfigFactory::load);
     }
 
     /** The file that {@code -Dconfig.file} names, also if somebody else has loaded it. */
@@ -35,9 +41,22 @@ public final class SettingsFiles {
      */
     public static Config parse(Path file) {
         check(file);
-        Config config = ConfigFactory.parseFile(file.toFile());
+        Config config = closed(() -> ConfigFactory.parseFile(file.toFile()));
         MisplacedKeys.refuseWithoutPrefix(config);
         return config;
+    }
+
+    /** Of a brace that is never closed HOCON says that it misses a parenthesis, or a value. */
+    private static Config closed(Supplier<Config> parsing) {
+        try {
+            return parsing.get();
+        } catch (ConfigException.Parse e) {
+            if (!UNCLOSED.matcher(String.valueOf(e.getMessage())).find()) {
+                throw e;
+            }
+            throw new SettingsException(e.origin().description().replaceFirst(": \\d+$", "")
+                    + " ends while a { is open; add the } that is missing");
+        }
     }
 
     private static void check(Path file) {

@@ -13,6 +13,8 @@ import io.akkord.execution.handshake.ClusterSecret;
 import io.akkord.execution.handshake.Handshake;
 import io.akkord.execution.handshake.SecretHandshake;
 import io.akkord.execution.handshake.TlsHandshake;
+import io.akkord.execution.transfer.PortRange;
+import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.store.JournalBackend;
 import io.akkord.persistence.store.StorePlace;
 import java.nio.file.Path;
@@ -124,6 +126,8 @@ public final class SettingsReader {
                 checked.texts(SettingTable.ALLOW),
                 code(handshake));
         checkTogether(settings);
+        Optional<PostgresAccess> database =
+                backend.isShared() ? Optional.of(DatabaseSettings.read(checked)) : Optional.empty();
         return new NodePlan(
                 config,
                 name(),
@@ -134,7 +138,7 @@ public final class SettingsReader {
                 checked.path(SettingTable.DIRECTORY),
                 settings,
                 checked.size(SettingTable.MIN_FREE_SPACE),
-                backend.isShared() ? Optional.of(DatabaseSettings.read(checked)) : Optional.empty());
+                database);
     }
 
     /** Unasked, code is taken only from who knows the secret, so on loopback, and never where somebody has said what may run. */
@@ -176,34 +180,8 @@ public final class SettingsReader {
         if (!roles.contains(Role.COORDINATOR)) {
             return join.isEmpty() ? cluster(config) : join;
         }
-        return backend.isShared() ? others(join) : alone(join);
-    }
-
-    /** With LevelDB a coordinator is alone: a second one would have a journal of its own, and so other graphs. */
-    private List<HostPort> alone(List<HostPort> join) {
-        if (!join.isEmpty()) {
-            throw new SettingsException("akkord.join is " + join + " (" + checked.origin(SettingTable.JOIN)
-                    + ") on a coordinator, but the LevelDB journal belongs to a single coordinator. Start this node"
-                    + " without the role coordinator, or without akkord.join as a cluster of its own, or keep the"
-                    + " journal in a database: profile postgresql");
-        }
-        return join;
-    }
-
-    /** With two coordinators neither could tell the other's death from a cut network, so one death would stop both. */
-    private List<HostPort> others(List<HostPort> join) {
-        HostPort self = new HostPort(checked.text(SettingTable.HOST), checked.count(SettingTable.PORT));
-        List<HostPort> others = join.stream()
-                .filter(at -> self.port() == 0 || !at.equals(self))
-                .distinct()
-                .toList();
-        if (others.size() == 1) {
-            throw new SettingsException("akkord.join is " + join + " (" + checked.origin(SettingTable.JOIN) + "), which"
-                    + " with " + self + " makes two coordinators. Two are less available than one: neither can tell"
-                    + " whether the other died or the network is cut, so the death of one stops both. Start one, or"
-                    + " three, and give each the same akkord.join with all of them");
-        }
-        return others;
+        JoinList list = new JoinList(join, checked);
+        return backend.isShared() ? list.without(Endpoint.of(config).known()) : list.ofOnlyCoordinator();
     }
 
     /**
@@ -230,11 +208,8 @@ public final class SettingsReader {
         for (Setting.Text setting : List.of(SettingTable.HOST, SettingTable.TRANSFER_HOST)) {
             BindRule.check(setting.path(), checked.text(setting), checked.origin(setting), tls);
         }
-        for (String path : List.of("akka.remote.artery.canonical.hostname", "akka.remote.artery.bind.hostname")) {
-            String host = config.hasPath(path) ? config.getString(path) : "";
-            if (!host.isEmpty() && !host.startsWith("<")) {
-                BindRule.check(path, host, Origins.of(config, path), tls);
-            }
+        for (String path : List.of(Endpoint.KNOWN_HOST, Endpoint.BOUND_HOST)) {
+            Endpoint.written(config, path).ifPresent(host -> BindRule.check(path, host, Origins.of(config, path), tls));
         }
     }
 
@@ -289,7 +264,20 @@ public final class SettingsReader {
 
     private NodeSettings.Transfer transfer(Handshake handshake) {
         return new NodeSettings.Transfer(
-                checked.text(SettingTable.TRANSFER_HOST), checked.count(SettingTable.TRANSFER_PORT), handshake);
+                checked.text(SettingTable.TRANSFER_HOST),
+                checked.count(SettingTable.TRANSFER_PORT),
+                portRange(),
+                handshake);
+    }
+
+    /** Without the ports that settings name: those of coordinators too, which may be on this machine, and start later. */
+    private PortRange portRange() {
+        Set<Integer> named =
+                new TreeSet<>(List.of(checked.count(SettingTable.PORT), checked.count(SettingTable.TRANSFER_PORT)));
+        addresses(checked.texts(SettingTable.JOIN)).forEach(at -> named.add(at.port()));
+        return PortRange.parse(checked.text(SettingTable.PORT_RANGE))
+                .orElseThrow(() -> checked.refuse(SettingTable.PORT_RANGE))
+                .without(named);
     }
 
     private NodeSettings.Storage storage(JournalBackend backend) {

@@ -18,7 +18,6 @@ import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -107,7 +106,10 @@ public final class CertificateFiles {
     public static void renew(Path out, List<String> hosts, Path authority, Duration left) {
         Path fresh = out.resolve("new-" + ProcessHandle.current().pid());
         try {
-            List<String> names = hosts.isEmpty() ? names(out.resolve(NODE)) : hosts;
+            List<String> names = hosts.isEmpty()
+                    ? CertificateNames.of(Pem.certificates(out.resolve(NODE)).get(0))
+                            .all()
+                    : hosts;
             try {
                 make(fresh, names, Optional.of(authority), left);
                 // Between the two, nodes keep what they have read.
@@ -121,16 +123,7 @@ public final class CertificateFiles {
             }
         } catch (IOException e) {
             throw new UncheckedIOException("the certificate in " + out + " cannot be renewed: " + e.getMessage(), e);
-        } catch (GeneralSecurityException e) {
-            throw new AkkordException("the certificate in " + out + " cannot be renewed: " + e.getMessage(), e);
         }
-    }
-
-    private static List<String> names(Path certificate) throws GeneralSecurityException {
-        Collection<List<?>> names = Pem.certificates(certificate).get(0).getSubjectAlternativeNames();
-        return names == null
-                ? List.of()
-                : names.stream().map(name -> String.valueOf(name.get(1))).toList();
     }
 
     /** How to come to a new certificate in the place of this one. */
@@ -235,8 +228,7 @@ public final class CertificateFiles {
             if (!host.matches("[A-Za-z0-9.:_-]+")) {
                 throw new SettingsException("\"" + host + "\" is neither a host name nor an IP address");
             }
-            boolean address = host.contains(":") || host.matches("[0-9.]+");
-            names.add((address ? "ip:" : "dns:") + host);
+            names.add((CertificateNames.isAddress(host) ? "ip:" : "dns:") + host);
         }
         return String.join(",", names);
     }

@@ -12,7 +12,6 @@ import java.util.function.Supplier;
  */
 public final class ExpiryWatch implements Runnable {
 
-    private static final Duration AHEAD = Duration.ofDays(30);
     private static final Duration PAUSE = Duration.ofDays(1);
 
     private final Supplier<TlsMaterial> files;
@@ -33,7 +32,7 @@ public final class ExpiryWatch implements Runnable {
         Instant now = clock.instant();
         TlsMaterial present = files.get();
         boolean ended = !now.isBefore(present.end());
-        if (now.isBefore(present.end().minus(AHEAD))) {
+        if (!present.endsSoon(now)) {
             next = Instant.MIN;
             saidThatTheyEnded = false;
         } else if (!now.isBefore(next) || (ended && !saidThatTheyEnded)) {

@@ -1,10 +1,11 @@
 package io.akkord.cluster.tls;
 
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
-/** What an engine of TLS has to answer that encrypts nothing. */
+/** What an engine of TLS has to answer that encrypts nothing itself, and so has nothing to be set. */
 abstract class PlainEngine extends SSLEngine {
 
     private static final String[] NONE = {};
@@ -57,7 +58,7 @@ abstract class PlainEngine extends SSLEngine {
     }
 
     @Override
-    public void beginHandshake() {
+    public void beginHandshake() throws SSLException {
         // It has begun.
     }
 

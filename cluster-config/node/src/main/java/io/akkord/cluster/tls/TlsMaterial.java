@@ -10,8 +10,10 @@ import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -23,6 +25,8 @@ import javax.net.ssl.TrustManagerFactory;
  * Connections made with it use TLS 1.3, show certificates on both ends, and a client compares the host name.
  */
 public final class TlsMaterial {
+
+    private static final Duration RENEW_AHEAD = Duration.ofDays(30);
 
     private final SSLContext context;
     private final Path file;
@@ -63,8 +67,24 @@ public final class TlsMaterial {
         return certificate.getNotAfter().toInstant();
     }
 
-    /** That it does, and what to do. */
-    String warning() {
+    /** Whether it is time to renew it. */
+    public boolean endsSoon(Instant now) {
+        return !now.isBefore(end().minus(RENEW_AHEAD));
+    }
+
+    /** Why others would not connect to a node at this host, and what to do; empty if they may. */
+    public Optional<String> misfit(String host) {
+        CertificateNames names = CertificateNames.of(certificate);
+        return names.mayCover(host)
+                ? Optional.empty()
+                : Optional.of("the certificate in " + file + " is for " + names.all() + ", not for " + host
+                        + ", so that no other node would connect to this one. Give --host one of these, or renew the"
+                        + " certificate with all names: akkord certs --renew --out " + file.resolveSibling("")
+                        + " --host " + host + ",...");
+    }
+
+    /** That it ends, and what to do. */
+    public String warning() {
         return "the certificate in " + file + " ends at " + end()
                 + "; from then on nobody can connect. The node need not be started" + " again for another one: "
                 + CertificateFiles.renewal(file);

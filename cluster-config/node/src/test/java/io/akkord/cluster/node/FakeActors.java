@@ -52,6 +52,9 @@ final class FakeActors implements NodeActors {
             public void announceClose() {}
 
             @Override
+            public void beforeStoring(Runnable check) {}
+
+            @Override
             public CompletionStage<String> unwell() {
                 return unwell;
             }

@@ -68,6 +68,13 @@ class SettingsFilesTest {
         refused(text, StandardCharsets.UTF_8).hasMessageContaining("write akkord");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"akkord {", "akkord {\n port = 1\n", "akkord { port = 1", "akkord { worker { slots = 1 }\n"})
+    void aBraceThatIsNeverClosedIsNamed(String text) throws IOException {
+        refused(text, StandardCharsets.UTF_8).hasMessageContaining("add the } that is missing");
+    }
+
     @Test
     void keysWithoutTheirPrefixAreRefusedWhereTheyCanBeNothingElse() throws IOException {
         refused("worker.slots = 4", StandardCharsets.UTF_8).hasMessageContaining("akkord.worker");

@@ -2,6 +2,7 @@ package io.akkord.cluster.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -108,6 +109,20 @@ class SettingsReaderTest {
                         "akkord.coordinator.leese (my.conf: 1) is not a setting. Maybe you mean akkord.coordinator.lease");
         refused("akkord.wroker.slots = 3").hasMessageContaining("Maybe you mean akkord.worker.slots");
         refused("akkord.coordinator = 3").hasMessageContaining("akkord.coordinator (my.conf: 1) is not a setting");
+    }
+
+    @Test
+    void aKeyThatIsAlmostOneOfAkkasIsNamedAndNoOther() {
+        assertThat(MisspeltAkkaKeys.in(plan("akka.clustre.gosip-interval = 1s").config()))
+                .singleElement(STRING)
+                .startsWith("akka.clustre.gosip-interval (my.conf: 1)")
+                .endsWith("akka.cluster.gossip-interval");
+        String fine = "akka { loglevel = DEBUG, http.server.backlog = 9, actor.serializers.mine = x }";
+        for (String profiles : List.of("local", "worker", "client", "[coordinator, postgresql, fast]")) {
+            assertThat(MisspeltAkkaKeys.in(
+                            plan(fine + ", akkord.profile = " + profiles).config()))
+                    .isEmpty();
+        }
     }
 
     @Test

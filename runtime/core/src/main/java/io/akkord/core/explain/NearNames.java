@@ -21,7 +21,8 @@ public final class NearNames {
                 .toList();
     }
 
-    static int distance(String a, String b) {
+    /** How many letters must be added, dropped or replaced. */
+    public static int distance(String a, String b) {
         int[] row = new int[b.length() + 1];
         for (int j = 0; j <= b.length(); j++) {
             row[j] = j;

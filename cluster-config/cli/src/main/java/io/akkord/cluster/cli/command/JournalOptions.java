@@ -89,6 +89,16 @@ public final class JournalOptions {
                 : journalIn(directory);
     }
 
+    /** Makes an empty journal where a coordinator with these options would, unless there is one. */
+    public void makeJournalIfMissing() {
+        try {
+            place();
+        } catch (GraphNotFoundException none) {
+            Path inside = (directory == null ? home() : directory).resolve("journal");
+            LevelDbFiles.create(directory == null ? written("storage.journal").orElse(inside) : inside);
+        }
+    }
+
     private Path home() {
         return written("directory").orElse(HOME);
     }

@@ -35,8 +35,9 @@ final class JournalImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        String journal = options.place();
         GraphArchive archive = GraphArchive.read(file);
+        options.makeJournalIfMissing();
+        String journal = options.place();
         String graph = JournalOptions.graphOf(archive.persistenceId());
         boolean put = options.transfer(options::journal).put(archive, System.currentTimeMillis());
         context.terminal()

@@ -1,0 +1,119 @@
+package io.akkord.cluster.check;
+
+import io.akkord.cluster.settings.HostPort;
+import io.akkord.cluster.settings.NodePlan;
+import io.akkord.cluster.settings.Role;
+import io.akkord.persistence.checkpoint.CheckpointException;
+import io.akkord.persistence.checkpoint.StoreMarker;
+import io.akkord.persistence.store.StorePlace;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Whether a node's checkpoint store is that of its coordinators. A result that is stored anywhere else would be recorded as durable,
+ * and never found. A worker with another store still runs what needs none. Safe for use by several threads.
+ */
+public final class SharedStore {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SharedStore.class);
+
+    private final NodePlan plan;
+    private final @Nullable StoreMarker marker;
+    private volatile List<HostPort> coordinators = List.of();
+    private volatile CompletableFuture<Optional<Finding>> mismatch =
+            CompletableFuture.completedFuture(Optional.empty());
+
+    /** A coordinator that others can join leaves its marker. */
+    public SharedStore(NodePlan plan) {
+        this.plan = plan;
+        this.marker = plan.is(Role.COORDINATOR) && !plan.isAlone() ? mark(plan) : null;
+    }
+
+    /** Coordinators over one database may have the same settings, if these leave the port open. */
+    private static @Nullable StoreMarker mark(NodePlan plan) {
+        boolean hasTwins = plan.port() == 0 && plan.database().isPresent();
+        try {
+            return StoreMarker.place(place(plan), hasTwins ? UUID.randomUUID() : Greeter.identity(plan));
+        } catch (IOException | CheckpointException e) {
+            LOG.warn("nodes cannot find out whether they share {} with this one: {}", place(plan), e.toString());
+            return null;
+        }
+    }
+
+    private static StorePlace place(NodePlan plan) {
+        return plan.settings().storage().checkpoints();
+    }
+
+    Optional<StoreMarker> marker() {
+        return Optional.ofNullable(marker);
+    }
+
+    /**
+     * Begins to compare, and returns.
+     *
+     * @param warn is told if the stores differ
+     */
+    public synchronized void compareWith(List<HostPort> others, Consumer<String> warn) {
+        coordinators = others;
+        mismatch = mismatch.thenApplyAsync(
+                before -> {
+                    Optional<Finding> now = look(before);
+                    now.map(Finding::text).ifPresent(warn);
+                    return now;
+                },
+                Aside::run);
+    }
+
+    /**
+     * For who is about to store a result; waits for a comparison that is under way. The store may have been mounted since.
+     *
+     * @throws CheckpointException if coordinators would not find it
+     */
+    public void require() {
+        Optional<Finding> known = mismatch.join();
+        if (known.isEmpty()) {
+            return;
+        }
+        Optional<Finding> now = look(known);
+        if (now.isPresent()) {
+            throw new CheckpointException(
+                    "the result is not stored: " + now.get().text(), null);
+        }
+        mismatch = CompletableFuture.completedFuture(now);
+    }
+
+    /** What nobody tells stays as it was. */
+    private Optional<Finding> look(Optional<Finding> before) {
+        List<Finding> findings = CoordinatorProbe.ofNode(plan, CoordinatorProbe.PATIENCE).all(coordinators).stream()
+                .map(visit -> check(plan, visit))
+                .toList();
+        boolean confirmed = findings.stream().anyMatch(finding -> finding.verdict() == Finding.Verdict.OK);
+        return Finding.firstFailure(findings).or(() -> confirmed ? Optional.empty() : before);
+    }
+
+    /** Looks for the marker of the coordinator that was visited. */
+    public static Finding check(NodePlan plan, Visit visit) {
+        Optional<StoreMarker> its = visit.greeting().flatMap(Greeting::marker);
+        if (its.isEmpty()) {
+            return visit.untold(Check.SHARED_CHECKPOINTS);
+        }
+        try {
+            return its.get().isIn(place(plan))
+                    ? Check.SHARED_CHECKPOINTS.ok(visit.coordinator() + " has " + place(plan) + " too")
+                    : Check.SHARED_CHECKPOINTS.failed(place(plan) + " is not the checkpoint store of the coordinator "
+                            + visit.coordinator() + ", so that large results and sent code do not get from one to the"
+                            + " other. Give all nodes the same akkord.storage.checkpoints, a shared directory or a"
+                            + " bucket; on one machine the same --directory will do");
+        } catch (IOException | CheckpointException e) {
+            return Check.SHARED_CHECKPOINTS.warning("the marker of " + visit.coordinator() + " in " + place(plan)
+                    + " cannot be read (" + e + "); let this user read all that is there");
+        }
+    }
+}

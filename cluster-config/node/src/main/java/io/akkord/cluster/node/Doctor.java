@@ -1,0 +1,198 @@
+package io.akkord.cluster.node;
+
+import akka.actor.typed.ActorSystem;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigFactory;
+import io.akkord.actors.node.NodeSettings;
+import io.akkord.api.SettingsException;
+import io.akkord.cluster.check.Aside;
+import io.akkord.cluster.check.Check;
+import io.akkord.cluster.check.Clocks;
+import io.akkord.cluster.check.CoordinatorProbe;
+import io.akkord.cluster.check.Finding;
+import io.akkord.cluster.check.Machine;
+import io.akkord.cluster.check.OwnEnd;
+import io.akkord.cluster.check.SharedStore;
+import io.akkord.cluster.check.Visit;
+import io.akkord.cluster.check.WayBack;
+import io.akkord.cluster.settings.ConfigLayers;
+import io.akkord.cluster.settings.Endpoint;
+import io.akkord.cluster.settings.FileNameEncoding;
+import io.akkord.cluster.settings.HttpSettings;
+import io.akkord.cluster.settings.MisspeltAkkaKeys;
+import io.akkord.cluster.settings.NodePlan;
+import io.akkord.cluster.settings.Role;
+import io.akkord.cluster.settings.SettingsReader;
+import io.akkord.persistence.checkpoint.Bucket;
+import io.akkord.persistence.leveldb.LevelDbPreflight;
+import io.akkord.persistence.postgres.PostgresAccess;
+import io.akkord.persistence.postgres.PostgresSchema;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/**
+ * Tries all that a node needs without starting it: it joins no cluster, opens no journal, and takes back what it writes. It may
+ * run beside the node.
+ */
+public final class Doctor {
+
+    private final NodePlan plan;
+    private final Duration patience;
+    private final Consumer<Finding> report;
+    private final CoordinatorProbe probe;
+    private boolean nodeRuns;
+
+    private Doctor(NodePlan plan, Duration patience, Consumer<Finding> report) {
+        this.plan = plan;
+        this.patience = patience;
+        this.report = report;
+        this.probe = CoordinatorProbe.ofNode(plan, patience);
+    }
+
+    /**
+     * Makes every check that those before it leave possible.
+     *
+     * @param settings as a node would get them; it may fail
+     * @param patience how long an answer of another node may take
+     * @param report gets the findings one by one, in the caller's thread
+     */
+    public static void examine(Supplier<Config> settings, Duration patience, Consumer<Finding> report) {
+        NodePlan plan;
+        try {
+            plan = SettingsReader.read(ConfigLayers.forNode(settings.get()));
+            HttpSettings.read(plan.config());
+            FileNameEncoding.requireKnown(plan.directory());
+            plan.settings().transfer().handshake().prepare();
+        } catch (SettingsException | ConfigException e) {
+            report.accept(Check.SETTINGS.failed(String.valueOf(e.getMessage())));
+            return;
+        }
+        new Doctor(plan, patience, report).examine();
+    }
+
+    private void examine() {
+        String roles = plan.roles().stream().sorted().map(Role::word).collect(Collectors.joining(", "));
+        report.accept(Check.SETTINGS.ok(roles + " of the cluster " + plan.name()));
+        MisspeltAkkaKeys.in(plan.config()).stream().map(Check.SETTINGS::warning).forEach(report);
+        examineCoordinators(examineOwnEnd());
+        if (stores()) {
+            report.accept(checkpoints());
+            if (plan.is(Role.COORDINATOR)) {
+                report.accept(plan.database().map(Doctor::database).orElseGet(this::journal));
+            }
+            Machine.disks(plan).forEach(report);
+        }
+        report.accept(Machine.memory(plan));
+        report.accept(Machine.fileDescriptors());
+    }
+
+    private boolean stores() {
+        return plan.is(Role.COORDINATOR) || plan.is(Role.WORKER);
+    }
+
+    /** Whether others could connect to this process. */
+    private boolean examineOwnEnd() {
+        OwnEnd own = new OwnEnd(plan);
+        Finding listen = own.listen();
+        nodeRuns = listen.isFailure() && own.foreignAddress().isEmpty() && probe.findsItselfRunning();
+        List<Finding> findings = new ArrayList<>();
+        findings.add(
+                nodeRuns
+                        ? Check.LISTEN.ok("this node runs at "
+                                + Endpoint.of(plan.config()).known())
+                        : listen);
+        own.certificate().ifPresent(findings::add);
+        findings.forEach(report);
+        if (!nodeRuns) {
+            own.http().ifPresent(report);
+        }
+        return Finding.firstFailure(findings).isEmpty();
+    }
+
+    private void examineCoordinators(boolean listens) {
+        List<Visit> admitted = new ArrayList<>();
+        for (Visit visit : probe.all(plan.join())) {
+            visit.findings().stream().map(finding -> weigh(finding, visit)).forEach(report);
+            if (visit.outcome() == Visit.Outcome.ADMITTED) {
+                admitted.add(visit);
+            }
+        }
+        if (listens && !admitted.isEmpty()) {
+            examineWaysBack(admitted);
+        }
+        for (Visit visit : admitted) {
+            report.accept(probe.transferPort(visit));
+            report.accept(Clocks.check(visit));
+            if (stores()) {
+                report.accept(SharedStore.check(plan, visit));
+            }
+        }
+    }
+
+    /** Coordinators start in any order. */
+    private Finding weigh(Finding finding, Visit visit) {
+        boolean isFirst = plan.is(Role.COORDINATOR) && visit.outcome() == Visit.Outcome.NOBODY_LISTENS;
+        return finding.isFailure() && isFirst ? finding.check().warning(finding.text()) : finding;
+    }
+
+    private void examineWaysBack(List<Visit> visits) {
+        Config otherPort = ConfigFactory.parseMap(Map.of(Endpoint.KNOWN_PORT, 0, Endpoint.BOUND_PORT, ""));
+        ActorSystem<?> system = ActorSystems.create(plan, nodeRuns ? otherPort : ConfigFactory.empty());
+        try {
+            List<CompletableFuture<List<Finding>>> all = visits.stream()
+                    .map(visit -> CompletableFuture.supplyAsync(() -> wayBack(system, visit), Aside::run))
+                    .toList();
+            all.forEach(findings -> findings.join().forEach(report));
+        } finally {
+            ActorSystems.abandon(system);
+        }
+    }
+
+    /** Who does not greet tells its version to actors only. */
+    private List<Finding> wayBack(ActorSystem<?> system, Visit visit) {
+        Finding wayBack = WayBack.check(system, visit, patience);
+        if (wayBack.isFailure() || visit.wasGreeted()) {
+            return List.of(wayBack);
+        }
+        Finding version = new ActorEntry()
+                .misfit(system, visit.coordinator())
+                .toCompletableFuture()
+                .join()
+                .map(Check.VERSION::failed)
+                .orElseGet(() -> Check.VERSION.ok(visit.coordinator() + " is an earlier release of the same protocol"));
+        return List.of(wayBack, version);
+    }
+
+    private Finding checkpoints() {
+        NodeSettings.Storage storage = plan.settings().storage();
+        return storage.checkpoints()
+                .directory()
+                .map(directory -> Machine.writable(Check.CHECKPOINTS, "akkord.storage.checkpoints", directory))
+                .orElseGet(() -> Check.CHECKPOINTS.of(
+                        () -> Preflight.probe(new Bucket(storage.checkpoints(), false)),
+                        storage.checkpoints() + " can be written, read, listed and deleted in"));
+    }
+
+    private static Finding database(PostgresAccess access) {
+        return Check.DATABASE.of(
+                () -> new PostgresSchema(access).check("akkord doctor"),
+                access + ": events and snapshots were written, and taken back");
+    }
+
+    private Finding journal() {
+        Path journal = plan.settings().storage().journal();
+        Finding writable = Machine.writable(Check.JOURNAL, "akkord.storage.journal", journal);
+        return writable.isFailure() || nodeRuns
+                ? writable
+                : Check.JOURNAL.of(
+                        () -> LevelDbPreflight.inspect(journal, Preflight.requireFitLevelDb(plan)), writable.text());
+    }
+}

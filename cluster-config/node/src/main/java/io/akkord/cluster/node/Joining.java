@@ -1,0 +1,120 @@
+package io.akkord.cluster.node;
+
+import akka.actor.typed.ActorSystem;
+import io.akkord.api.ClusterUnavailableException;
+import io.akkord.cluster.check.Aside;
+import io.akkord.cluster.check.CoordinatorProbe;
+import io.akkord.cluster.check.Finding;
+import io.akkord.cluster.check.Greeter;
+import io.akkord.cluster.check.SharedStore;
+import io.akkord.cluster.check.Visit;
+import io.akkord.cluster.check.WayBack;
+import io.akkord.cluster.settings.NodePlan;
+import io.akkord.cluster.settings.Role;
+import io.akkord.cluster.settings.Units;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** What goes with each join of a node: it says why it has to wait, and compares its checkpoint store once it is in. */
+final class Joining {
+
+    /** Most joins are over by then. */
+    private static final Duration LOOK_EVERY = Duration.ofSeconds(2);
+
+    private static final Duration WAY_BACK_PATIENCE = Duration.ofSeconds(3);
+    private static final Duration REPEAT_AFTER = Duration.ofMinutes(1);
+
+    private final NodePlan plan;
+    private final NodeActors actors;
+    private final CoordinatorProbe probe;
+    private final SharedStore store;
+    private volatile boolean wasMember;
+    private volatile @Nullable Finding obstacle;
+    private volatile long saidNanos;
+
+    Joining(NodePlan plan, NodeActors actors, Optional<NodeActors.Host> host) {
+        this.plan = plan;
+        this.actors = actors;
+        this.probe = CoordinatorProbe.ofNode(plan, CoordinatorProbe.PATIENCE);
+        this.store = new SharedStore(plan);
+        host.ifPresent(worker -> worker.beforeStoring(store::require));
+    }
+
+    /** Before the system joins: lets it tell others what node it is. */
+    void introduce(ActorSystem<?> system) {
+        if (!plan.isAlone()) {
+            Greeter.of(system).introduce(plan, store);
+        }
+    }
+
+    /** Explains the wait until the node is up; fails if waiting cannot help, and never completes otherwise. */
+    CompletableFuture<Void> watch(ActorSystem<?> system, CompletableFuture<Void> up) {
+        CompletableFuture<Void> refused = JoinRefusal.watch(system, plan.join(), actors);
+        CompletableFuture<?> over =
+                CompletableFuture.anyOf(up, system.getWhenTerminated().toCompletableFuture());
+        if (!plan.join().isEmpty()) {
+            Aside.run(() -> explain(system, over, refused));
+        }
+        return refused;
+    }
+
+    private void explain(ActorSystem<?> system, CompletableFuture<?> over, CompletableFuture<Void> refused) {
+        while (!isDoneSoon(over)) {
+            Visit visit = probe.best(plan.join());
+            if (visit.outcome() == Visit.Outcome.REFUSED && mayGiveUp()) {
+                refused.completeExceptionally(visit.refusal());
+                return;
+            }
+            Finding finding = visit.failure().orElseGet(() -> WayBack.check(system, visit, WAY_BACK_PATIENCE));
+            if (!finding.isFailure()) {
+                obstacle = null;
+            } else if (!over.isDone()) {
+                say(finding);
+            }
+        }
+    }
+
+    private static boolean isDoneSoon(CompletableFuture<?> future) {
+        return future.handle((value, failure) -> true)
+                .completeOnTimeout(false, LOOK_EVERY.toMillis(), TimeUnit.MILLISECONDS)
+                .join();
+    }
+
+    /** A former member has results to lose, and among coordinators it may be the other one that is set up wrongly. */
+    private boolean mayGiveUp() {
+        return !wasMember && !plan.is(Role.COORDINATOR);
+    }
+
+    private void say(Finding finding) {
+        boolean isNew = !finding.equals(obstacle);
+        obstacle = finding;
+        if (isNew || System.nanoTime() - saidNanos > REPEAT_AFTER.toNanos()) {
+            saidNanos = System.nanoTime();
+            Notice.give("waiting to join: " + finding.text());
+        }
+    }
+
+    /** The node is a member, and has not stored anything as such. */
+    void joined(ActorSystem<?> system) {
+        wasMember = true;
+        obstacle = null;
+        if (!plan.isAlone() && (plan.is(Role.WORKER) || plan.is(Role.COORDINATOR))) {
+            String meanwhile = plan.is(Role.WORKER) ? ". Until then tasks fail here whose results must be stored" : "";
+            store.compareWith(MembershipWatch.otherCoordinators(system), why -> Notice.give(why + meanwhile));
+        }
+    }
+
+    /** For when the node has waited as long as it may. */
+    ClusterUnavailableException timedOut() {
+        Optional<Finding> why = Optional.ofNullable(obstacle)
+                .or(() -> plan.join().isEmpty()
+                        ? Optional.empty()
+                        : probe.best(plan.join()).failure());
+        return new ClusterUnavailableException("no coordinator answered at " + plan.join() + " for "
+                + Units.show(plan.settings().worker().orphanTimeout()) + " (akkord.worker.orphan-timeout): "
+                + why.map(Finding::text).orElse("\"akkord doctor\" with the options of this node looks for the cause"));
+    }
+}

@@ -1,0 +1,48 @@
+package io.akkord.cluster.settings;
+
+import io.akkord.api.SettingsException;
+import java.util.List;
+
+/** Whom a coordinator joins. */
+final class JoinList {
+
+    private final List<HostPort> join;
+    private final String said;
+
+    JoinList(List<HostPort> join, CheckedConfig checked) {
+        this.join = join;
+        this.said = "akkord.join is " + join + " (" + checked.origin(SettingTable.JOIN) + ")";
+    }
+
+    /** With LevelDB a coordinator is alone: a second one would have a journal of its own, and so other graphs. */
+    List<HostPort> ofOnlyCoordinator() {
+        if (!join.isEmpty()) {
+            throw new SettingsException(said
+                    + " on a coordinator, but the LevelDB journal belongs to a single coordinator. Start this node"
+                    + " without the role coordinator, or without akkord.join as a cluster of its own, or keep the"
+                    + " journal in a database: profile postgresql");
+        }
+        return join;
+    }
+
+    /**
+     * With two coordinators neither could tell the other's death from a cut network, so one death would stop both. One that is not
+     * in the list would count a majority of too few.
+     */
+    List<HostPort> without(HostPort self) {
+        List<HostPort> others =
+                join.stream().filter(at -> !at.equals(self)).distinct().toList();
+        if (others.size() == 1) {
+            throw new SettingsException(said + ", which with " + self
+                    + " makes two coordinators. Two are less available than one: neither can tell"
+                    + " whether the other died or the network is cut, so the death of one stops both. Start one, or"
+                    + " three, and give each the same akkord.join with all of them");
+        }
+        if (!join.isEmpty() && self.port() != 0 && !join.contains(self)) {
+            throw new SettingsException(said + ", without this coordinator, " + self
+                    + ": the others would not count it when they vote. Give each coordinator the same list of all of"
+                    + " them, written as their --host and --port are");
+        }
+        return others;
+    }
+}

@@ -1,0 +1,41 @@
+package io.akkord.persistence.checkpoint;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.akkord.persistence.store.StorePlace;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.UUID;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StoreMarkerTest {
+
+    private static final UUID NODE = new UUID(1, 2);
+
+    @TempDir
+    Path directory;
+
+    @Test
+    void aMarkerIsFoundOnlyInItsStoreAndNotInACopyFromAnEarlierStart() throws IOException {
+        StorePlace store = StorePlace.of(directory.resolve("store"));
+        StorePlace copy = StorePlace.of(directory.resolve("copy"));
+        StoreMarker.place(copy, NODE);
+
+        StoreMarker marker = StoreMarker.place(store, NODE);
+
+        assertThat(marker.isIn(store)).isTrue();
+        assertThat(marker.isIn(copy)).isFalse();
+        assertThat(marker.isIn(StorePlace.of(directory.resolve("none")))).isFalse();
+    }
+
+    @Test
+    void startsOfACoordinatorLeaveOneFileAndNoGraph() throws IOException {
+        StorePlace store = StorePlace.of(directory);
+        StoreMarker.place(store, NODE);
+        StoreMarker.place(store, NODE);
+
+        assertThat(directory.resolve(".markers").toFile().list()).hasSize(1);
+        assertThat(new CheckpointStore(store).graphs(any -> true)).isEmpty();
+    }
+}
