@@ -700,8 +700,8 @@
                   <goal>jar</goal>
                 </goals>
                 <configuration>
-                  <!-- There is no javadoc on what its name already says. -->
-                  <doclint>all,-missing</doclint>
+                  <!-- The compiler checks comments, by Error Prone. -->
+                  <doclint>none</doclint>
                   <quiet>true</quiet>
                 </configuration>
               </execution>
