@@ -25,15 +25,25 @@ public record StoreMarker(UUID node, UUID start) {
     /** Puts a new marker in the place of the coordinator's last one. */
     public static StoreMarker place(StorePlace store, UUID node) throws IOException {
         StoreMarker marker = new StoreMarker(node, UUID.randomUUID());
+        marker.writeTo(store);
+        return marker;
+    }
+
+    /** Puts it back if it is gone, as when somebody has emptied the store. */
+    public void keepIn(StorePlace store) throws IOException {
+        if (!isIn(store)) {
+            writeTo(store);
+        }
+    }
+
+    private void writeTo(StorePlace store) throws IOException {
         Optional<Path> directory = store.directory();
         if (directory.isPresent()) {
             DurableFiles.makeFolder(directory.get().resolve(FOLDER));
-            DurableFiles.write(
-                    directory.get().resolve(marker.file()), file -> file.write(ByteBuffer.wrap(marker.bytes())));
+            DurableFiles.write(directory.get().resolve(file()), file -> file.write(ByteBuffer.wrap(bytes())));
         } else {
-            new Bucket(store, false).write(marker.file(), Storage.Content.of(marker.bytes()));
+            new Bucket(store, false).write(file(), Storage.Content.of(bytes()));
         }
-        return marker;
     }
 
     /** @throws IOException if the store does not tell; {@link BucketAwayException} likewise */

@@ -30,6 +30,17 @@ class StoreMarkerTest {
     }
 
     @Test
+    void aMarkerIsPutBackIntoAStoreThatWasEmptied() throws IOException {
+        StorePlace store = StorePlace.of(directory.resolve("store"));
+        StoreMarker marker = StoreMarker.place(store, NODE);
+        DurableFiles.deleteTree(directory.resolve("store"));
+
+        marker.keepIn(store);
+
+        assertThat(marker.isIn(store)).isTrue();
+    }
+
+    @Test
     void startsOfACoordinatorLeaveOneFileAndNoGraph() throws IOException {
         StorePlace store = StorePlace.of(directory);
         StoreMarker.place(store, NODE);

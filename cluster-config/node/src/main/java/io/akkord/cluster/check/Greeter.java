@@ -7,7 +7,6 @@ import io.akkord.actors.line.Lines;
 import io.akkord.actors.membership.NamePlate;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.cluster.settings.NodePlan;
-import io.akkord.persistence.checkpoint.StoreMarker;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +29,7 @@ public final class Greeter implements Extension {
 
     private final ActorSystem<?> system;
     private volatile @Nullable UUID node;
-    private volatile @Nullable StoreMarker marker;
+    private volatile @Nullable SharedStore store;
 
     private Greeter(ActorSystem<?> system) {
         this.system = system;
@@ -49,7 +48,7 @@ public final class Greeter implements Extension {
 
     /** The system is a node's. */
     public void introduce(NodePlan plan, SharedStore store) {
-        marker = store.marker().orElse(null);
+        this.store = store;
         node = identity(plan);
     }
 
@@ -65,7 +64,7 @@ public final class Greeter implements Extension {
                                 .filter(server -> server.port() != 0)
                                 .map(server -> new HostPort(server.host(), server.port())),
                         Optional.ofNullable(node),
-                        Optional.ofNullable(marker))
+                        Optional.ofNullable(store).flatMap(SharedStore::marker))
                 .toLine();
     }
 }

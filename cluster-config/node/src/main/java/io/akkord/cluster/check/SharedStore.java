@@ -47,11 +47,23 @@ public final class SharedStore {
         }
     }
 
+    private synchronized void keep(StoreMarker own) {
+        try {
+            own.keepIn(place(plan));
+        } catch (IOException | CheckpointException e) {
+            LOG.debug("the marker in {} cannot be looked after: {}", place(plan), e.toString());
+        }
+    }
+
     private static StorePlace place(NodePlan plan) {
         return plan.settings().storage().checkpoints();
     }
 
+    /** For who is about to look for it. If it is gone, it is back for a second look. */
     Optional<StoreMarker> marker() {
+        if (marker != null) {
+            Aside.run(() -> keep(marker));
+        }
         return Optional.ofNullable(marker);
     }
 
