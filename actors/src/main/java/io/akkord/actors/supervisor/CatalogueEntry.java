@@ -126,7 +126,8 @@ final class CatalogueEntry {
     void eachSecond() {
         if (scheduler.isEnded()) {
             leave();
-        } else if (!waiting.isEmpty() || (++seconds % SECONDS_BETWEEN_ENTRIES == 0 && !id.isTransient())) {
+        } else if (!waiting.isEmpty()
+                || (++seconds % SECONDS_BETWEEN_ENTRIES == 0 && scheduler.isSubmitted() && !id.isTransient())) {
             enter();
         }
     }
