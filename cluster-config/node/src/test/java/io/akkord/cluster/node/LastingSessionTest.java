@@ -8,6 +8,7 @@ import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.supervisor.Leftovers;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.cluster.monitor.Vitals;
 import io.akkord.cluster.settings.ConfigLayers;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.cluster.settings.NodePlan;
@@ -37,6 +38,11 @@ class LastingSessionTest {
     /** The real ones, and which actor system they are on first. */
     private final NodeActors actors = new NodeActors() {
         private final ActorEntry entry = new ActorEntry();
+
+        @Override
+        public NodeActors reportingTo(Vitals vitals) {
+            return this;
+        }
 
         @Override
         public Host host(NodeSettings settings, ClassLoader userClasses) {
