@@ -55,6 +55,9 @@ public final class GraphReports {
 
     /** What passes between two looks, as while workers answer a new supervisor, is not worth a line. */
     public void eachSecond() {
+        if (scheduler.isEnded() && logged == Condition.NONE) {
+            return;
+        }
         GraphStatus status = scheduler.status(id);
         Condition found = scheduler.condition(status);
         Condition now = found.needsAttention() ? found : Condition.NONE;
