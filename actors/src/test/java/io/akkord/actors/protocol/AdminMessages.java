@@ -15,7 +15,7 @@ final class AdminMessages {
 
     private AdminMessages() {}
 
-    static List<Object> samples(ActorRef<AdminReply> operator, ActorRef<ClientReply> client) {
+    static List<Object> samples(ActorRef<AdminReply> operator) {
         return List.of(
                 new AdminCommand.GetLoad(operator),
                 new AdminCommand.GetNodes(operator),
@@ -32,7 +32,6 @@ final class AdminMessages {
                 new AdminReply.Events(List.of(new AdminReply.Piece(7, 1_767_225_600_123L, new byte[] {1, 2}, true))),
                 new AdminReply.ResultsAt("host", 1234),
                 new AdminReply.Failed("the journal is away"),
-                new GraphCommand.DescribeGraph(client),
                 new ClientReply.Described(new GraphSummary(
                         RemoteMessages.status(),
                         Condition.WAITS_FOR_CODE,

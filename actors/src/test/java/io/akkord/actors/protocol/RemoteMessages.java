@@ -109,7 +109,7 @@ public final class RemoteMessages {
         all.add(new GatewayCommand.AskToLeave("host:1", ref(refs, "client")));
         graphCommands(ref(refs, "client"), ref(refs, "catalogue"))
                 .forEach(command -> all.add(new GatewayCommand.ToGraph("g-1", command)));
-        all.addAll(AdminMessages.samples(ref(refs, "operator"), ref(refs, "client")));
+        all.addAll(AdminMessages.samples(ref(refs, "operator")));
         return all;
     }
 
@@ -136,6 +136,7 @@ public final class RemoteMessages {
                 new GraphCommand.AcceptChanged("ada@büro", client),
                 new GraphCommand.CancelGraph("no \"more\" of it: ünï", client),
                 new GraphCommand.GetStatus(client),
+                new GraphCommand.DescribeGraph(client),
                 new GraphCommand.GetOutputs(7, client),
                 new GraphCommand.WatchGraph(client),
                 new GraphCommand.GetResult("key", client),
