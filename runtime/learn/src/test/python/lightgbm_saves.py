@@ -16,6 +16,7 @@ def saved(name: str, learner: Any, labels: Any) -> Any:
 
 
 sums = rows.sum(axis=1)
+rows[::5, 1] = numpy.nan
 print("number.txt", *saved("number.txt", lightgbm.LGBMRegressor(), sums).predict(asked).tolist())
 for name, classes in ("two.txt", sums > 1), ("three.txt", (sums * 1.5).astype(int)):
     print(name, *saved(name, lightgbm.LGBMClassifier(), classes).predict_proba(asked).ravel().tolist())
