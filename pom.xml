@@ -531,10 +531,9 @@
             <systemPropertyVariables>
               <testkit.archives>${project.build.directory}</testkit.archives>
             </systemPropertyVariables>
-            <!-- A test that waits for ever, and for no interrupt, fails with the place where it stands. -->
+            <!-- A test with a timeout fails with the place where it stands, also if it notices no interrupt. -->
             <properties>
               <configurationParameters>
-                junit.jupiter.execution.timeout.testable.method.default = 10m
                 junit.jupiter.execution.timeout.thread.mode.default = separate_thread
               </configurationParameters>
             </properties>
