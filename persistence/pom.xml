@@ -118,7 +118,7 @@
               <excludes>
                 <exclude>io/akkord/persistence/audit/**</exclude>
                 <exclude>io/akkord/persistence/catalogue/**</exclude>
-                <exclude>io/akkord/persistence/checkpoint/**</exclude>
+                <exclude>%regex[io/akkord/persistence/checkpoint/(?!StoreMarker).*]</exclude>
                 <exclude>io/akkord/persistence/ledger/**</exclude>
                 <exclude>io/akkord/persistence/leveldb/**</exclude>
                 <exclude>io/akkord/persistence/manage/**</exclude>
@@ -130,6 +130,10 @@
                 <exclude>io/akkord/persistence/postgres/Chained*</exclude>
                 <exclude>io/akkord/persistence/postgres/*Journal*</exclude>
                 <exclude>io/akkord/persistence/postgres/PostgresS*</exclude>
+                <exclude>io/akkord/persistence/schema/Coordination*</exclude>
+                <exclude>io/akkord/persistence/schema/Columns*</exclude>
+                <exclude>io/akkord/persistence/schema/PackedArrays*</exclude>
+                <exclude>io/akkord/persistence/schema/SchemaTable*</exclude>
               </excludes>
             </configuration>
           </execution>

@@ -25,6 +25,10 @@
         </exclusion>
         <exclusion>
           <groupId>io.akkord</groupId>
+          <artifactId>akkord-execution</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.akkord</groupId>
           <artifactId>akkord-persistence</artifactId>
         </exclusion>
         <exclusion>
@@ -55,6 +59,18 @@
         <exclusion>
           <groupId>*</groupId>
           <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-execution</artifactId>
+      <version>${project.version}</version>
+      <classifier>client</classifier>
+      <exclusions>
+        <exclusion>
+          <groupId>io.akkord</groupId>
+          <artifactId>akkord-core</artifactId>
         </exclusion>
       </exclusions>
     </dependency>

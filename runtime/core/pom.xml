@@ -56,6 +56,16 @@
                 <exclude>io/akkord/core/explain/AttemptHistory*</exclude>
                 <exclude>io/akkord/core/explain/ChainBack*</exclude>
                 <exclude>io/akkord/core/explain/Timeline*</exclude>
+                <exclude>io/akkord/core/explain/CriticalPath*</exclude>
+                <exclude>io/akkord/core/explain/Failure*</exclude>
+                <exclude>io/akkord/core/explain/*Profile*</exclude>
+                <exclude>io/akkord/core/explain/SlotTimes*</exclude>
+                <exclude>io/akkord/core/admin/DrainPlan*</exclude>
+                <exclude>io/akkord/core/liveness/AbsentNodes*</exclude>
+                <exclude>io/akkord/core/liveness/CoordinatorVote*</exclude>
+                <exclude>io/akkord/core/liveness/LeaseTable*</exclude>
+                <exclude>io/akkord/core/scaling/**</exclude>
+                <exclude>%regex[io/akkord/core/worker/slots/(?!GraphOrdering).*]</exclude>
               </excludes>
             </configuration>
           </execution>

@@ -62,4 +62,44 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <!-- For akkord-client, without what only nodes run. Made before the tests: UserProjectsTest checks that it lacks nothing. -->
+          <execution>
+            <id>client</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>client</classifier>
+              <excludes>
+                <exclude>io/akkord/execution/executing/**</exclude>
+                <exclude>io/akkord/execution/call/CallingBody*</exclude>
+                <exclude>io/akkord/execution/call/Coroutine*</exclude>
+                <exclude>io/akkord/execution/call/ParkedBodies*</exclude>
+                <exclude>io/akkord/execution/code/WorkerCode*</exclude>
+                <exclude>io/akkord/execution/code/ProgramLoader*</exclude>
+                <exclude>io/akkord/execution/code/SentCode*</exclude>
+                <exclude>io/akkord/execution/result/BlobResult*</exclude>
+                <exclude>io/akkord/execution/result/GraphResults*</exclude>
+                <exclude>io/akkord/execution/result/Held*</exclude>
+                <exclude>io/akkord/execution/result/MemoryAccount*</exclude>
+                <exclude>io/akkord/execution/result/ResultStore*</exclude>
+                <exclude>io/akkord/execution/result/Spill*</exclude>
+                <exclude>io/akkord/execution/result/Stored*</exclude>
+                <exclude>io/akkord/execution/task/SlotExecutor*</exclude>
+                <exclude>io/akkord/execution/task/TaskRun*</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>

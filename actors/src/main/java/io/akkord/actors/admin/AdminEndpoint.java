@@ -1,16 +1,13 @@
 package io.akkord.actors.admin;
 
-import akka.actor.Address;
 import akka.actor.typed.ActorRef;
-import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
-import io.akkord.actors.membership.Addresses;
-import io.akkord.actors.membership.NamePlate;
+import io.akkord.actors.membership.AdminLookup;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
@@ -25,8 +22,6 @@ import java.util.function.Supplier;
 
 /** The actor of a node that answers operators. It has no state, and waits for nothing: answers are sent by whoever finds them. */
 public final class AdminEndpoint {
-
-    private static final String NAME = "akkord-admin";
 
     /**
      * What the endpoint needs of its node.
@@ -52,16 +47,7 @@ public final class AdminEndpoint {
     public static void start(ActorSystem<?> system, Node node) {
         Behavior<AdminCommand> behavior =
                 Behaviors.setup(context -> Behaviors.receiveMessage(new AdminEndpoint(context, node)::onCommand));
-        system.systemActorOf(behavior, NAME, Props.empty());
-    }
-
-    /** The endpoint of a node; empty if it is of an older release. Fails if the node does not answer, or is still starting. */
-    public static CompletionStage<Optional<ActorRef<AdminCommand>>> of(ActorSystem<?> system, Address node) {
-        return NamePlate.find(system, node, Addresses.GATEWAY)
-                .thenApply(gateway -> gateway.orElseThrow(() -> new IllegalStateException(node + " is still starting")))
-                .thenCompose(started -> NamePlate.find(system, node, NAME))
-                .thenApply(found -> found.map(path ->
-                        ActorRefResolver.get(system).<AdminCommand>resolveActorRef(Addresses.path(node, NAME))));
+        system.systemActorOf(behavior, AdminLookup.NAME, Props.empty());
     }
 
     private Behavior<AdminCommand> onCommand(AdminCommand command) {

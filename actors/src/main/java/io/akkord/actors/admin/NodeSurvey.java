@@ -8,6 +8,7 @@ import akka.actor.typed.javadsl.AskPattern;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import io.akkord.actors.membership.Addresses;
+import io.akkord.actors.membership.AdminLookup;
 import io.akkord.actors.membership.Members;
 import io.akkord.actors.membership.NamePlate;
 import io.akkord.actors.membership.WorkerDirectory;
@@ -98,7 +99,7 @@ record NodeSurvey(ActorSystem<?> system) {
     }
 
     private CompletionStage<Optional<NodeReport.Load>> load(Address node) {
-        return AdminEndpoint.of(system, node)
+        return AdminLookup.of(system, node)
                 .thenCompose(endpoint -> AskPattern.<AdminCommand, AdminReply>ask(
                         endpoint.orElseThrow(), AdminCommand.GetLoad::new, PATIENCE, system.scheduler()))
                 .handle((reply, olderOrBusy) ->
@@ -115,7 +116,7 @@ record NodeSurvey(ActorSystem<?> system) {
     }
 
     private CompletionStage<Optional<String>> ifOlder(Address node) {
-        return AdminEndpoint.of(system, node)
+        return AdminLookup.of(system, node)
                 .handle((endpoint, silent) ->
                         silent == null && endpoint.isEmpty() ? Optional.of(Addresses.of(node)) : Optional.empty());
     }

@@ -3,8 +3,8 @@ package io.akkord.actors.client;
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.AskPattern;
-import io.akkord.actors.admin.AdminEndpoint;
 import io.akkord.actors.membership.Addresses;
+import io.akkord.actors.membership.AdminLookup;
 import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
@@ -72,7 +72,7 @@ final class AdminChannel {
         }
         List<String> older = new ArrayList<>();
         for (Address coordinator : gateway.coordinators()) {
-            Optional<Optional<ActorRef<AdminCommand>>> said = answer(AdminEndpoint.of(gateway.system(), coordinator));
+            Optional<Optional<ActorRef<AdminCommand>>> said = answer(AdminLookup.of(gateway.system(), coordinator));
             if (said.isPresent() && said.get().isPresent()) {
                 endpoint = said.get().get();
                 return said.get();
