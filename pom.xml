@@ -43,6 +43,7 @@
     <module>cluster-config/cli</module>
     <module>cluster-config/testkit</module>
     <module>cluster-config/http</module>
+    <module>cluster-config/scaling</module>
     <module>cluster-config</module>
     <module>cluster-config/client</module>
     <module>cluster-config/all</module>
@@ -168,6 +169,11 @@
       <dependency>
         <groupId>io.akkord</groupId>
         <artifactId>akkord-sql</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.akkord</groupId>
+        <artifactId>akkord-scaling</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

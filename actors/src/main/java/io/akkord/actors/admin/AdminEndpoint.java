@@ -70,6 +70,8 @@ public final class AdminEndpoint {
             return new NodeSurvey(system).nodes(node.directory());
         } else if (command instanceof AdminCommand.GetCoordinators) {
             return new NodeSurvey(system).coordinators();
+        } else if (command instanceof AdminCommand.GetWorkload get) {
+            return new WorkloadSurvey(system, node.worker()).answer(get);
         } else if (command instanceof AdminCommand.ListHistories list) {
             return journal.histories(list.behind());
         } else if (command instanceof AdminCommand.ReadEvents read) {

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 /** Asks all nodes of a coordinator's cluster at once. One that does not answer costs a few seconds, and is told as such. */
 record NodeSurvey(ActorSystem<?> system) {
 
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    static final Duration PATIENCE = Duration.ofSeconds(5);
 
     /** What a node has answered. */
     private record Answer(String version, Optional<NodeReport.Load> load) {}
@@ -121,7 +121,7 @@ record NodeSurvey(ActorSystem<?> system) {
                         silent == null && endpoint.isEmpty() ? Optional.of(Addresses.of(node)) : Optional.empty());
     }
 
-    private static <T> CompletionStage<List<T>> all(Stream<CompletionStage<T>> stages) {
+    static <T> CompletionStage<List<T>> all(Stream<CompletionStage<T>> stages) {
         List<CompletableFuture<T>> all =
                 stages.map(CompletionStage::toCompletableFuture).toList();
         return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))

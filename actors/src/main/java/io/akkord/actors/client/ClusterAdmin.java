@@ -1,10 +1,12 @@
 package io.akkord.actors.client;
 
+import io.akkord.actors.protocol.AdminReply;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.admin.NodeReport;
 import io.akkord.persistence.store.JournalStore;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,6 +19,14 @@ public interface ClusterAdmin {
 
     /** All members and registered workers, in the order of their addresses. Takes some seconds if one does not answer. */
     List<NodeReport> nodes();
+
+    /**
+     * What the graphs of all coordinators ask for, and which workers have nothing to do. A coordinator without an HTTP port begins
+     * to look at its graphs when it is first asked, so its first answer has no slots.
+     *
+     * @param target in which the expected work is to be done
+     */
+    AdminReply.Workload workload(Duration target);
 
     /** More about these graphs, as they are now; without those that were deleted meanwhile. */
     List<GraphSummary> describe(List<GraphStatus> graphs);

@@ -43,6 +43,12 @@ final class GatewayAdmin implements ClusterAdmin {
     }
 
     @Override
+    public AdminReply.Workload workload(Duration target) {
+        return channel.ask(
+                AdminReply.Workload.class, replyTo -> new AdminCommand.GetWorkload(target.toMillis(), true, replyTo));
+    }
+
+    @Override
     public List<GraphSummary> describe(List<GraphStatus> graphs) {
         AdminChannel.requireNone(channel.ask(AdminReply.Coordinators.class, AdminCommand.GetCoordinators::new)
                 .older());

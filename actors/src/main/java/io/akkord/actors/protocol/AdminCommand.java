@@ -10,6 +10,14 @@ public sealed interface AdminCommand {
     /** To any node. Answer: {@link AdminReply.Load}. */
     record GetLoad(ActorRef<AdminReply> replyTo) implements AdminCommand {}
 
+    /**
+     * Answer: {@link AdminReply.Workload}.
+     *
+     * @param targetMillis in which the expected work is to be done
+     * @param ofAll of the whole cluster, which a coordinator is asked; else of the node alone
+     */
+    record GetWorkload(long targetMillis, boolean ofAll, ActorRef<AdminReply> replyTo) implements AdminCommand {}
+
     /** To a coordinator, as are all that follow. Answer: {@link AdminReply.Nodes}. */
     record GetNodes(ActorRef<AdminReply> replyTo) implements AdminCommand {}
 

@@ -14,6 +14,12 @@ public sealed interface AdminReply {
     /** @param older addresses of those that answer no operator, and whose supervisors describe no graph */
     record Coordinators(List<String> older) implements AdminReply {}
 
+    /**
+     * @param slots that would do the expected work in the time that was given; above zero if any task can run
+     * @param idle addresses of the workers that say that they have no task
+     */
+    record Workload(double slots, List<String> idle) implements AdminReply {}
+
     /** A page of persistence ids in ascending order. */
     record Histories(List<String> ids, boolean more) implements AdminReply {}
 

@@ -37,7 +37,7 @@ public final class Statistics implements Extension {
         return system.registerExtension(Id.INSTANCE);
     }
 
-    /** Somebody will ask: to be told before the first supervisor starts. */
+    /** Somebody will ask. Graphs are looked at within a second; counts are whole only if no supervisor has started yet. */
     public void keep() {
         kept = true;
     }

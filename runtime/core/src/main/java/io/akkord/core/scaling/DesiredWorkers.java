@@ -21,13 +21,19 @@ public final class DesiredWorkers {
      * @param target in which the work is to be done, at least a microsecond
      */
     public static int of(Collection<Demand> graphs, double slotsEach, Duration target) {
+        return of(slots(graphs, target), slotsEach);
+    }
+
+    /** The workers that have so many slots; none for 0 or fewer. */
+    public static int of(double slots, double slotsEach) {
+        return slots > 0 ? Math.max(1, (int) Math.ceil(slots / slotsEach)) : 0;
+    }
+
+    /** Above zero if any task can run. Those of several coordinators may be added. */
+    public static double slots(Collection<Demand> graphs, Duration target) {
         double targetMicros = target.toNanos() / 1_000.0;
-        double slots = 0;
-        boolean any = false;
-        for (Demand graph : graphs) {
-            slots += Math.min(graph.runnable(), graph.workMicros() / targetMicros);
-            any |= graph.runnable() > 0;
-        }
-        return any ? Math.max(1, (int) Math.ceil(slots / slotsEach)) : 0;
+        return graphs.stream()
+                .mapToDouble(graph -> Math.min(graph.runnable(), Math.max(1, graph.workMicros()) / targetMicros))
+                .sum();
     }
 }

@@ -11,8 +11,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options that say what a node is, for the command that starts it and the one that checks it. */
-final class NodeOptions {
+/** The options that say what a node is, for the commands that start it and the one that checks it. */
+public final class NodeOptions {
 
     @Option(
             names = "--role",
@@ -114,7 +114,7 @@ final class NodeOptions {
         return Optional.ofNullable(certs);
     }
 
-    Config config() {
+    public Config config() {
         List<String> words = roles.stream().map(word -> Role.of(word).word()).toList();
         ConfigOptions options =
                 new ConfigOptions().setAll(settings).profiles(words).profiles(profiles);

@@ -1,0 +1,69 @@
+package io.akkord.actors.admin;
+
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.AskPattern;
+import akka.cluster.Member;
+import io.akkord.actors.membership.Addresses;
+import io.akkord.actors.membership.AdminLookup;
+import io.akkord.actors.membership.Members;
+import io.akkord.actors.node.NodeSettings;
+import io.akkord.actors.protocol.AdminCommand;
+import io.akkord.actors.protocol.AdminReply;
+import io.akkord.actors.protocol.AdminReply.Workload;
+import io.akkord.actors.statistics.GraphFigures;
+import io.akkord.actors.statistics.Statistics;
+import io.akkord.actors.statistics.WorkerFigures;
+import io.akkord.api.AkkordException;
+import io.akkord.core.scaling.Demand;
+import io.akkord.core.scaling.DesiredWorkers;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/**
+ * Tells a scaler what there is to do. Silence never looks like a lack of work: a worker that does not answer is not idle, and
+ * without the word of every coordinator there is no answer.
+ */
+record WorkloadSurvey(ActorSystem<?> system, Supplier<Optional<WorkerFigures>> worker) {
+
+    CompletionStage<AdminReply> answer(AdminCommand.GetWorkload get) {
+        if (!get.ofAll() || Addresses.isAlone(system)) {
+            return CompletableFuture.completedStage(own(Duration.ofMillis(get.targetMillis())));
+        }
+        return NodeSurvey.all(Members.all(system).stream().map(member -> ask(member, get.targetMillis())))
+                .thenApply(all -> new Workload(
+                        all.stream().mapToDouble(Workload::slots).sum(),
+                        all.stream().flatMap(each -> each.idle().stream()).toList()));
+    }
+
+    private Workload own(Duration target) {
+        Statistics statistics = Statistics.get(system);
+        statistics.keep();
+        List<Demand> demands =
+                statistics.graphs().stream().map(GraphFigures::demand).toList();
+        boolean idle = worker.get().filter(figures -> figures.tasks() == 0).isPresent();
+        return new Workload(
+                DesiredWorkers.slots(demands, target), idle ? List.of(Addresses.of(system.address())) : List.of());
+    }
+
+    private CompletionStage<Workload> ask(Member member, long targetMillis) {
+        return AdminLookup.of(system, member.address())
+                .thenCompose(endpoint -> AskPattern.<AdminCommand, AdminReply>ask(
+                        endpoint.orElseThrow(),
+                        replyTo -> new AdminCommand.GetWorkload(targetMillis, false, replyTo),
+                        NodeSurvey.PATIENCE,
+                        system.scheduler()))
+                .handle((reply, olderOrBusy) -> reply instanceof Workload told ? told : silent(member));
+    }
+
+    private static Workload silent(Member member) {
+        if (member.hasRole(NodeSettings.COORDINATOR)) {
+            throw new AkkordException("the coordinator at " + Addresses.of(member.address())
+                    + " does not tell its work, as it is away or of an older release");
+        }
+        return new Workload(0, List.of());
+    }
+}

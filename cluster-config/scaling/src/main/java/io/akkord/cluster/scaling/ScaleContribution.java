@@ -1,0 +1,37 @@
+package io.akkord.cluster.scaling;
+
+import io.akkord.cluster.cli.command.CommandContribution;
+import io.akkord.cluster.cli.command.CommandGroup;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Spec;
+
+/** Adds {@code akkord scale}, with the kinds that modules contribute below it. */
+@Command(
+        name = ScaleCommand.GROUP,
+        description = "Start workers when there is work for them, and drain them when there is none.")
+public final class ScaleContribution implements CommandContribution, Runnable {
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private CommandSpec spec;
+
+    @Override
+    public String name() {
+        return ScaleCommand.GROUP;
+    }
+
+    @Override
+    public Object command() {
+        return CommandGroup.of(this).addContributions(ScaleCommand.GROUP);
+    }
+
+    @Override
+    public void run() {
+        throw new ParameterException(
+                spec.commandLine(),
+                "Name what starts the workers: "
+                        + String.join(", ", spec.subcommands().keySet()));
+    }
+}

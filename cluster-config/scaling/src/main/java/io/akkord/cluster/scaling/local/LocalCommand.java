@@ -1,0 +1,33 @@
+package io.akkord.cluster.scaling.local;
+
+import io.akkord.cluster.scaling.Pool;
+import io.akkord.cluster.scaling.ScaleCommand;
+import io.akkord.cluster.scaling.Scaler;
+import io.akkord.cluster.scaling.WorkerCommand;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** Adds {@code akkord scale local}. */
+@Command(
+        name = "local",
+        description = "Scale worker processes on this machine. They share its processors, and half of its memory.")
+public final class LocalCommand extends ScaleCommand {
+
+    @Parameters(paramLabel = "OPTION", description = WorkerCommand.OPTIONS)
+    private List<String> options = new ArrayList<>();
+
+    @Override
+    public String name() {
+        return "local";
+    }
+
+    @Override
+    protected Scaler scaler(Pool pool) throws IOException {
+        int most = Math.max(1, pool.rules().maximum());
+        int slots = Math.max(1, Runtime.getRuntime().availableProcessors() / most);
+        return new LocalScaler(pool.name(), new WorkerCommand(pool, options, slots), 50.0 / Math.max(2, most));
+    }
+}

@@ -1,0 +1,63 @@
+package io.akkord.cluster.scaling.slurm;
+
+import io.akkord.api.SettingsException;
+import io.akkord.cluster.cli.output.ExitCode;
+import io.akkord.cluster.cli.output.Terminal;
+import io.akkord.cluster.scaling.Pool;
+import io.akkord.cluster.scaling.ScaleCommand;
+import io.akkord.cluster.scaling.Scaler;
+import io.akkord.cluster.scaling.WorkerCommand;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Adds {@code akkord scale slurm}. */
+@Command(name = "slurm", description = "Scale workers that are jobs of SLURM, by sbatch, squeue and scancel.")
+public final class SlurmCommand extends ScaleCommand {
+
+    @Option(
+            names = "--header",
+            paramLabel = "FILE",
+            description = "How each job's script begins: lines of #SBATCH, then commands such as module load.")
+    private @Nullable Path header;
+
+    @Option(names = "--dry-run", description = "Only print the script of a job.")
+    private boolean dryRun;
+
+    @Parameters(paramLabel = "OPTION", description = WorkerCommand.OPTIONS)
+    private List<String> options = new ArrayList<>();
+
+    @Override
+    public String name() {
+        return "slurm";
+    }
+
+    @Override
+    public Integer call() {
+        if (!dryRun) {
+            return super.call();
+        }
+        Terminal.system().data(script(pool()).text().stripTrailing());
+        return ExitCode.OK;
+    }
+
+    @Override
+    protected Scaler scaler(Pool pool) throws IOException {
+        return new SlurmScaler(script(pool), new SlurmTools(""));
+    }
+
+    private JobScript script(Pool pool) {
+        try {
+            return new JobScript(
+                    pool, new WorkerCommand(pool, options, 1), header == null ? List.of() : Files.readAllLines(header));
+        } catch (IOException e) {
+            throw new SettingsException("--header " + header + " cannot be read; name a file of text in UTF-8");
+        }
+    }
+}
