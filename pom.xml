@@ -44,6 +44,7 @@
     <module>cluster-config/testkit</module>
     <module>cluster-config/http</module>
     <module>cluster-config/scaling</module>
+    <module>cluster-config/kubernetes</module>
     <module>cluster-config</module>
     <module>cluster-config/client</module>
     <module>cluster-config/all</module>
@@ -75,6 +76,8 @@
     <leveldb.version>0.12</leveldb.version>
     <snappy.version>0.4</snappy.version>
     <akka-persistence-jdbc.version>5.2.1</akka-persistence-jdbc.version>
+    <akka-management.version>1.4.0</akka-management.version>
+    <akka-http.version>10.5.3</akka-http.version>
     <postgresql.version>42.7.4</postgresql.version>
     <xz.version>1.10</xz.version>
     <postgresql-server.version>16.6.0</postgresql-server.version>
@@ -211,6 +214,21 @@
         <groupId>org.slf4j</groupId>
         <artifactId>slf4j-api</artifactId>
         <version>${slf4j.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.typesafe.akka</groupId>
+        <artifactId>akka-http_${scala.binary.version}</artifactId>
+        <version>${akka-http.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.typesafe.akka</groupId>
+        <artifactId>akka-http-spray-json_${scala.binary.version}</artifactId>
+        <version>${akka-http.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.lightbend.akka.discovery</groupId>
+        <artifactId>akka-discovery-kubernetes-api_${scala.binary.version}</artifactId>
+        <version>${akka-management.version}</version>
       </dependency>
       <dependency>
         <groupId>io.micrometer</groupId>
@@ -811,6 +829,7 @@
                       </excludes>
                       <includes>
                         <include>com.typesafe.akka:*:[${akka.version}]</include>
+                        <include>com.typesafe.akka:*:[${akka-http.version}]</include>
                       </includes>
                     </bannedDependencies>
                   </rules>

@@ -46,6 +46,11 @@
       <artifactId>akkord-http</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-kubernetes</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <!-- What the launcher and its nodes log with. -->
     <dependency>
       <groupId>io.akkord</groupId>

@@ -22,6 +22,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.concurrent.CompletableFuture;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -124,6 +126,15 @@ class PostgresPreflightTest {
         PostgresSchema schema = new PostgresSchema(SharedServer.journal());
         schema.create();
         assertThatCode(() -> schema.check("a test")).doesNotThrowAnyException();
+    }
+
+    @Test
+    void severalMayMakeTheSchemaAtTheSameTime() {
+        PostgresSchema schema = new PostgresSchema(SharedServer.withoutTables());
+        CompletableFuture<?>[] makers = new CompletableFuture<?>[5];
+        Arrays.setAll(makers, each -> CompletableFuture.runAsync(schema::create, work -> new Thread(work).start()));
+
+        assertThatCode(CompletableFuture.allOf(makers)::join).doesNotThrowAnyException();
     }
 
     @Test

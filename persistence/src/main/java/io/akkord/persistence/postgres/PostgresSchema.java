@@ -63,6 +63,8 @@ public final class PostgresSchema {
                 Statement statement = connection.createStatement()) {
             requireServer(connection);
             connection.setAutoCommit(false);
+            // Of two that make the same table at once, one would fail in spite of IF NOT EXISTS.
+            statement.execute("SELECT pg_advisory_xact_lock(hashtextextended('akkord: create-schema', 0))");
             statement.execute(sql());
             connection.commit();
             requireVersion(statement);

@@ -10,6 +10,8 @@ public enum Check {
     LISTEN,
     /** Whether this node's certificate is for its address, and how long it lasts. */
     CERTIFICATE,
+    /** Whether discovery names coordinators. */
+    DISCOVERY,
     /** Whether a coordinator's host name is known. */
     NAME,
     /** Whether there is a way between the two machines. */

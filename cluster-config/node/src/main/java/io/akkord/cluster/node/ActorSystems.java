@@ -17,6 +17,7 @@ import io.akkord.cluster.settings.NodePlan;
 import io.akkord.execution.log.LogFields;
 import io.akkord.execution.transfer.PortRange;
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -104,14 +105,20 @@ final class ActorSystems {
 
     static void requestMembership(ActorSystem<?> system, NodePlan plan) {
         Cluster cluster = cluster(system);
-        if (plan.join().isEmpty() && !Founding.isFor(plan)) {
+        if (!plan.joinsOthers() && !Founding.isFor(plan)) {
             cluster.join(cluster.selfAddress());
         } else if (!plan.join().isEmpty()) {
-            String protocol = cluster.selfAddress().protocol();
-            cluster.joinSeedNodes(plan.join().stream()
-                    .map(at -> new Address(protocol, system.name(), at.host(), at.port()))
-                    .toList());
+            join(system, plan.join());
         }
+    }
+
+    /** Tries these coordinators until one answers, in place of those that were tried before. */
+    static void join(ActorSystem<?> system, List<HostPort> coordinators) {
+        String protocol = system.address().protocol();
+        cluster(system)
+                .joinSeedNodes(coordinators.stream()
+                        .map(at -> new Address(protocol, system.name(), at.host(), at.port()))
+                        .toList());
     }
 
     /** Runs a hook when the JVM ends, before Akka closes its connections; unless the program ends things in its own order. */

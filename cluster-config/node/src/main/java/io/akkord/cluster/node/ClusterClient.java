@@ -41,7 +41,7 @@ public final class ClusterClient implements ClusterAccess {
      * Connects to a running cluster. Coordinators on another machine answer to the address from which this one reaches
      * them, unless {@code akkord.host} is set.
      *
-     * @param coordinators where coordinators listen; empty for {@code akkord.cluster}
+     * @param coordinators where coordinators listen; empty for those of discovery, or else {@code akkord.cluster}
      * @throws io.akkord.api.ClusterUnavailableException at once if none of them listens, or lets this program in
      */
     public static ClusterClient connect(Config config, List<HostPort> coordinators) {
@@ -49,7 +49,7 @@ public final class ClusterClient implements ClusterAccess {
         List<HostPort> addresses = coordinators.isEmpty() ? SettingsReader.cluster(here.config()) : coordinators;
         Visit visit = enter(here, addresses);
         InetAddress own = visit.ownAddress();
-        NodePlan plan = own.isLoopbackAddress()
+        NodePlan plan = own.isLoopbackAddress() || here.discovers()
                 ? here
                 : plan(ConfigLayers.withHost(config, own.getHostAddress(), "this machine's address for " + addresses));
         Preflight.requireOwnEnd(plan);

@@ -5,6 +5,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.actors.node.NodeSettings;
+import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.SettingsException;
 import io.akkord.cluster.check.Aside;
 import io.akkord.cluster.check.Check;
@@ -19,6 +20,7 @@ import io.akkord.cluster.check.WayBack;
 import io.akkord.cluster.settings.ConfigLayers;
 import io.akkord.cluster.settings.Endpoint;
 import io.akkord.cluster.settings.FileNameEncoding;
+import io.akkord.cluster.settings.HostPort;
 import io.akkord.cluster.settings.HttpSettings;
 import io.akkord.cluster.settings.MisspeltAkkaKeys;
 import io.akkord.cluster.settings.NodePlan;
@@ -119,7 +121,7 @@ public final class Doctor {
 
     private void examineCoordinators(boolean listens) {
         List<Visit> admitted = new ArrayList<>();
-        for (Visit visit : probe.all(plan.join())) {
+        for (Visit visit : probe.all(coordinators())) {
             visit.findings().stream().map(finding -> weigh(finding, visit)).forEach(report);
             if (visit.outcome() == Visit.Outcome.ADMITTED) {
                 admitted.add(visit);
@@ -134,6 +136,15 @@ public final class Doctor {
             if (stores()) {
                 report.accept(SharedStore.check(plan, visit));
             }
+        }
+    }
+
+    private List<HostPort> coordinators() {
+        try {
+            return plan.coordinators();
+        } catch (ClusterUnavailableException e) {
+            report.accept(Check.DISCOVERY.failed(String.valueOf(e.getMessage())));
+            return List.of();
         }
     }
 

@@ -84,8 +84,9 @@ final class Founding implements AutoCloseable {
             member = true;
             cluster.join(cluster.selfAddress());
         } else if (looks++ % LOOKS_BETWEEN_MESSAGES == 0) {
-            LOG.info("waiting to join {}; in the cluster over this journal: {}", plan.join(), others());
-        } else if (plan.join().isEmpty() && looks > LOOKS_UNTIL_REFUSED) {
+            Object whom = plan.discovers() ? "the others" : plan.join();
+            LOG.info("waiting to join {}; in the cluster over this journal: {}", whom, others());
+        } else if (!plan.joinsOthers() && looks > LOOKS_UNTIL_REFUSED) {
             refused.completeExceptionally(new NodeStartException(
                     "the journal " + plan.database().orElseThrow() + " belongs to a running cluster: " + others()
                             + ". Name its coordinators in akkord.join, the same list on each, or another"

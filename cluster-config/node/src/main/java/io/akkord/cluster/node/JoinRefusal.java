@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * Finds out why a cluster did not take a node in. Akka tells only the log of the coordinators, and ends the node's actor system
@@ -20,7 +21,8 @@ final class JoinRefusal {
     private JoinRefusal() {}
 
     /** Fails with {@link ClusterVersionException} if the cluster refuses the node; never completes otherwise. */
-    static CompletableFuture<Void> watch(ActorSystem<?> system, List<HostPort> coordinators, NodeActors actors) {
+    static CompletableFuture<Void> watch(
+            ActorSystem<?> system, Supplier<List<HostPort>> coordinators, NodeActors actors) {
         CompletableFuture<Void> refused = new CompletableFuture<>();
         CoordinatedShutdown shutdown = CoordinatedShutdown.get(Adapter.toClassic(system));
         shutdown.addTask(CoordinatedShutdown.PhaseBeforeServiceUnbind(), "akkord-join-refusal", () -> {
@@ -28,7 +30,7 @@ final class JoinRefusal {
                     .filter(CoordinatedShutdown.incompatibleConfigurationDetectedReason()::equals)
                     .isPresent();
             return misfit
-                    ? why(system, coordinators, actors)
+                    ? why(system, coordinators.get(), actors)
                             .thenAccept(why -> refused.completeExceptionally(new ClusterVersionException(why)))
                             .thenApply(told -> Done.getInstance())
                     : CompletableFuture.completedFuture(Done.getInstance());

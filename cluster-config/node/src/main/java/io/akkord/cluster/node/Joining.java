@@ -3,22 +3,28 @@ package io.akkord.cluster.node;
 import akka.actor.typed.ActorSystem;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.cluster.check.Aside;
+import io.akkord.cluster.check.Check;
 import io.akkord.cluster.check.CoordinatorProbe;
 import io.akkord.cluster.check.Finding;
 import io.akkord.cluster.check.Greeter;
 import io.akkord.cluster.check.SharedStore;
 import io.akkord.cluster.check.Visit;
 import io.akkord.cluster.check.WayBack;
+import io.akkord.cluster.settings.HostPort;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.Role;
 import io.akkord.cluster.settings.Units;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** What goes with each join of a node: it says why it has to wait, and compares its checkpoint store once it is in. */
+/**
+ * What goes with each join of a node: it follows what discovery lists, says why it has to wait, and compares its checkpoint store
+ * once it is in.
+ */
 final class Joining {
 
     /** Most joins are over by then. */
@@ -31,6 +37,7 @@ final class Joining {
     private final NodeActors actors;
     private final CoordinatorProbe probe;
     private final SharedStore store;
+    private volatile List<HostPort> coordinators;
     private volatile boolean wasMember;
     private volatile @Nullable Finding obstacle;
     private volatile long saidNanos;
@@ -38,6 +45,7 @@ final class Joining {
     Joining(NodePlan plan, NodeActors actors, Optional<NodeActors.Host> host) {
         this.plan = plan;
         this.actors = actors;
+        this.coordinators = plan.join();
         this.probe = CoordinatorProbe.ofNode(plan, CoordinatorProbe.PATIENCE);
         this.store = new SharedStore(plan);
         host.ifPresent(worker -> worker.beforeStoring(store::require));
@@ -52,18 +60,23 @@ final class Joining {
 
     /** Explains the wait until the node is up; fails if waiting cannot help, and never completes otherwise. */
     CompletableFuture<Void> watch(ActorSystem<?> system, CompletableFuture<Void> up) {
-        CompletableFuture<Void> refused = JoinRefusal.watch(system, plan.join(), actors);
+        CompletableFuture<Void> refused = JoinRefusal.watch(system, this::coordinators, actors);
         CompletableFuture<?> over =
                 CompletableFuture.anyOf(up, system.getWhenTerminated().toCompletableFuture());
-        if (!plan.join().isEmpty()) {
+        if (plan.joinsOthers()) {
             Aside.run(() -> explain(system, over, refused));
         }
         return refused;
     }
 
     private void explain(ActorSystem<?> system, CompletableFuture<?> over, CompletableFuture<Void> refused) {
+        List<HostPort> tried = discover(system, over, plan.join());
         while (!isDoneSoon(over)) {
-            Visit visit = probe.best(plan.join());
+            tried = discover(system, over, tried);
+            if (tried.isEmpty()) {
+                continue;
+            }
+            Visit visit = probe.best(tried);
             if (visit.outcome() == Visit.Outcome.REFUSED && mayGiveUp()) {
                 refused.completeExceptionally(visit.refusal());
                 return;
@@ -75,6 +88,31 @@ final class Joining {
                 say(finding);
             }
         }
+    }
+
+    /** Has the system try the coordinators of this moment, unless it does already, and gives them; none if they are not known. */
+    private List<HostPort> discover(ActorSystem<?> system, CompletableFuture<?> over, List<HostPort> tried) {
+        if (!plan.discovers()) {
+            return tried;
+        }
+        try {
+            List<HostPort> found = plan.coordinators();
+            if (!found.isEmpty() && !found.equals(tried) && !over.isDone()) {
+                coordinators = found;
+                ActorSystems.join(system, found);
+            }
+            return found;
+        } catch (ClusterUnavailableException e) {
+            if (!over.isDone()) {
+                say(Check.DISCOVERY.failed(String.valueOf(e.getMessage())));
+            }
+            return List.of();
+        }
+    }
+
+    /** Those that were tried last. */
+    List<HostPort> coordinators() {
+        return coordinators;
     }
 
     private static boolean isDoneSoon(CompletableFuture<?> future) {
@@ -110,10 +148,10 @@ final class Joining {
     /** For when the node has waited as long as it may. */
     ClusterUnavailableException timedOut() {
         Optional<Finding> why = Optional.ofNullable(obstacle)
-                .or(() -> plan.join().isEmpty()
+                .or(() -> coordinators.isEmpty()
                         ? Optional.empty()
-                        : probe.best(plan.join()).failure());
-        return new ClusterUnavailableException("no coordinator answered at " + plan.join() + " for "
+                        : probe.best(coordinators).failure());
+        return new ClusterUnavailableException("no coordinator answered at " + coordinators + " for "
                 + Units.show(plan.settings().worker().orphanTimeout()) + " (akkord.worker.orphan-timeout): "
                 + why.map(Finding::text).orElse("\"akkord doctor\" with the options of this node looks for the cause"));
     }

@@ -100,7 +100,7 @@ final class NodeLife {
         Thread thread = new Thread(this::watch, "akkord-node");
         thread.setDaemon(true);
         thread.start();
-        if (host.isPresent() && !plan.join().isEmpty()) {
+        if (host.isPresent() && plan.joinsOthers()) {
             awaitRegistration(first);
         }
     }
@@ -200,7 +200,7 @@ final class NodeLife {
     }
 
     private String lost() {
-        return plan.is(Role.COORDINATOR) && !plan.join().isEmpty()
+        return plan.is(Role.COORDINATOR) && plan.joinsOthers()
                 ? "this coordinator cannot reach most of the others, or they gave it up: its graphs are theirs now. It"
                         + " stops, starts a new actor system, and joins them again as soon as they answer"
                 : "the node lost its cluster; it starts a new actor system and joins again";
@@ -253,7 +253,7 @@ final class NodeLife {
                             system.getWhenTerminated().toCompletableFuture()),
                     deadline);
             if (!up.isDone()) {
-                throw new NodeStartException("the actor system ended while it joined " + plan.join(), null);
+                throw new NodeStartException("the actor system ended while it joined " + joining.coordinators(), null);
             }
             founding.ifPresent(Founding::member);
             joining.joined(system);
@@ -282,7 +282,7 @@ final class NodeLife {
     private void end(Life old) {
         old.exitHook().cancel();
         old.running().endCalls().toCompletableFuture().join();
-        boolean alone = plan.is(Role.COORDINATOR) && plan.join().isEmpty();
+        boolean alone = plan.is(Role.COORDINATOR) && !plan.joinsOthers();
         if (!alone) {
             drain(old.running());
         }

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import io.akkord.api.SettingsException;
+import io.akkord.cluster.discovery.Discovery;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -120,6 +121,15 @@ public final class ConfigLayers {
     }
 
     private static Config layer(Config user, List<String> names) {
+        Config all = resolve(user, names);
+        Optional<Discovery> discovery = SettingsReader.discovery(all);
+        if (discovery.isEmpty() || writtenText(all, SettingTable.HOST.path()).isPresent()) {
+            return all;
+        }
+        return resolve(withHost(user, discovery.get().host(all), SettingTable.DISCOVERY.path()), names);
+    }
+
+    private static Config resolve(Config user, List<String> names) {
         Config below = ConfigFactory.empty();
         Set<String> roles = new LinkedHashSet<>();
         for (String name : inOrder(names)) {

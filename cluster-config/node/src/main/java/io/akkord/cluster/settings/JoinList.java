@@ -3,7 +3,7 @@ package io.akkord.cluster.settings;
 import io.akkord.api.SettingsException;
 import java.util.List;
 
-/** Whom a coordinator joins. */
+/** Whom a node joins. */
 final class JoinList {
 
     private final List<HostPort> join;
@@ -12,6 +12,23 @@ final class JoinList {
     JoinList(List<HostPort> join, CheckedConfig checked) {
         this.join = join;
         this.said = "akkord.join is " + join + " (" + checked.origin(SettingTable.JOIN) + ")";
+    }
+
+    /** Nobody is known before discovery is asked. */
+    List<HostPort> withDiscovery(int coordinators, boolean hasOwnJournal) {
+        if (!join.isEmpty()) {
+            throw new SettingsException(said + ", but akkord.discovery.method finds the coordinators; set only one");
+        }
+        if (hasOwnJournal) {
+            throw new SettingsException(
+                    "akkord.discovery.method is set on a coordinator with the LevelDB journal, which"
+                            + " belongs to it alone. Keep the journal in a database: profile postgresql");
+        }
+        if (coordinators == 2) {
+            throw new SettingsException(
+                    "akkord.discovery.coordinators is 2, so that the death of one would stop both. Start one, or three");
+        }
+        return join;
     }
 
     /** With LevelDB a coordinator is alone: a second one would have a journal of its own, and so other graphs. */

@@ -2,9 +2,11 @@ package io.akkord.cluster.settings;
 
 import com.typesafe.config.Config;
 import io.akkord.actors.node.NodeSettings;
+import io.akkord.cluster.discovery.Discovery;
 import io.akkord.execution.handshake.SecretHandshake;
 import io.akkord.persistence.postgres.PostgresAccess;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +20,7 @@ import java.util.Set;
  * @param roles at least one
  * @param host address of this node
  * @param port port of this node, 0 for any free one
- * @param join coordinators to join, without this node itself; empty if this node starts the cluster
+ * @param join coordinators to join, without this node itself; empty if this node starts the cluster, or with {@link Discovery}
  * @param directory everything on disk stands below it unless set otherwise
  * @param settings what the actors need
  * @param minFreeSpace bytes that must be free where a LevelDB journal is
@@ -39,6 +41,29 @@ public record NodePlan(
     public NodePlan {
         roles = Set.copyOf(EnumSet.copyOf(roles));
         join = List.copyOf(join);
+    }
+
+    /** Whether there may be coordinators beside this node. */
+    public boolean joinsOthers() {
+        return !join.isEmpty() || discovers();
+    }
+
+    public boolean discovers() {
+        return SettingsReader.discovery(config).isPresent();
+    }
+
+    /**
+     * The coordinators to join at this moment, without this node itself. Blocks while {@link Discovery} is asked.
+     *
+     * @throws io.akkord.api.ClusterUnavailableException if that names none
+     */
+    public List<HostPort> coordinators() {
+        if (!discovers()) {
+            return join;
+        }
+        List<HostPort> others = new ArrayList<>(SettingsReader.cluster(config));
+        others.remove(Endpoint.of(config).known());
+        return others;
     }
 
     /** Whether others can find the node: it has a port that they can know, or a journal that they share. */

@@ -35,6 +35,8 @@ public final class SettingTable {
     static final Text PORT_RANGE = new Text(PortRange.SETTING, "any, or first-last, such as 2552-2599");
     static final Texts JOIN = new Texts("akkord.join", ADDRESSES);
     static final Texts CLUSTER = new Texts("akkord.cluster", ADDRESSES);
+    static final Choice DISCOVERY = new Choice("akkord.discovery.method", List.of("none", "kubernetes"));
+    static final Count DISCOVERED_COORDINATORS = count("discovery.coordinators", 1, 9);
     static final Text SECRET_FILE = new Text("akkord.secret-file", "a path; ~/ is the home of the account");
     static final Text DIRECTORY = new Text("akkord.directory", "a path, relative to the working directory");
     static final Choice LOCAL_RESUME = new Choice("akkord.local.resume", List.of("off", "on", "forget"));
@@ -133,6 +135,8 @@ public final class SettingTable {
             PORT_RANGE,
             JOIN,
             CLUSTER,
+            DISCOVERY,
+            DISCOVERED_COORDINATORS,
             SECRET_FILE,
             DIRECTORY,
             LOCAL_RESUME,

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.api.SettingsException;
 import io.akkord.api.scratch.Provisions;
+import io.akkord.cluster.discovery.Discovery;
 import io.akkord.cluster.tls.SecretFile;
 import io.akkord.cluster.tls.TlsMaterial;
 import io.akkord.core.space.RetentionPolicy;
@@ -57,13 +58,24 @@ public final class SettingsReader {
         return new SettingsReader(config).plan();
     }
 
-    /** Where a client finds the cluster. */
+    /** Where a client finds the cluster. Blocks while {@link Discovery} is asked. */
     public static List<HostPort> cluster(Config config) {
-        return addresses(new CheckedConfig(config).texts(SettingTable.CLUSTER));
+        Optional<Discovery> discovery = discovery(config);
+        return addresses(
+                discovery.isPresent()
+                        ? discovery.get().coordinators(config)
+                        : new CheckedConfig(config).texts(SettingTable.CLUSTER));
     }
 
-    /** How many coordinators the settings name for all of them to join; 0 if none. */
+    static Optional<Discovery> discovery(Config config) {
+        return Discovery.of(new CheckedConfig(config).choice(SettingTable.DISCOVERY));
+    }
+
+    /** How many coordinators the settings say there are; 0 if they do not. */
     public static int coordinators(Config config) {
+        if (discovery(config).isPresent()) {
+            return new CheckedConfig(config).count(SettingTable.DISCOVERED_COORDINATORS);
+        }
         return (int) addresses(new CheckedConfig(config).texts(SettingTable.JOIN)).stream()
                 .distinct()
                 .count();
@@ -177,10 +189,14 @@ public final class SettingsReader {
 
     private List<HostPort> join(Set<Role> roles, JournalBackend backend) {
         List<HostPort> join = addresses(checked.texts(SettingTable.JOIN));
+        JoinList list = new JoinList(join, checked);
+        int discovered = checked.count(SettingTable.DISCOVERED_COORDINATORS);
+        if (discovery(config).isPresent()) {
+            return list.withDiscovery(discovered, roles.contains(Role.COORDINATOR) && !backend.isShared());
+        }
         if (!roles.contains(Role.COORDINATOR)) {
             return join.isEmpty() ? cluster(config) : join;
         }
-        JoinList list = new JoinList(join, checked);
         return backend.isShared() ? list.without(Endpoint.of(config).known()) : list.ofOnlyCoordinator();
     }
 

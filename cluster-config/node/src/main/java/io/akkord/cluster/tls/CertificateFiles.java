@@ -225,7 +225,7 @@ public final class CertificateFiles {
         all.addAll(LOOPBACK);
         List<String> names = new ArrayList<>();
         for (String host : all) {
-            if (!host.matches("[A-Za-z0-9.:_-]+")) {
+            if (!host.matches("(\\*\\.)?[A-Za-z0-9.:_-]+")) {
                 throw new SettingsException("\"" + host + "\" is neither a host name nor an IP address");
             }
             names.add((CertificateNames.isAddress(host) ? "ip:" : "dns:") + host);

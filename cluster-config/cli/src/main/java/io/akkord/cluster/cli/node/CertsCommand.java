@@ -28,7 +28,8 @@ public final class CertsCommand implements Callable<Integer> {
             names = "--host",
             split = ",",
             paramLabel = "NAME",
-            description = "Names and addresses by which nodes are reached, besides those of loopback.")
+            description =
+                    "Names and addresses by which nodes are reached, besides those of loopback; *.DOMAIN for all right below it.")
     private List<String> hosts = new ArrayList<>();
 
     @Option(

@@ -83,7 +83,8 @@ public final class DoctorCommand implements Callable<Integer> {
     private static int exitCode(Check check) {
         return switch (check) {
             case SETTINGS, CERTIFICATE, SHARED_CHECKPOINTS -> ExitCode.USAGE;
-            case NAME,
+            case DISCOVERY,
+                    NAME,
                     ADDRESS,
                     PORT,
                     SECRET,

@@ -1,0 +1,60 @@
+# docs/kubernetes.md says how to make the image and the secrets.
+
+# Required: the image of Akkord, or one made from it, with its tag.
+image: ""
+imagePullSecrets: []
+
+database:
+  # Required, such as jdbc:postgresql://db.example:5432/akkord
+  url: ""
+  user: akkord
+  # Has the key "password". Only coordinators get it.
+  secret: akkord-database
+  # Off where an administrator makes the tables.
+  createSchema: true
+
+checkpoints:
+  # Required, such as s3://bucket/folder
+  url: ""
+  # Its keys become environment variables of all nodes. It may be missing where the service account has the rights.
+  secret: akkord-bucket
+
+certificates:
+  # Has the keys ca.pem, node.pem and node-key.pem.
+  secret: akkord-certs
+
+# More settings for all nodes, in HOCON.
+settings: ""
+
+coordinators:
+  # 1, 3 or 5.
+  replicas: 3
+  javaOptions: -XX:MaxRAMPercentage=60
+  resources:
+    requests: {cpu: "1", memory: 2Gi}
+    limits: {memory: 2Gi}
+  nodeSelector: {}
+  tolerations: []
+
+workers:
+  replicas: 2
+  # Tasks that each runs at the same time.
+  slots: 2
+  # How long one that is to end waits for its tasks, and for others to take its results.
+  leaveSeconds: 60
+  # How many may be evicted at a time.
+  maxUnavailable: 1
+  # More options of "akkord node", such as [--classpath, /app/app.jar]
+  args: []
+  # Tables and arrays take memory beside the heap.
+  javaOptions: -XX:MaxRAMPercentage=50
+  resources:
+    requests: {cpu: "2", memory: 4Gi}
+    limits: {memory: 4Gi}
+  nodeSelector: {}
+  tolerations: []
+
+serviceAccount:
+  annotations: {}
+
+clusterDomain: cluster.local

@@ -1,0 +1,11 @@
+# Copy this folder, and change it and site.conf.
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+namespace: akkord
+resources: [../base]
+images:
+  - {name: akkord, newName: registry.example/akkord, newTag: "1"}
+replicas:
+  - {name: akkord-worker, count: 2}
+configMapGenerator:
+  - {name: akkord, behavior: merge, files: [site.conf]}

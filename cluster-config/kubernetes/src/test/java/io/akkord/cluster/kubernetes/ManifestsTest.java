@@ -1,0 +1,101 @@
+package io.akkord.cluster.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a real API server says to the chart and to what kustomize builds. */
+class ManifestsTest {
+
+    static final Path CHART = Path.of("chart").toAbsolutePath();
+
+    private static final Path KUSTOMIZE = Path.of("kustomize").toAbsolutePath();
+    private static final String STRICTLY = "apply --dry-run=server --validate=strict --warnings-as-errors";
+    private static final String REQUIRED =
+            "--set=image=akkord:1,database.url=jdbc:postgresql://db.example/akkord,checkpoints.url=s3://bucket.example";
+
+    private static ControlPlane plane;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws Exception {
+        ControlPlane.assumeInstalled("the dry runs of the manifests");
+        plane = ControlPlane.start(directory);
+    }
+
+    @AfterAll
+    static void stop() {
+        if (plane != null) {
+            plane.close();
+        }
+    }
+
+    @Test
+    void theBaseIsWhatTheChartRenders() throws Exception {
+        Path rendered = plane.file(plane.script(KUSTOMIZE.resolve("render")).output());
+        String read = "create --dry-run=client --output=yaml --filename";
+
+        assertThat(plane.kubectl(read, KUSTOMIZE.resolve("base/akkord.yaml")).output())
+                .as("the base is out of date; run in cluster-config/kubernetes/kustomize: ./render >base/akkord.yaml")
+                .isEqualTo(plane.kubectl(read, rendered).output());
+    }
+
+    @Test
+    void theBaseAndTheExamplePassAStrictDryRun() throws Exception {
+        plane.kubectl("create namespace akkord").output();
+
+        assertThat(plane.kubectl(STRICTLY + " --kustomize", KUSTOMIZE.resolve("base"))
+                        .output())
+                .contains("statefulset.apps/akkord-coordinator created", "deployment.apps/akkord-worker created");
+        assertThat(plane.kubectl(STRICTLY + " --output=yaml --kustomize", KUSTOMIZE.resolve("example"))
+                        .output())
+                .contains("image: registry.example/akkord:1", "akkord.allow-code = on", "method = kubernetes");
+    }
+
+    @Test
+    void theChartPassesWithEveryValueThatAddsSomething() throws Exception {
+        Path values = plane.file(
+                """
+                imagePullSecrets: [{name: registry}]
+                database: {createSchema: false}
+                settings: "akkord.allow-code = on\\nakkord.files.allow = [/data]"
+                coordinators: {replicas: 5, nodeSelector: {pool: steady}}
+                workers: {maxUnavailable: 20%, args: [--classpath, /app.jar], tolerations: [{key: spot, operator: Exists}]}
+                serviceAccount: {annotations: {role: bucket}}
+                """);
+        plane.helm("lint --strict " + REQUIRED + " --values", values, CHART).output();
+        Path rendered = plane.file(plane.helm("template other " + REQUIRED + " --values", values, CHART)
+                .output());
+
+        assertThat(plane.kubectl(STRICTLY + " --output=yaml --filename", rendered)
+                        .output())
+                .contains("coordinators = 5", "pool: steady", "key: spot", "- /app.jar", "role: bucket", "[/data]")
+                .doesNotContain("create-schema");
+    }
+
+    @Test
+    void theDryRunRefusesAMisspeltFieldAndAPodThatMayDoTooMuch() throws Exception {
+        String good = plane.helm("template akkord " + REQUIRED, CHART).output();
+
+        assertThat(refusalOf(good.replace("replicas:", "replicaz:"))).contains("unknown field", "replicaz");
+        assertThat(refusalOf(good.replace("runAsNonRoot: true", "runAsNonRoot: false")))
+                .contains("PodSecurity");
+    }
+
+    private static String refusalOf(String manifests) throws Exception {
+        return plane.kubectl(STRICTLY + " --filename", plane.file(manifests)).refusal();
+    }
+
+    @Test
+    void theChartRefusesValuesThatAreMissingMisspeltOrMakeTwoCoordinators() throws Exception {
+        String template = "template akkord " + REQUIRED;
+
+        assertThat(plane.helm("template akkord", CHART).refusal()).contains("image", "database", "checkpoints");
+        assertThat(plane.helm(template + ",workers.slot=4", CHART).refusal()).contains("slot");
+        assertThat(plane.helm(template + ",coordinators.replicas=2", CHART).refusal())
+                .contains("1, 3, 5");
+    }
+}

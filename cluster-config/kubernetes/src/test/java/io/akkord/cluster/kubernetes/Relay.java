@@ -1,0 +1,34 @@
+package io.akkord.cluster.kubernetes;
+
+import io.akkord.Akkord;
+import io.akkord.api.Session;
+import io.akkord.api.Task;
+import io.akkord.api.TaskOptions;
+
+/** A user's program in a pod: a large result goes from one worker to another, and from there to the checkpoints. */
+public final class Relay {
+
+    static final int BYTES = 3_000_000;
+
+    private Relay() {}
+
+    /** @param arguments the graph's name, and the addresses of two workers */
+    public static void main(String[] arguments) {
+        try (Session akkord = Akkord.connect()) {
+            Task<byte[]> made = Task.call(Relay::make, BYTES).withOptions(TaskOptions.DEFAULT.withNode(arguments[1]));
+            Task<byte[]> marked = made.map(Relay::mark).withOptions(TaskOptions.DEFAULT.withNode(arguments[2]));
+            byte[] result = akkord.compute(arguments[0], marked);
+            System.out.print(result.length + " " + result[0]);
+        }
+    }
+
+    public static byte[] make(int length) {
+        return new byte[length];
+    }
+
+    public static byte[] mark(byte[] bytes) {
+        byte[] marked = bytes.clone();
+        marked[0] = 7;
+        return marked;
+    }
+}
