@@ -98,6 +98,7 @@ public abstract class ScaleCommand implements CommandContribution, Callable<Inte
         Scaler scaler = open(pool);
         try (ClusterAccess access = ClusterClient.connect(pool.config(), pool.coordinators())) {
             ScalingLog log = new ScalingLog(Terminal.system(), cluster.json());
+            Runtime.getRuntime().addShutdownHook(new Thread(log::announceEnd, "akkord-scaler-end"));
             new ScalingLoop(pool, new PoolSurvey(access.admin(), scaler, target), access, log).run();
             return ExitCode.OK;
         }

@@ -3,13 +3,14 @@ package io.akkord.cluster.scaling;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.cluster.settings.Units;
+import io.akkord.core.scaling.PoolWorker;
 import io.akkord.core.scaling.PoolWorker.State;
 import io.akkord.core.scaling.ScalingDecision;
-import io.akkord.core.scaling.ScalingPolicy.Look;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
@@ -20,6 +21,7 @@ final class ScalingLog {
     private final boolean json;
     private Map<String, Long> lastCounts = Map.of();
     private String lastNote = "";
+    private volatile boolean isEnding;
 
     ScalingLog(Terminal terminal, boolean json) {
         this.terminal = terminal;
@@ -34,7 +36,14 @@ final class ScalingLog {
     }
 
     void trouble(Exception e) {
-        note("the scaler will try again: " + reason(e));
+        if (!isEnding) {
+            note("the scaler will try again: " + reason(e));
+        }
+    }
+
+    /** The process ends, which breaks off what was being asked. For any thread. */
+    void announceEnd() {
+        isEnding = true;
     }
 
     void note(String text) {
@@ -44,25 +53,25 @@ final class ScalingLog {
         lastNote = text;
     }
 
-    void tell(Look look, ScalingDecision decision, String logs) {
+    void tell(int desired, ScalingDecision decision, String logs) {
         lastNote = "";
         decision.backOff()
                 .ifPresent(pause -> note("a worker has not joined, and none is started for " + Units.show(pause)
                         + "; look into " + logs));
-        Map<String, Long> counts = counts(look);
+        Map<String, Long> counts = counts(desired, decision.pool());
         if (!counts.equals(lastCounts) || !decision.changesNothing()) {
             terminal.data(json ? json(counts, decision) : text(counts, decision));
         }
         lastCounts = counts;
     }
 
-    private static Map<String, Long> counts(Look look) {
+    private static Map<String, Long> counts(int desired, List<PoolWorker> pool) {
         Map<String, Long> counts = new LinkedHashMap<>();
-        counts.put("desired", (long) look.desired());
+        counts.put("desired", (long) desired);
         for (State state : State.values()) {
             counts.put(
                     state.name().toLowerCase(Locale.ROOT),
-                    look.pool().stream().filter(each -> each.state() == state).count());
+                    pool.stream().filter(each -> each.state() == state).count());
         }
         return counts;
     }

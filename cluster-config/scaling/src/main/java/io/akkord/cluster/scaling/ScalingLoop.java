@@ -8,6 +8,7 @@ import io.akkord.api.LockLostException;
 import io.akkord.api.SharedVariable;
 import io.akkord.api.WaitTimeoutException;
 import io.akkord.cluster.cli.graph.Answers;
+import io.akkord.cluster.cli.output.OutputLostException;
 import io.akkord.cluster.node.ClusterAccess;
 import io.akkord.cluster.scaling.PoolSurvey.Sight;
 import io.akkord.core.admin.NodeReport;
@@ -67,7 +68,7 @@ final class ScalingLoop {
         for (; goesOn(); pause()) {
             try {
                 step(policy, guard);
-            } catch (LockLostException lost) {
+            } catch (LockLostException | OutputLostException lost) {
                 throw lost;
             } catch (IOException | AkkordException e) {
                 log.trouble(e);
@@ -83,7 +84,7 @@ final class ScalingLoop {
         if (!decision.changesNothing()) {
             guard.get();
         }
-        log.tell(sight.look(), decision, scaler.logs());
+        log.tell(sight.look().desired(), decision, scaler.logs());
         carryOut(decision, sight);
         done = pool.rules().maximum() == 0 && sight.look().pool().isEmpty();
     }

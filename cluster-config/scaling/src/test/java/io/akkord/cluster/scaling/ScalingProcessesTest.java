@@ -55,19 +55,19 @@ public class ScalingProcessesTest {
     void aPoolGrowsAndShrinksDuringOneGraphAndNothingRunsTwiceThoughItsScalerIsKilled() throws Exception {
         ProcessCluster cluster = keep(ProcessCluster.start(ProcessCluster.Plan.of(directory, 0)
                 .withSetting("akkord.coordinator.lease=60s")
-                .withSetting("akkord.coordinator.adoption-grace=60s")
-                .withSetting("akkord.coordinator.lock-lease=10s")));
+                .withSetting("akkord.coordinator.adoption-grace=60s")));
         ScalerProcess first = scaler(cluster, WORKERS);
         Session session = cluster.connect();
         started.add(0, session);
         first.awaitOnly(0, "idle");
-        ScalerProcess second = scaler(cluster, WORKERS);
 
         Path runs = directory.resolve("runs");
         GraphHandle<List<Integer>> graph = session.submit("wide", lengthsAfterASignal(runs));
         first.awaitOnly(WORKERS, "busy");
         List<ProcessHandle> workers = first.workers();
         workers.forEach(worker -> started.add(worker::destroyForcibly));
+
+        ScalerProcess second = scaler(cluster, WORKERS);
         second.awaitLine(line -> line.contains("waits for its turn"));
         first.kill();
 
@@ -76,14 +76,17 @@ public class ScalingProcessesTest {
         second.awaitOnly(1, "idle");
         session.signal("wide", "go on", true);
         assertThat(graph.await())
-                .isEqualTo(numbers().map(number -> RESULT_BYTES + number).boxed().toList());
+                .isEqualTo(
+                        numbers().map(number -> RESULT_BYTES + number).boxed().toList());
         second.awaitOnly(0, "idle");
 
         GraphStatus status = graph.status().toCompletableFuture().join();
         assertThat(status.recomputed()).isZero();
         assertThat(status.attemptsLost()).isZero();
         assertThat(Files.readAllLines(runs)).hasSize(WORKERS).doesNotHaveDuplicates();
-        assertThat(workers).hasSize(WORKERS).allMatch(worker -> worker.info().command().isEmpty());
+        assertThat(workers)
+                .hasSize(WORKERS)
+                .allMatch(worker -> worker.info().command().isEmpty());
         assertThat(first.started()).isEqualTo(WORKERS);
         assertThat(second.started()).isZero();
 

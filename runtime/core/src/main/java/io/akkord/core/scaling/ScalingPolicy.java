@@ -57,8 +57,9 @@ public final class ScalingPolicy {
 
     /** @param nowNanos of a clock that never goes back */
     public ScalingDecision decide(Look look, long nowNanos) {
-        List<PoolWorker> staying = staying(look.pool(), nowNanos);
-        int departing = look.pool().size() - staying.size();
+        List<PoolWorker> pool = withThoseLeaving(look.pool(), nowNanos);
+        List<PoolWorker> staying = only(pool, worker -> worker.state() != State.LEAVING);
+        int departing = pool.size() - staying.size();
         Optional<Duration> backOff = arrivals.see(staying, nowNanos);
         List<PoolWorker> going = new ArrayList<>(only(staying, worker -> arrivals.isOverdue(worker, nowNanos)));
         List<PoolWorker> usable = only(staying, worker -> !going.contains(worker));
@@ -71,7 +72,7 @@ public final class ScalingPolicy {
         List<String> drain = names(going, State::hasJoined);
         drain.forEach(name -> leaving.put(name, nowNanos));
         arrivals.await(only(staying, worker -> !going.contains(worker)), start);
-        return new ScalingDecision(stop, drain, start, backOff);
+        return new ScalingDecision(pool, stop, drain, start, backOff);
     }
 
     /** Looks were missed: the idle time begins anew for all that the next one finds. */
@@ -79,10 +80,14 @@ public final class ScalingPolicy {
         hasLooked = false;
     }
 
-    private List<PoolWorker> staying(List<PoolWorker> pool, long nowNanos) {
+    private List<PoolWorker> withThoseLeaving(List<PoolWorker> pool, long nowNanos) {
         names(pool, state -> state == State.LEAVING).forEach(name -> leaving.put(name, nowNanos));
         leaving.values().removeIf(nanos -> nowNanos - nanos > FAREWELL.toNanos());
-        return only(pool, worker -> !leaving.containsKey(worker.name()));
+        return pool.stream()
+                .map(worker -> leaving.containsKey(worker.name())
+                        ? new PoolWorker(worker.name(), State.LEAVING, worker.resultBytes())
+                        : worker)
+                .toList();
     }
 
     private int bounded(int workers) {
