@@ -9,12 +9,14 @@ import io.akkord.cluster.node.AkkordNode;
 import io.akkord.cluster.node.ClusterClient;
 import io.akkord.cluster.node.OwningSession;
 import io.akkord.cluster.settings.ClientArtifact;
+import io.akkord.cluster.settings.ConfigLayers;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.cluster.settings.JacksonVersion;
 import io.akkord.execution.inline.InlineSession;
 import io.akkord.execution.operation.ProgramClasses;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * Where a program begins: each method gives a {@link Session}, and the rest of the program is the same whichever it is.
@@ -35,6 +37,20 @@ public final class Akkord {
     private static void begin(Class<?> program) {
         JacksonVersion.require();
         ProgramClasses.know(program);
+    }
+
+    /**
+     * Where the settings say: {@link #connect} if somebody has set {@code akkord.cluster}, in {@code application.conf}, as a system
+     * property or by the environment variable {@code AKKORD_CLUSTER}, and else {@link #local()}. A cluster that is named and not
+     * reached is an error, never a reason to run here. Within a task it is {@link Session#current()}.
+     */
+    public static Session open() {
+        if (CurrentSession.isBound()) {
+            return Session.current();
+        }
+        return ConfigLayers.namesCluster(ConfigFactory.load())
+                ? connect(List.of(), CALLERS.getCallerClass())
+                : local(LocalOptions.DEFAULT, CALLERS.getCallerClass());
     }
 
     /** In the caller's thread, for a debugger: nothing is journaled, and the order is always the same. */
@@ -101,10 +117,11 @@ public final class Akkord {
      * @throws io.akkord.api.ClusterUnavailableException if nothing listens there
      */
     public static Session connect(String... coordinators) {
-        begin(CALLERS.getCallerClass());
-        ClusterClient client = ClusterClient.connect(
-                ConfigFactory.load(),
-                Arrays.stream(coordinators).map(HostPort::parse).toList());
-        return client.sessionOf(CALLERS.getCallerClass());
+        return connect(Arrays.stream(coordinators).map(HostPort::parse).toList(), CALLERS.getCallerClass());
+    }
+
+    private static Session connect(List<HostPort> coordinators, Class<?> program) {
+        begin(program);
+        return ClusterClient.connect(ConfigFactory.load(), coordinators).sessionOf(program);
     }
 }

@@ -73,7 +73,9 @@ class PagesTest {
         String command = "akkord";
         for (String word : line.strip().split("[ =]+")) {
             String longer = command + " " + word;
-            if (known.contains(longer)) {
+            if (word.equals("--") && command.startsWith("akkord scale ")) {
+                command = "akkord node";
+            } else if (known.contains(longer)) {
                 command = word.startsWith("-") ? command : longer;
             } else if (word.startsWith("-") ? !known.contains(longer + "=") : isGroup(command, known)) {
                 return false;

@@ -107,6 +107,13 @@ public final class ConfigLayers {
                 : Optional.empty();
     }
 
+    /** Whether somebody has said where a cluster is; an empty text or list says that there is none. */
+    public static boolean namesCluster(Config given) {
+        Config user = written(given);
+        return user.hasPath(SettingTable.CLUSTER.path())
+                && !new CheckedConfig(user).texts(SettingTable.CLUSTER).isEmpty();
+    }
+
     private static List<String> joined(List<String> first, List<String> second) {
         return Stream.concat(first.stream(), second.stream()).distinct().toList();
     }
