@@ -6,10 +6,12 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
+import io.akkord.cluster.node.ClusterAccess;
 import io.akkord.cluster.postgres.PostgresServer;
 import io.akkord.cluster.process.NodeProcess;
 import io.akkord.cluster.process.ProcessCluster;
 import io.akkord.cluster.process.ProcessCluster.Plan;
+import io.akkord.core.admin.NodeReport;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.samples.support.Lives;
 import io.akkord.samples.support.Place;
@@ -30,7 +32,7 @@ final class Failover {
      *
      * @param millis how long each body takes
      * @param fast whether the profile {@code fast} is used
-     * @param freezeSeconds 0 to kill the coordinator; else it is frozen for so long, and then goes on
+     * @param freezeSeconds 0 to kill the coordinator; else it is frozen for so long, at least until it has a successor
      * @param timeoutSeconds how long the whole may take
      */
     record Orders(
@@ -68,7 +70,7 @@ final class Failover {
             double seconds) {}
 
     /** How things stood when the coordinator was taken away. */
-    private record Blow(long millis, Lives lives, Recorded recorded, int runs) {}
+    private record Blow(NodeProcess host, long millis, Lives lives, Recorded recorded, int runs) {}
 
     private static final double PART = 0.3;
 
@@ -98,15 +100,21 @@ final class Failover {
     Outcome run() throws Exception {
         try (PostgresServer server = PostgresServer.start();
                 ProcessCluster cluster = ProcessCluster.start(plan(server));
-                Session akkord = cluster.connect()) {
+                ClusterAccess access = cluster.access()) {
+            Session akkord = access.session();
             akkord.submit(graph.graph(akkord), GraphOptions.DEFAULT.withId(directory.name()));
             GraphHandle<Map<String, Object>> handle = akkord.attach(new GraphId(directory.name()));
             deadline.within(progress.showUntil(handle, PART));
             Blow blow = strike(cluster, server);
             int runsMeanwhile = runsUntilNextEpoch(server, blow);
+            CompletableFuture<Void> thawed = thaw(blow);
             GraphStatus end = deadline.within(progress.showToEnd(handle));
-            return judge(
-                    end, deadline.within(handle.result().toCompletableFuture()), blow, runsMeanwhile, lives(server));
+            Map<String, Object> outputs = deadline.within(handle.result().toCompletableFuture());
+            deadline.within(thawed);
+            while (orders.freezeSeconds() > 0 && !isUp(blow.host(), access)) {
+                deadline.pause(POLL_MILLIS);
+            }
+            return judge(end, outputs, blow, runsMeanwhile, lives(server));
         }
     }
 
@@ -139,16 +147,29 @@ final class Failover {
             host.kill();
         } else {
             host.suspend();
-            CompletableFuture.delayedExecutor(orders.freezeSeconds(), TimeUnit.SECONDS)
-                    .execute(host::resume);
         }
         int runs = Trace.read(witness).length;
         try (GraphJournal journal = GraphJournal.open(server.access())) {
             Recorded recorded = Recorded.read(journal, directory.name(), graph);
             progress.say((orders.freezeSeconds() == 0 ? "killed " : "froze ") + host + ", which supervised the graph: "
                     + recorded.count() + " of " + orders.tasks() + " tasks are recorded");
-            return new Blow(millis, Lives.read(journal, directory.name()), recorded, runs);
+            return new Blow(host, millis, Lives.read(journal, directory.name()), recorded, runs);
         }
+    }
+
+    /** Completes when a frozen coordinator goes on. */
+    private CompletableFuture<Void> thaw(Blow blow) {
+        if (orders.freezeSeconds() == 0) {
+            return CompletableFuture.completedFuture(null);
+        }
+        long left = blow.millis() + TimeUnit.SECONDS.toMillis(orders.freezeSeconds()) - System.currentTimeMillis();
+        return CompletableFuture.runAsync(
+                blow.host()::resume, CompletableFuture.delayedExecutor(left, TimeUnit.MILLISECONDS));
+    }
+
+    private static boolean isUp(NodeProcess host, ClusterAccess access) {
+        return access.admin().nodes().stream()
+                .anyMatch(node -> node.isNamed(host.address().toString()) && node.state() == NodeReport.State.UP);
     }
 
     /** The runs that the witness file has when another supervisor begins. */

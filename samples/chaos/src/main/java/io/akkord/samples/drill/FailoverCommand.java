@@ -40,7 +40,8 @@ public final class FailoverCommand implements Callable<Integer> {
 
     @Option(
             names = "--freeze-seconds",
-            description = "Do not kill the coordinator: freeze it for so long, then let it go on.")
+            description =
+                    "Do not kill the coordinator: freeze it for so long, at least until it has a successor, and see that it joins again.")
     private int freezeSeconds;
 
     @Mixin
