@@ -97,6 +97,7 @@
                 <exclude>io/akkord/actors/worker/**</exclude>
                 <exclude>io/akkord/actors/catalogue/**</exclude>
                 <exclude>io/akkord/actors/gateway/**</exclude>
+                <exclude>io/akkord/actors/guard/**</exclude>
                 <exclude>io/akkord/actors/errand/**</exclude>
                 <exclude>io/akkord/actors/inline/**</exclude>
                 <exclude>io/akkord/actors/link/**</exclude>

@@ -51,6 +51,9 @@
                 <exclude>io/akkord/core/ordering/**</exclude>
                 <exclude>io/akkord/core/worker/*</exclude>
                 <exclude>io/akkord/core/worker/dataflow/**</exclude>
+                <exclude>io/akkord/core/quota/**</exclude>
+                <exclude>io/akkord/core/access/Caller*</exclude>
+                <exclude>io/akkord/core/access/Action*</exclude>
                 <exclude>io/akkord/core/link/**</exclude>
                 <exclude>io/akkord/core/explain/Explainer*</exclude>
                 <exclude>io/akkord/core/explain/AttemptHistory*</exclude>

@@ -17,6 +17,8 @@ import io.akkord.actors.errand.StoreChores;
 import io.akkord.actors.gateway.CodeReceiver;
 import io.akkord.actors.gateway.Doorman;
 import io.akkord.actors.gateway.Gateway;
+import io.akkord.actors.guard.Guard;
+import io.akkord.actors.guard.Inspection;
 import io.akkord.actors.line.Lines;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.DataCentres;
@@ -116,10 +118,12 @@ public final class NodeRuntime implements AutoCloseable {
                         leftovers,
                         settings.storage().coordinatorSpace(),
                         new StoreChores(new CheckpointStore(settings.storage().checkpoints()), system)));
+        Inspection inspection = new Inspection(system, settings.access());
         AdminEndpoint.start(
                 system,
-                new AdminEndpoint.Node(settings, directory, () -> host.map(WorkerHost::figures), transferPort(host)));
-        ActorRef<GatewayCommand> gateway = startGateway(directory);
+                new AdminEndpoint.Node(
+                        settings, directory, () -> host.map(WorkerHost::figures), transferPort(host), inspection));
+        ActorRef<GatewayCommand> gateway = startGateway(directory, inspection);
 
         before.ifPresent(earlier -> earlier.session.moveTo(system, gateway));
         this.session = before.map(earlier -> earlier.session)
@@ -213,7 +217,8 @@ public final class NodeRuntime implements AutoCloseable {
                         .withProps(ACTORS));
     }
 
-    private ActorRef<GatewayCommand> startGateway(ActorRef<DirectoryCommand> directory) {
+    /** The node's own session has no guard before it. */
+    private ActorRef<GatewayCommand> startGateway(ActorRef<DirectoryCommand> directory, Inspection inspection) {
         NamePlate.hang(system);
         Build own = NamePlate.own(system);
         if (own.protocol() != Build.SILENT.protocol()) {
@@ -222,10 +227,15 @@ public final class NodeRuntime implements AutoCloseable {
         ActorRef<GatewayCommand> code = Addresses.isAlone(system)
                 ? system.deadLetters()
                 : system.systemActorOf(CodeReceiver.create(settings), "akkord-code", DispatcherSelector.blocking());
-        return system.systemActorOf(
-                Gateway.create(catalogue, directory, code, () -> askedToLeave.complete(null)),
-                Addresses.gateway(own.protocol()),
-                ACTORS);
+        Behavior<GatewayCommand> behavior =
+                Gateway.create(catalogue, directory, code, () -> askedToLeave.complete(null));
+        String name = Addresses.gateway(own.protocol());
+        if (Addresses.isAlone(system)) {
+            return system.systemActorOf(behavior, name, ACTORS);
+        }
+        ActorRef<GatewayCommand> gateway = system.systemActorOf(behavior, "akkord-inner-gateway", ACTORS);
+        system.systemActorOf(Guard.create(inspection, gateway, catalogue), name, ACTORS);
+        return gateway;
     }
 
     private Set<String> rolesAndLabels() {

@@ -2,6 +2,7 @@ package io.akkord.actors;
 
 import akka.actor.AddressFromURIString;
 import akka.actor.typed.ActorSystem;
+import io.akkord.actors.access.Pass;
 import io.akkord.actors.client.ClusterSession;
 import io.akkord.actors.client.GatewaySession;
 import io.akkord.actors.membership.Addresses;
@@ -10,6 +11,7 @@ import io.akkord.execution.handshake.Handshake;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** Sessions from outside a cluster: a client that is no member of it. */
 public final class RemoteSession {
@@ -33,13 +35,18 @@ public final class RemoteSession {
      * @param cluster name of the cluster's actor systems
      * @param coordinators {@code host:port} each
      * @param handshake begins the connections for results
+     * @param pass proves the client's name
      */
     public static ClusterSession connect(
-            ActorSystem<?> system, String cluster, List<String> coordinators, Handshake handshake) {
+            ActorSystem<?> system,
+            String cluster,
+            List<String> coordinators,
+            Handshake handshake,
+            Optional<Supplier<Pass>> pass) {
         String gateway = Addresses.gateway(NamePlate.own(system).protocol());
         List<String> paths = coordinators.stream()
                 .map(address -> "akka://" + cluster + "@" + address + "/system/" + gateway)
                 .toList();
-        return GatewaySession.outside(system, paths, handshake);
+        return GatewaySession.outside(system, paths, handshake, pass);
     }
 }

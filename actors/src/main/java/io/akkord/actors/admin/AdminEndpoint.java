@@ -7,6 +7,8 @@ import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
+import io.akkord.actors.access.Pass;
+import io.akkord.actors.guard.Inspection;
 import io.akkord.actors.membership.AdminLookup;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.protocol.AdminCommand;
@@ -33,7 +35,8 @@ public final class AdminEndpoint {
             NodeSettings settings,
             ActorRef<DirectoryCommand> directory,
             Supplier<Optional<WorkerFigures>> worker,
-            int transferPort) {}
+            int transferPort,
+            Inspection inspection) {}
 
     private final ActorContext<AdminCommand> context;
     private final Node node;
@@ -51,7 +54,19 @@ public final class AdminEndpoint {
     }
 
     private Behavior<AdminCommand> onCommand(AdminCommand command) {
-        if (command instanceof AdminCommand.GetEnd get) {
+        if (command instanceof AdminCommand.Signed signed) {
+            take(signed.command(), Optional.of(signed.pass()));
+        } else {
+            take(command, Optional.empty());
+        }
+        return Behaviors.same();
+    }
+
+    private void take(AdminCommand command, Optional<Pass> pass) {
+        Optional<String> refusal = node.inspection().refusal(command, pass);
+        if (refusal.isPresent()) {
+            command.replyTo().tell(new AdminReply.Refused(refusal.get()));
+        } else if (command instanceof AdminCommand.GetEnd get) {
             Adapter.actorOf(context, HistoryEnd.props(get));
         } else {
             CompletableFuture.completedStage(command)
@@ -60,7 +75,6 @@ public final class AdminEndpoint {
                             new AdminReply.Failed(Results.causeOf(error).toString()))
                     .thenAccept(command.replyTo()::tell);
         }
-        return Behaviors.same();
     }
 
     private CompletionStage<AdminReply> answer(AdminCommand command) {

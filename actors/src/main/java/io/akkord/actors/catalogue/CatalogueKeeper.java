@@ -80,6 +80,8 @@ public final class CatalogueKeeper extends AbstractBehavior<CatalogueCommand> {
             enter.replyTo().tell(unusable.get());
         } else if (unusable.isPresent() && command instanceof CatalogueCommand.ListGraphs list) {
             list.replyTo().tell(unusable.get());
+        } else if (unusable.isPresent() && command instanceof CatalogueCommand.AdmitGraph admit) {
+            admit.replyTo().tell(unusable.get());
         } else {
             catalogue.tell(command);
         }

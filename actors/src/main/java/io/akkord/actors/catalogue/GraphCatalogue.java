@@ -51,6 +51,7 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
     private final CataloguePruning pruning;
     private final Leftovers leftovers;
     private final WakeCalls calls = new WakeCalls();
+    private final Bookkeeping books = new Bookkeeping();
     private final List<CatalogueCommand.EnterGraph> entering = new ArrayList<>();
     /** Ends and deletions that are recorded with the next event, by the ids of their graphs. */
     private final Map<String, CatalogueEvent> gathered = new LinkedHashMap<>();
@@ -98,6 +99,8 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
                 .onCommand(CatalogueCommand.GraphGone.class, this::onGone)
                 .onCommand(CatalogueCommand.GraphStays.class, this::onStays)
                 .onCommand(CatalogueCommand.ListGraphs.class, this::onList)
+                .onCommand(CatalogueCommand.AdmitGraph.class, this::onAdmit)
+                .onCommand(CatalogueCommand.ReportUsage.class, this::onUsage)
                 .onCommand(Wake.class, this::onWake)
                 .onAnyCommand(() -> Effect().unhandled());
     }
@@ -110,6 +113,7 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
     @Override
     void recovered(CatalogueState state) {
         leftovers.found(state.open());
+        books.recovered(state);
     }
 
     @Override
@@ -144,11 +148,16 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
     }
 
     private Effect<CatalogueEvent, CatalogueState> onLeave(CatalogueState state, CatalogueCommand.LeaveGraph leave) {
-        if (entering.stream().anyMatch(enter -> enter.graph().equals(leave.graph()))) {
+        books.closed(leave.graph());
+        if (isEntering(leave.graph())) {
             return record(state, () -> gatherEnd(state, leave));
         }
         gatherEnd(state, leave);
         return Effect().none();
+    }
+
+    private boolean isEntering(String graph) {
+        return entering.stream().anyMatch(enter -> enter.graph().equals(graph));
     }
 
     private void gatherEnd(CatalogueState state, CatalogueCommand.LeaveGraph leave) {
@@ -160,6 +169,7 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
 
     private Effect<CatalogueEvent, CatalogueState> onGone(CatalogueState state, CatalogueCommand.GraphGone gone) {
         pruning.answered(gone.graph());
+        books.gone(gone.graph());
         boolean isClosed = state.closed().containsKey(gone.graph()) || gathered.containsKey(gone.graph());
         if (damage.isEmpty() && isClosed) {
             gathered.put(gone.graph(), new CatalogueEvent.GraphForgotten(gone.graph(), System.currentTimeMillis()));
@@ -169,6 +179,17 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
 
     private Effect<CatalogueEvent, CatalogueState> onStays(CatalogueState state, CatalogueCommand.GraphStays stays) {
         pruning.stays(stays.graph());
+        return Effect().none();
+    }
+
+    private Effect<CatalogueEvent, CatalogueState> onAdmit(CatalogueCommand.AdmitGraph admit) {
+        books.admit(admit);
+        return Effect().none();
+    }
+
+    private Effect<CatalogueEvent, CatalogueState> onUsage(CatalogueState state, CatalogueCommand.ReportUsage report) {
+        String graph = report.usage().graph();
+        books.report(state, report, damage.isEmpty() && (state.open().contains(graph) || isEntering(graph)));
         return Effect().none();
     }
 
@@ -188,6 +209,7 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
                 .distinct()
                 .map(graph -> new CatalogueEvent.GraphOpened(graph, System.currentTimeMillis()))
                 .forEach(events::add);
+        events.addAll(books.takeEvents());
         Runnable then = () -> {
             entered.forEach(GraphCatalogue::tellEntered);
             last.run();
@@ -206,9 +228,8 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
 
     /** The events are in what is said again. Costs as much as there are graphs, once in as many events. */
     private Effect<CatalogueEvent, CatalogueState> restate(CatalogueState state, Runnable then) {
-        List<CatalogueEvent> all = List.copyOf(
-                state.restated(retention.equals(RetentionPolicy.EVERYTHING) ? CLOSED_KEPT : Integer.MAX_VALUE));
-        return persistInstead(all, then);
+        int mostClosed = retention.equals(RetentionPolicy.EVERYTHING) ? CLOSED_KEPT : Integer.MAX_VALUE;
+        return persistInstead(state.restated(mostClosed), then);
     }
 
     private Effect<CatalogueEvent, CatalogueState> onAwake(CatalogueState state, CatalogueCommand.GraphAwake answer) {
@@ -236,6 +257,7 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
     }
 
     private Effect<CatalogueEvent, CatalogueState> onWake(CatalogueState state, Wake wake) {
+        books.eachSecond();
         return record(state, () -> callAll(state));
     }
 

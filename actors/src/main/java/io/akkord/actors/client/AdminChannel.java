@@ -8,6 +8,7 @@ import io.akkord.actors.membership.AdminLookup;
 import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
+import io.akkord.actors.protocol.ClientReply;
 import io.akkord.api.AkkordException;
 import io.akkord.api.ClusterVersionException;
 import io.akkord.api.Results;
@@ -51,13 +52,25 @@ final class AdminChannel {
         if (reply instanceof AdminReply.Failed failed) {
             throw new AkkordException("the coordinator could not answer: " + failed.message() + "; look into its log");
         }
+        if (reply instanceof AdminReply.Refused refused) {
+            throw ResultFetcher.exception(new ClientReply.Refused(refused.message()));
+        }
         return kind.cast(reply);
     }
 
     private Optional<AdminReply> tryOnce(
             ActorRef<AdminCommand> found, Function<ActorRef<AdminReply>, AdminCommand> question) {
         return answer(AskPattern.<AdminCommand, AdminReply>ask(
-                found, question::apply, TRY, gateway.system().scheduler()));
+                found,
+                asker -> signed(question.apply(asker)),
+                TRY,
+                gateway.system().scheduler()));
+    }
+
+    private AdminCommand signed(AdminCommand command) {
+        return gateway.pass()
+                .<AdminCommand>map(own -> new AdminCommand.Signed(own, command))
+                .orElse(command);
     }
 
     private static <T> Optional<T> answer(CompletionStage<T> asked) {

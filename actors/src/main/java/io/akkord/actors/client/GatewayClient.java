@@ -3,6 +3,7 @@ package io.akkord.actors.client;
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import io.akkord.actors.access.Pass;
 import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GatewayCommand;
@@ -13,6 +14,7 @@ import io.akkord.execution.coordination.CoordinationClient;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -22,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,6 +77,7 @@ final class GatewayClient implements AutoCloseable {
     }
 
     private final Duration patience;
+    private final Optional<Supplier<Pass>> pass;
     private final Set<Question> pending = ConcurrentHashMap.newKeySet();
     private volatile Gateways gateways;
     private volatile @Nullable String ended;
@@ -86,7 +90,17 @@ final class GatewayClient implements AutoCloseable {
      * @param patience how long questions are asked again before {@link ClusterUnavailableException}
      */
     GatewayClient(ActorSystem<?> system, List<ActorRef<GatewayCommand>> gateways, Duration patience) {
+        this(system, gateways, patience, Optional.empty());
+    }
+
+    /** As above, for a client that proves its name. */
+    GatewayClient(
+            ActorSystem<?> system,
+            List<ActorRef<GatewayCommand>> gateways,
+            Duration patience,
+            Optional<Supplier<Pass>> pass) {
         this.patience = patience;
+        this.pass = pass;
         this.gateways = new Gateways(system, gateways, this::refuse);
         askAgainAfter(system);
     }
@@ -141,8 +155,18 @@ final class GatewayClient implements AutoCloseable {
     Runnable tell(GatewayCommand command) {
         Gateways present = gateways;
         int way = present.way();
-        present.tell(way, command);
+        present.tell(way, signed(command));
         return () -> present.avoid(way);
+    }
+
+    /** As it is now: its file may be renewed. */
+    Optional<Pass> pass() {
+        return pass.map(Supplier::get);
+    }
+
+    private GatewayCommand signed(GatewayCommand command) {
+        return pass().<GatewayCommand>map(own -> new GatewayCommand.Signed(own, command))
+                .orElse(command);
     }
 
     /** That of the session; made when it is first wanted. */
@@ -210,13 +234,14 @@ final class GatewayClient implements AutoCloseable {
         int way = present.way();
         int number = question.tries.incrementAndGet();
         try {
-            present.ask(way, question.text, question.tryTime).whenComplete((reply, error) -> {
-                if (reply != null) {
-                    question.answer.complete(reply);
-                } else {
-                    unanswered(question, number, Results.causeOf(error), () -> present.avoid(way));
-                }
-            });
+            present.ask(way, question.text.andThen(this::signed), question.tryTime)
+                    .whenComplete((reply, error) -> {
+                        if (reply != null) {
+                            question.answer.complete(reply);
+                        } else {
+                            unanswered(question, number, Results.causeOf(error), () -> present.avoid(way));
+                        }
+                    });
         } catch (IllegalStateException e) {
             // The actor system has ended.
             unanswered(question, number, new TimeoutException(), () -> {});

@@ -3,6 +3,7 @@ package io.akkord.actors.client;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
+import io.akkord.actors.access.Pass;
 import io.akkord.actors.line.Lines;
 import io.akkord.actors.node.TransferChannel;
 import io.akkord.actors.protocol.ClientReply;
@@ -88,13 +89,9 @@ public final class GatewaySession implements ClusterSession {
         this.isInTask = isInTask;
     }
 
-    private GatewaySession(
-            ActorSystem<?> system,
-            List<ActorRef<GatewayCommand>> gateways,
-            Handshake handshake,
-            BooleanSupplier isInTask) {
+    private GatewaySession(GatewayClient gateway, Handshake handshake, BooleanSupplier isInTask) {
         this(
-                new GatewayClient(system, gateways, PATIENCE),
+                gateway,
                 TransferChannel.client(handshake),
                 new ValueCodec(AllowList.everything(), ProgramClasses.ofThisThread()),
                 isInTask);
@@ -107,21 +104,28 @@ public final class GatewaySession implements ClusterSession {
      */
     public static GatewaySession inside(
             ActorSystem<?> system, ActorRef<GatewayCommand> gateway, Handshake handshake, BooleanSupplier isInTask) {
-        return new GatewaySession(system, List.of(gateway), handshake, isInTask);
+        return new GatewaySession(new GatewayClient(system, List.of(gateway), PATIENCE), handshake, isInTask);
     }
 
     /**
      * A session from outside the cluster, which ends with its actor system.
      *
      * @param paths of the gateways of some coordinators, such as {@code akka://akkord@host:port/system/akkord-gateway}
+     * @param pass proves the name that its graphs belong to
      */
-    public static ClusterSession outside(ActorSystem<?> system, List<String> paths, Handshake handshake) {
+    public static ClusterSession outside(
+            ActorSystem<?> system, List<String> paths, Handshake handshake, Optional<Supplier<Pass>> pass) {
         ActorRefResolver resolver = ActorRefResolver.get(system);
         List<ActorRef<GatewayCommand>> gateways = new ArrayList<>();
         paths.forEach(path -> gateways.add(resolver.resolveActorRef(path)));
         Lines.get(system).listen(handshake);
-        GatewaySession session = new GatewaySession(system, gateways, handshake, () -> false);
+        GatewaySession session =
+                new GatewaySession(new GatewayClient(system, gateways, PATIENCE, pass), handshake, () -> false);
         session.gateway.endWithSystem();
+        if (pass.isPresent()) {
+            ProgramCode owned = ProgramCode.NONE.from(session.provenance(GatewaySession.class));
+            session.encoders = () -> new OperationEncoder(session.codec, owned);
+        }
         return session;
     }
 
@@ -338,8 +342,15 @@ public final class GatewaySession implements ClusterSession {
     public void sendCodeOf(Class<?> caller) {
         CodeSender sender = new CodeSender(gateway);
         List<Class<?>> callers = ProgramOrigin.callers(caller);
-        Provenance provenance = ProgramOrigin.provenance(caller);
+        Provenance provenance = provenance(caller);
         encoders = () -> new SendingEncoder(encoder, sender, callers, provenance);
+    }
+
+    private Provenance provenance(Class<?> caller) {
+        Provenance account = ProgramOrigin.provenance(caller);
+        return gateway.pass()
+                .map(own -> new Provenance(own.name(), account.program()))
+                .orElse(account);
     }
 
     @Override

@@ -2,7 +2,6 @@ package io.akkord.actors.gateway;
 
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
-import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.Members;
@@ -39,11 +38,11 @@ final class NodeLeaving {
         if (named.isPresent() && named.get().equals(self)) {
             askSelf(ask, coordinators.size());
         } else if (named.isPresent()) {
-            gateway(named.get()).tell(ask);
+            NamePlate.gateway(system, named.get()).tell(ask);
         } else if (coordinators.contains(self)) {
             directory.tell(new DirectoryCommand.AskToLeave(ask.node(), ask.replyTo()));
         } else if (!coordinators.isEmpty()) {
-            gateway(coordinators.get(0)).tell(ask);
+            NamePlate.gateway(system, coordinators.get(0)).tell(ask);
         }
     }
 
@@ -57,11 +56,5 @@ final class NodeLeaving {
         }
         ask.replyTo().tell(new ClientReply.NodeLeaves(ask.node()));
         leave.run();
-    }
-
-    private ActorRef<GatewayCommand> gateway(Address node) {
-        return ActorRefResolver.get(system)
-                .resolveActorRef(Addresses.path(
-                        node, Addresses.gateway(NamePlate.own(system).protocol())));
     }
 }

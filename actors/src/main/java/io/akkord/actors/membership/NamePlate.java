@@ -5,12 +5,15 @@ import akka.actor.ActorPath;
 import akka.actor.ActorSelection;
 import akka.actor.Address;
 import akka.actor.Identify;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.pattern.Patterns;
 import com.typesafe.config.Config;
+import io.akkord.actors.protocol.GatewayCommand;
 import io.akkord.core.message.Build;
 import java.time.Duration;
 import java.util.Optional;
@@ -44,6 +47,13 @@ public final class NamePlate {
     /** What this node is. */
     public static Build own(ActorSystem<?> system) {
         return build(system.settings().config());
+    }
+
+    /** The gateway of a node that is of this one's protocol. */
+    public static ActorRef<GatewayCommand> gateway(ActorSystem<?> system, Address node) {
+        return ActorRefResolver.get(system)
+                .resolveActorRef(
+                        Addresses.path(node, Addresses.gateway(own(system).protocol())));
     }
 
     /** Lets others read what this node is; before its gateway starts. */

@@ -1,5 +1,6 @@
 package io.akkord.actors.node;
 
+import io.akkord.actors.access.Access;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.core.space.SpaceLimits;
 import io.akkord.core.worker.slots.GraphOrdering;
@@ -26,7 +27,13 @@ import java.util.stream.Stream;
  * @param allow what may run here: entries {@code package.*}, {@code Class}, or {@code Class#method(signature)}
  */
 public record NodeSettings(
-        Coordinator coordinator, Worker worker, Transfer transfer, Storage storage, List<String> allow, Code code) {
+        Coordinator coordinator,
+        Worker worker,
+        Transfer transfer,
+        Storage storage,
+        List<String> allow,
+        Code code,
+        Access access) {
 
     /** The roles of nodes, as members of the cluster have them. */
     public static final String COORDINATOR = "coordinator";

@@ -1,6 +1,9 @@
 package io.akkord.actors.protocol;
 
 import akka.actor.typed.ActorRef;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.akkord.actors.access.Pass;
 
 /** What operators ask a node. Releases before this protocol have no actor for it, which askers find out first. */
 public sealed interface AdminCommand {
@@ -43,4 +46,27 @@ public sealed interface AdminCommand {
 
     /** Answer: {@link AdminReply.ResultsAt}. */
     record LocateResults(ActorRef<AdminReply> replyTo) implements AdminCommand {}
+
+    /** As {@link GatewayCommand.Signed}. */
+    record Signed(
+            Pass pass,
+            @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
+                    @JsonSubTypes({
+                        @JsonSubTypes.Type(value = GetLoad.class, name = "GetLoad"),
+                        @JsonSubTypes.Type(value = GetWorkload.class, name = "GetWorkload"),
+                        @JsonSubTypes.Type(value = GetNodes.class, name = "GetNodes"),
+                        @JsonSubTypes.Type(value = GetCoordinators.class, name = "GetCoordinators"),
+                        @JsonSubTypes.Type(value = ListHistories.class, name = "ListHistories"),
+                        @JsonSubTypes.Type(value = GetEnd.class, name = "GetEnd"),
+                        @JsonSubTypes.Type(value = ReadEvents.class, name = "ReadEvents"),
+                        @JsonSubTypes.Type(value = LocateResults.class, name = "LocateResults")
+                    })
+                    AdminCommand command)
+            implements AdminCommand {
+
+        @Override
+        public ActorRef<AdminReply> replyTo() {
+            return command.replyTo();
+        }
+    }
 }

@@ -32,6 +32,9 @@ public sealed interface AdminReply {
     /** The transfer server that gives stored results. */
     record ResultsAt(String host, int port) implements AdminReply {}
 
+    /** The asker may not know. */
+    record Refused(String message) implements AdminReply {}
+
     /** The question could not be answered. */
     record Failed(String message) implements AdminReply {}
 

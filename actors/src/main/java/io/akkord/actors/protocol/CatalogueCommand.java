@@ -1,7 +1,9 @@
 package io.akkord.actors.protocol;
 
 import akka.actor.typed.ActorRef;
+import io.akkord.core.access.Quota;
 import io.akkord.core.coordination.Request;
+import io.akkord.core.quota.Usage;
 
 /** What the catalogue of graphs understands. */
 public sealed interface CatalogueCommand {
@@ -33,6 +35,13 @@ public sealed interface CatalogueCommand {
 
     /** From a gateway: see {@link GatewayCommand.Coordinate}. */
     record ToArbiter(Request request, ActorRef<ClientReply> replyTo) implements CatalogueCommand {}
+
+    /** From a gateway, before a graph of an owner with a quota is submitted. Answer: {@link CatalogueReply.Admission}. */
+    record AdmitGraph(String graph, String owner, Quota quota, ActorRef<CatalogueReply> replyTo)
+            implements CatalogueCommand {}
+
+    /** From the supervisor of such a graph, each second and when its slots change. Answers, when it is news: {@link CatalogueReply.Granted}. */
+    record ReportUsage(Usage usage, ActorRef<CatalogueReply> replyTo) implements CatalogueCommand {}
 
     /** Messages that stay on the node. */
     non-sealed interface Local extends CatalogueCommand {}

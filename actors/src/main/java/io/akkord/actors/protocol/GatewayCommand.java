@@ -1,6 +1,9 @@
 package io.akkord.actors.protocol;
 
 import akka.actor.typed.ActorRef;
+import com.fasterxml.jackson.annotation.JsonSubTypes;
+import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.akkord.actors.access.Pass;
 import io.akkord.core.coordination.Request;
 import io.akkord.execution.code.CodeStore;
 import java.util.List;
@@ -48,6 +51,23 @@ public sealed interface GatewayCommand {
 
     /** About limits, locks and shared values. Answers, any number of them: {@link ClientReply.Coordinated}, or Damaged. */
     record Coordinate(Request request, ActorRef<ClientReply> replyTo) implements GatewayCommand {}
+
+    /** One of the others, from a client that proves its name. Only clients with a token or a user's certificate send it. */
+    record Signed(
+            Pass pass,
+            @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
+                    @JsonSubTypes({
+                        @JsonSubTypes.Type(value = ToGraph.class, name = "ToGraph"),
+                        @JsonSubTypes.Type(value = DeleteGraph.class, name = "DeleteGraph"),
+                        @JsonSubTypes.Type(value = ListAll.class, name = "ListAll"),
+                        @JsonSubTypes.Type(value = AskToLeave.class, name = "AskToLeave"),
+                        @JsonSubTypes.Type(value = ListIds.class, name = "ListIds"),
+                        @JsonSubTypes.Type(value = OfferCode.class, name = "OfferCode"),
+                        @JsonSubTypes.Type(value = StoreCode.class, name = "StoreCode"),
+                        @JsonSubTypes.Type(value = Coordinate.class, name = "Coordinate")
+                    })
+                    GatewayCommand command)
+            implements GatewayCommand {}
 
     /** Messages that stay on the node. */
     non-sealed interface Local extends GatewayCommand {}

@@ -35,6 +35,11 @@ import java.util.List;
 })
 public sealed interface GraphCommand {
 
+    /** What is answered as clients are. */
+    sealed interface OfClient {
+        ActorRef<ClientReply> replyTo();
+    }
+
     /**
      * From a worker: a frame of the link, or a bare acknowledgement if {@code number} is 0.
      *
@@ -50,7 +55,8 @@ public sealed interface GraphCommand {
     }
 
     /** From a client: a part of the graph (sequence 0) or of an extension, but the last. Answer: {@link ClientReply.PartTaken}. */
-    record SubmitPart(long sequence, int index, byte[] bytes, ActorRef<ClientReply> replyTo) implements GraphCommand {}
+    record SubmitPart(long sequence, int index, byte[] bytes, ActorRef<ClientReply> replyTo)
+            implements GraphCommand, OfClient {}
 
     /**
      * From a client: the last part of a graph; all others were sent before. Answer when the journal holds it: {@link
@@ -67,38 +73,38 @@ public sealed interface GraphCommand {
             long life,
             byte[] lastPart,
             ActorRef<ClientReply> replyTo)
-            implements GraphCommand {}
+            implements GraphCommand, OfClient {}
 
     /** From a client: the last part of an extension. Answer as for {@link SubmitGraph}. */
     record ExtendGraph(long sequence, int parts, long digest, byte[] lastPart, ActorRef<ClientReply> replyTo)
-            implements GraphCommand {}
+            implements GraphCommand, OfClient {}
 
     /** From a client: no further extension will come. */
-    record SealGraph(long sequence, ActorRef<ClientReply> replyTo) implements GraphCommand {}
+    record SealGraph(long sequence, ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
     /** From a client: end the graph. Answer when the journal holds it. */
-    record CancelGraph(String reason, ActorRef<ClientReply> replyTo) implements GraphCommand {}
+    record CancelGraph(String reason, ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
     /** From a client: the workers' code is accepted where it has changed. Answer as for {@link SubmitGraph}. */
-    record AcceptChanged(String by, ActorRef<ClientReply> replyTo) implements GraphCommand {}
+    record AcceptChanged(String by, ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
     /** From a client. Answer: {@link ClientReply.Status}. */
-    record GetStatus(ActorRef<ClientReply> replyTo) implements GraphCommand {}
+    record GetStatus(ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
     /** From an operator, once {@link AdminReply.Coordinators} says that all understand it. Answer: {@link ClientReply.Described}. */
-    record DescribeGraph(ActorRef<ClientReply> replyTo) implements GraphCommand {}
+    record DescribeGraph(ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
     /** From a client: the names of the outputs from an index on, as many as fit. Answer: {@link ClientReply.Outputs}. */
-    record GetOutputs(int from, ActorRef<ClientReply> replyTo) implements GraphCommand {}
+    record GetOutputs(int from, ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
     /** From a client, repeated every few seconds: send {@link ClientReply.Status} whenever it changes. */
-    record WatchGraph(ActorRef<ClientReply> replyTo) implements GraphCommand {}
+    record WatchGraph(ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
     /** From a client. Answer, once the task has ended: one of the {@code Result…} replies. */
-    record GetResult(String key, ActorRef<ClientReply> replyTo) implements GraphCommand {}
+    record GetResult(String key, ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
     /** From a client: why a task ran where and when. Answer: {@link ClientReply.Explained} or ResultMissing. */
-    record ExplainTask(String task, ActorRef<ClientReply> replyTo) implements GraphCommand {}
+    record ExplainTask(String task, ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
     /** From the catalogue: be alive. Answer: {@link CatalogueCommand.GraphAwake}. */
     record WakeGraph(ActorRef<CatalogueCommand> replyTo) implements GraphCommand {}
@@ -110,19 +116,20 @@ public sealed interface GraphCommand {
     record PruneGraph(ActorRef<CatalogueCommand> replyTo) implements GraphCommand {}
 
     /** From a client: end one task. Answer when the journal holds it: as for {@link GetTask}. */
-    record CancelTask(String task, ActorRef<ClientReply> replyTo) implements GraphCommand {}
+    record CancelTask(String task, ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
     /** From a client: run one task after all. Answer as for {@link SubmitGraph}. */
-    record RetryTask(String task, ActorRef<ClientReply> replyTo) implements GraphCommand {}
+    record RetryTask(String task, ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
     /** From a client: where a task stands. Answer: {@link ClientReply.TaskStates}, with none if there is none. */
-    record GetTask(String task, ActorRef<ClientReply> replyTo) implements GraphCommand {}
+    record GetTask(String task, ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
     /** From a client: the tasks from a number on, as many as fit. Answer: {@link ClientReply.TaskStates}. */
-    record GetTasks(int from, ActorRef<ClientReply> replyTo) implements GraphCommand {}
+    record GetTasks(int from, ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
     /** From a client: a part of the value of a signal, but the last. Answer: {@link ClientReply.PartTaken}. */
-    record SignalPart(long id, int index, byte[] bytes, ActorRef<ClientReply> replyTo) implements GraphCommand {}
+    record SignalPart(long id, int index, byte[] bytes, ActorRef<ClientReply> replyTo)
+            implements GraphCommand, OfClient {}
 
     /**
      * From a client: a signal, with the last part of its value. Answer as for {@link SubmitGraph}; a status of epoch 0 if there is no
@@ -138,16 +145,17 @@ public sealed interface GraphCommand {
             long digest,
             byte[] lastPart,
             ActorRef<ClientReply> replyTo)
-            implements GraphCommand {}
+            implements GraphCommand, OfClient {}
 
     /** From a client: the times of a schedule, and the encoded segment of its runs. Answer as for {@link SubmitGraph}. */
-    record SetSchedule(String cron, String zone, byte[] run, ActorRef<ClientReply> replyTo) implements GraphCommand {}
+    record SetSchedule(String cron, String zone, byte[] run, ActorRef<ClientReply> replyTo)
+            implements GraphCommand, OfClient {}
 
     /**
      * From another graph, of a result that is not in the journal. Answer: {@link ClientReply.ResultStored}, Refused, or none while it is
      * being stored.
      */
-    record GetStored(String key, ActorRef<ClientReply> replyTo) implements GraphCommand {}
+    record GetStored(String key, ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
     /** Messages that stay on the node. */
     non-sealed interface Local extends GraphCommand {}

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** What one supervisor tells of its graph: the facts that it has recorded, and from time to time where the tasks stand. */
 public final class GraphMeter {
     /** A larger graph is looked at less often, so that the looks take the same small share of its supervisor's time. */
-    private static final int TASKS_A_SECOND = 250_000;
+    static final int TASKS_A_SECOND = 250_000;
 
     private final Statistics statistics;
     private final GraphView state;

@@ -8,10 +8,12 @@ import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.CatalogueReply;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.statistics.UsageMeter;
 import io.akkord.api.GraphId;
 import io.akkord.api.StandingGraphs;
 import io.akkord.core.space.SpaceLevel;
 import io.akkord.core.supervisor.GraphScheduler;
+import io.akkord.core.supervisor.state.GraphView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +35,7 @@ final class CatalogueEntry {
     private final ActorRef<CatalogueReply> self;
     private final ActorRef<CatalogueReply> nobody;
     private final Lines lines;
+    private final UsageMeter usage;
     private final List<ActorRef<ClientReply>> waiting = new ArrayList<>();
     private boolean entered;
     private boolean woken;
@@ -42,17 +45,29 @@ final class CatalogueEntry {
 
     CatalogueEntry(
             ActorContext<GraphCommand> context,
-            ActorRef<CatalogueCommand> catalogue,
+            Environment environment,
             GraphId id,
+            GraphView state,
             GraphScheduler scheduler,
             SpaceGauge space) {
         this.id = id;
         this.scheduler = scheduler;
         this.space = space;
         this.nobody = context.getSystem().ignoreRef();
-        this.catalogue = catalogue;
+        this.catalogue = environment.catalogue();
         this.lines = Lines.get(context.getSystem());
         this.self = context.messageAdapter(CatalogueReply.class, SupervisorMessage.CatalogueAnswered::new);
+        this.usage = new UsageMeter(
+                id,
+                state,
+                scheduler.share(),
+                environment.settings().access().users(),
+                taken -> catalogue.tell(new CatalogueCommand.ReportUsage(taken, self)));
+    }
+
+    /** What the catalogue holds against the quota of the graph's owner. */
+    UsageMeter usage() {
+        return usage;
     }
 
     /** Accepts the client's submission once the graph is entered. */
@@ -81,6 +96,8 @@ final class CatalogueEntry {
         if (reply instanceof CatalogueReply.Unusable unusable) {
             waiting.forEach(client -> client.tell(new ClientReply.Damaged(unusable.message())));
             waiting.clear();
+        } else if (reply instanceof CatalogueReply.Granted granted) {
+            usage.given(granted.share());
         } else {
             entered = true;
             acceptWaiting();
@@ -124,6 +141,7 @@ final class CatalogueEntry {
      * has ended is not entered again: that would come behind its leave.
      */
     void eachSecond() {
+        usage.eachSecond();
         if (scheduler.isEnded()) {
             leave();
         } else if (!waiting.isEmpty()
@@ -151,10 +169,13 @@ final class CatalogueEntry {
     /** The end is recorded: nobody needs to wake the graph, so who still waits for its entry has what it waits for. */
     void leave() {
         acceptWaiting();
-        if (!left && !id.isTransient() && !space.isAtLeast(SpaceLevel.NO_WRITES)) {
+        if (!left && !space.isAtLeast(SpaceLevel.NO_WRITES)) {
             left = true;
-            String outcome = scheduler.status(id).state().name();
-            catalogue.tell(new CatalogueCommand.LeaveGraph(id.value(), outcome, endedMillis(), self));
+            usage.ended();
+            if (!id.isTransient()) {
+                String outcome = scheduler.status(id).state().name();
+                catalogue.tell(new CatalogueCommand.LeaveGraph(id.value(), outcome, endedMillis(), self));
+            }
         }
     }
 }

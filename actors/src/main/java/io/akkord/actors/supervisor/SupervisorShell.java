@@ -11,6 +11,7 @@ import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.node.SpaceGauge;
 import io.akkord.actors.protocol.CatalogueCommand;
+import io.akkord.actors.protocol.CatalogueReply;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.actors.statistics.GraphMeter;
 import io.akkord.api.GraphId;
@@ -82,7 +83,7 @@ final class SupervisorShell {
         this.meter = new GraphMeter(context.getSystem(), state.view(), scheduler, environment.scheduling());
         this.links = new WorkerLinks(context, id.value(), scheduler::epoch);
         this.space = id.isTransient() ? SpaceGauge.unlimited() : environment.space();
-        this.entry = new CatalogueEntry(context, environment.catalogue(), id, scheduler, space);
+        this.entry = new CatalogueEntry(context, environment, id, state.view(), scheduler, space);
         this.results = new ResultReplies(context, environment, id, scheduler, inline);
         JournalExplanations explanations = new JournalExplanations(
                 context.getSystem(),
@@ -211,6 +212,9 @@ final class SupervisorShell {
             askDecide();
         } else if (message instanceof SupervisorMessage.CatalogueAnswered answered) {
             entry.answered(answered.reply());
+            if (answered.reply() instanceof CatalogueReply.Granted) {
+                askDecide();
+            }
         } else if (message instanceof SupervisorMessage.ErrandDone done) {
             done.then().run();
             askDecide();
@@ -311,6 +315,7 @@ final class SupervisorShell {
         if (scheduler.isSubmitted() && !scheduler.isEnded()) {
             knownDead.giveUp(ticks);
         }
+        entry.usage().beforeDecision();
         return scheduler.decide(AwakeClock.nanoTime(), System.currentTimeMillis());
     }
 
@@ -351,6 +356,7 @@ final class SupervisorShell {
         links.flush();
         cutting.recorded(decision.events());
         meter.recorded(decision.events());
+        entry.usage().afterDecision();
         boolean news = !decision.events().isEmpty();
         boolean ended = news && scheduler.isEnded();
         if (ended) {

@@ -20,8 +20,11 @@ import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.RemoteMessages;
 import io.akkord.actors.protocol.Understanding;
 import io.akkord.actors.supervisor.Leftovers;
+import io.akkord.core.access.Quota;
 import io.akkord.core.coordination.Ask;
 import io.akkord.core.coordination.Request;
+import io.akkord.core.quota.Share;
+import io.akkord.core.quota.Usage;
 import io.akkord.persistence.catalogue.CatalogueState;
 import io.akkord.persistence.chain.Chain;
 import io.akkord.persistence.chain.MarkFile;
@@ -307,6 +310,9 @@ class CatalogueKeeperTest {
                 new CatalogueCommand.GraphGone("a"),
                 new CatalogueCommand.GraphStays("a"),
                 new CatalogueCommand.LeaveGraph("a", "COMPLETED", 1, client.ref()),
+                new CatalogueCommand.AdmitGraph("a", "ada", Quota.NONE, client.ref()),
+                new CatalogueCommand.ReportUsage(
+                        new Usage("a", "ada", 0, true, new Usage.Slots(0, Share.NONE, 0, false)), client.ref()),
                 new CatalogueCommand.ListGraphs(client.ref())));
         assertThat(RemoteMessages.records(CatalogueCommand.class)).hasSize(messages.size());
         Understanding.assertUnderstood(kit, catalogue, List.of(CatalogueCommand.class), messages, new Stranger());

@@ -13,6 +13,7 @@ import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.DirectoryCommand;
 import io.akkord.actors.protocol.GatewayCommand;
 import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.protocol.RemoteMessages;
 import io.akkord.actors.protocol.Understanding;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.coordination.Request;
@@ -146,11 +147,13 @@ class GatewayTest {
     }
 
     @Test
-    void everyMessageIsUnderstood() {
+    void everyMessageThatTheGuardPassesOnIsUnderstood() {
         Understanding.assertUnderstood(
                 kit,
                 gateway,
-                List.of(GatewayCommand.class),
+                RemoteMessages.records(GatewayCommand.class).stream()
+                        .filter(type -> type != GatewayCommand.Signed.class)
+                        .toList(),
                 List.of(
                         new GatewayCommand.ToGraph("good", new GraphCommand.GetStatus(client.ref())),
                         new GatewayCommand.ListAll(client.ref()),

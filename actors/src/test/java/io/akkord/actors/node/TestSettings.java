@@ -1,5 +1,6 @@
 package io.akkord.actors.node;
 
+import io.akkord.actors.access.Access;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.core.space.SpaceLimits;
 import io.akkord.core.worker.slots.GraphOrdering;
@@ -108,6 +109,7 @@ public final class TestSettings {
                 new NodeSettings.Transfer("127.0.0.1", 0, PortRange.ANY, SecretHandshake.ofThisProcess()),
                 TestNode.storage(directory, limits),
                 allow,
-                new NodeSettings.Code(false, false, directory.resolve("code")));
+                new NodeSettings.Code(false, false, directory.resolve("code")),
+                Access.OPEN);
     }
 }

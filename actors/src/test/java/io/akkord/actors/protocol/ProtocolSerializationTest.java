@@ -9,6 +9,7 @@ import akka.serialization.Serialization;
 import akka.serialization.SerializationExtension;
 import akka.serialization.Serializers;
 import io.akkord.actors.supervisor.SupervisorMessage;
+import io.akkord.actors.access.Pass;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -78,6 +79,19 @@ class ProtocolSerializationTest {
 
         assertThat(Contents.of(back)).isEqualTo(Contents.of(message));
         assertThat(Contents.hasNull(back)).isFalse();
+    }
+
+    @Test
+    void allThatAClientAsksCanBeSigned() {
+        Pass pass = new Pass(Pass.Kind.TOKEN, "ada", "ada:00ff");
+        for (Object message : samples()) {
+            if (message instanceof AdminCommand asked && !(asked instanceof AdminCommand.Signed)) {
+                everyMessageComesBackAsItWas(new AdminCommand.Signed(pass, asked));
+            } else if (message instanceof GatewayCommand asked
+                    && !(asked instanceof GatewayCommand.Signed || asked instanceof GatewayCommand.ConnectBack)) {
+                everyMessageComesBackAsItWas(new GatewayCommand.Signed(pass, asked));
+            }
+        }
     }
 
     @Test

@@ -1,10 +1,12 @@
 package io.akkord.actors.protocol;
 
 import akka.actor.typed.ActorRef;
+import io.akkord.actors.access.Pass;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.TaskStatus;
+import io.akkord.core.access.Quota;
 import io.akkord.core.coordination.Answer;
 import io.akkord.core.coordination.Ask;
 import io.akkord.core.coordination.Reply;
@@ -14,6 +16,8 @@ import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.Failure;
+import io.akkord.core.quota.Share;
+import io.akkord.core.quota.Usage;
 import io.akkord.execution.code.CodeStore;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -109,8 +113,25 @@ public final class RemoteMessages {
         all.add(new GatewayCommand.AskToLeave("host:1", ref(refs, "client")));
         graphCommands(ref(refs, "client"), ref(refs, "catalogue"))
                 .forEach(command -> all.add(new GatewayCommand.ToGraph("g-1", command)));
+        all.addAll(ofRights(refs));
         all.addAll(AdminMessages.samples(ref(refs, "operator")));
         return all;
+    }
+
+    private static List<Object> ofRights(Function<String, ActorRef<?>> refs) {
+        Pass pass = new Pass(Pass.Kind.TOKEN, "ada", "ada:00ff");
+        Usage usage = new Usage("g-1", "ada", 1L << 33, false, new Usage.Slots(8, new Share(5, 2), 3, true));
+        return List.of(
+                new GatewayCommand.Signed(
+                        pass,
+                        new GatewayCommand.ToGraph(
+                                "g-1", new GraphCommand.SubmitPart(0, 1, bytes(9), ref(refs, "client")))),
+                new AdminCommand.Signed(pass, new AdminCommand.GetNodes(ref(refs, "operator"))),
+                new AdminReply.Refused("ada may not"),
+                new CatalogueCommand.AdmitGraph("g-1", "ada", new Quota(8, 20, 1L << 33), ref(refs, "supervisor")),
+                new CatalogueCommand.ReportUsage(usage, ref(refs, "supervisor")),
+                new CatalogueReply.Admission(Optional.of("too many")),
+                new CatalogueReply.Granted(new Share(6, 4)));
     }
 
     @SuppressWarnings("unchecked")

@@ -25,6 +25,7 @@ import io.akkord.execution.handshake.SecretHandshake;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -85,7 +86,11 @@ class SessionTest {
                 "outside",
                 ConfigFactory.parseString("akka.cluster.roles = []").withFallback(ConfigFactory.load()));
         try (ClusterSession other = RemoteSession.connect(
-                outside, "akkord", List.of(Addresses.of(NODE.node().system())), SecretHandshake.ofThisProcess())) {
+                outside,
+                "akkord",
+                List.of(Addresses.of(NODE.node().system())),
+                SecretHandshake.ofThisProcess(),
+                Optional.empty())) {
             GraphHandle<Map<String, Object>> attached = other.attach(new GraphId("attached"));
             assertThat(Patience.get(attached.status()).state()).isEqualTo(GraphStatus.State.RUNNING);
             CompletableFuture<Map<String, Object>> result = attached.result().toCompletableFuture();
@@ -169,7 +174,8 @@ class SessionTest {
                 NODE.node().system(),
                 "akkord",
                 List.of(Addresses.of(NODE.node().system())),
-                SecretHandshake.ofThisProcess());
+                SecretHandshake.ofThisProcess(),
+                Optional.empty());
         assertThat(mine).isInstanceOf(GatewaySession.class);
         GraphHandle<String> handle = mine.submit(Task.call(Ops::hold, "left"), named);
         Ops.gate("left").awaitArrival();

@@ -2,10 +2,10 @@ package io.akkord.spring;
 
 import io.akkord.Akkord;
 import io.akkord.api.Session;
+import io.akkord.cluster.classpath.JacksonVersion;
 import io.akkord.cluster.monitor.HealthProbe;
 import io.akkord.cluster.node.AkkordNode;
 import io.akkord.cluster.node.ClusterClient;
-import io.akkord.cluster.settings.JacksonVersion;
 import io.akkord.execution.operation.ProgramClasses;
 import java.time.Duration;
 import java.util.List;

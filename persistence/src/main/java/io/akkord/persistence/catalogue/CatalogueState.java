@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 /** Which graphs are open, which are closed and still there, and who may write. Not safe for use by several threads. */
 public final class CatalogueState {
@@ -18,11 +19,15 @@ public final class CatalogueState {
      */
     public record Closed(String outcome, long endedMillis) {}
 
+    /** What a graph counts for against the quota of its owner. */
+    public record Charge(String owner, long bytes) {}
+
     /** Graphs in one event of a restatement, so that it stays below a megabyte. */
     private static final int GRAPHS_AN_EVENT = 4096;
 
     private final Map<String, Long> open = new LinkedHashMap<>();
     private final Map<String, Closed> closed = new LinkedHashMap<>();
+    private final Map<String, Charge> charges = new LinkedHashMap<>();
     private long epoch;
     private String node = "";
     private int eventsSinceRestated;
@@ -39,11 +44,23 @@ public final class CatalogueState {
         } else if (event instanceof CatalogueEvent.GraphForgotten forgotten) {
             open.remove(forgotten.id());
             closed.remove(forgotten.id());
+            charges.remove(forgotten.id());
+        } else if (event instanceof CatalogueEvent.GraphsCharged charged) {
+            charge(charged);
         } else if (event instanceof CatalogueEvent.CatalogueStarted started) {
             epoch = started.epoch();
             node = started.node();
         } else if (event instanceof CatalogueEvent.CatalogueRestated restated) {
             restate(restated);
+        }
+    }
+
+    private void charge(CatalogueEvent.GraphsCharged charged) {
+        for (int i = 0; i < charged.ids().size(); i++) {
+            String id = charged.ids().get(i);
+            if (open.containsKey(id) || closed.containsKey(id)) {
+                charges.put(id, new Charge(charged.owners().get(i), charged.bytes()[i]));
+            }
         }
     }
 
@@ -57,6 +74,7 @@ public final class CatalogueState {
         if (restated.part() == 0) {
             open.clear();
             closed.clear();
+            charges.clear();
             eventsSinceRestated = 0;
         }
         epoch = restated.epoch();
@@ -76,6 +94,11 @@ public final class CatalogueState {
     /** The closed graphs that are not forgotten, in the order in which they were closed. */
     public Map<String, Closed> closed() {
         return closed;
+    }
+
+    /** Of the graphs whose owners have a quota. */
+    public Map<String, Charge> charges() {
+        return charges;
     }
 
     /** Number of the catalogue's last life; 0 if none has begun that counted. */
@@ -101,17 +124,35 @@ public final class CatalogueState {
     /**
      * The same state as events that a history may begin with.
      *
-     * @param mostClosed how many closed graphs are kept in it, the last ones
+     * @param mostClosed how many closed graphs are kept in it, the last ones; those that are charged are kept too
      */
-    public List<CatalogueEvent.CatalogueRestated> restated(int mostClosed) {
+    public List<CatalogueEvent> restated(int mostClosed) {
         List<String> openIds = List.copyOf(open.keySet());
-        List<String> closedIds = List.copyOf(closed.keySet());
-        closedIds = closedIds.subList(Math.max(0, closedIds.size() - mostClosed), closedIds.size());
+        List<String> all = List.copyOf(closed.keySet());
+        List<String> closedIds = IntStream.range(0, all.size())
+                .filter(i -> all.size() - i <= mostClosed || charges.containsKey(all.get(i)))
+                .mapToObj(all::get)
+                .toList();
         int longest = Math.max(openIds.size(), closedIds.size());
         int parts = Math.max(1, (longest + GRAPHS_AN_EVENT - 1) / GRAPHS_AN_EVENT);
-        List<CatalogueEvent.CatalogueRestated> events = new ArrayList<>();
+        List<CatalogueEvent> events = new ArrayList<>();
         for (int part = 0; part < parts; part++) {
             events.add(part(part, parts, piece(openIds, part), piece(closedIds, part)));
+        }
+        events.addAll(charged(charges));
+        return events;
+    }
+
+    /** The events that say this of graphs; none of none. */
+    public static List<CatalogueEvent> charged(Map<String, Charge> byGraph) {
+        List<String> ids = List.copyOf(byGraph.keySet());
+        List<CatalogueEvent> events = new ArrayList<>();
+        for (int part = 0; part * GRAPHS_AN_EVENT < ids.size(); part++) {
+            List<Charge> some = piece(ids, part).stream().map(byGraph::get).toList();
+            events.add(new CatalogueEvent.GraphsCharged(
+                    piece(ids, part),
+                    some.stream().map(Charge::owner).toList(),
+                    some.stream().mapToLong(Charge::bytes).toArray()));
         }
         return events;
     }

@@ -21,6 +21,19 @@ public sealed interface CatalogueEvent {
     /** A graph is deleted: it is neither open nor closed any more. */
     record GraphForgotten(String id, long wallMillis) implements CatalogueEvent {}
 
+    /**
+     * Graphs count against the quotas of their owners, until they are forgotten. Of a graph that the catalogue has not, it says nothing.
+     *
+     * @param bytes of the stored results of each
+     */
+    record GraphsCharged(List<String> ids, List<String> owners, long[] bytes) implements CatalogueEvent {
+
+        public GraphsCharged {
+            ids = List.copyOf(ids);
+            owners = List.copyOf(owners);
+        }
+    }
+
     /** The first fact of each life of the catalogue: whoever wrote before is not to write any more. */
     record CatalogueStarted(long epoch, String node, long wallMillis) implements CatalogueEvent {}
 

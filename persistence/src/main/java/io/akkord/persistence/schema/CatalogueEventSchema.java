@@ -31,6 +31,12 @@ public final class CatalogueEventSchema {
                 CatalogueRestatedV1.class,
                 CatalogueRestatedV1::of,
                 CatalogueRestatedV1::event);
+        all.writes(
+                1,
+                CatalogueEvent.GraphsCharged.class,
+                GraphsChargedV1.class,
+                GraphsChargedV1::of,
+                GraphsChargedV1::event);
         return all;
     }
 
@@ -61,6 +67,21 @@ public final class CatalogueEventSchema {
 
         CatalogueEvent.GraphForgotten event() {
             return new CatalogueEvent.GraphForgotten(id, wallMillis);
+        }
+    }
+
+    record GraphsChargedV1(List<String> ids, List<String> owners, long[] bytes) {
+
+        GraphsChargedV1 {
+            Columns.sameLength("GraphsCharged", ids.size(), owners.size(), bytes.length);
+        }
+
+        static GraphsChargedV1 of(CatalogueEvent.GraphsCharged e) {
+            return new GraphsChargedV1(e.ids(), e.owners(), e.bytes());
+        }
+
+        CatalogueEvent.GraphsCharged event() {
+            return new CatalogueEvent.GraphsCharged(ids, owners, bytes);
         }
     }
 

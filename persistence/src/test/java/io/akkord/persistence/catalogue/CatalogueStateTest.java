@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.persistence.schema.CatalogueEvent;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +31,7 @@ class CatalogueStateTest {
         return state;
     }
 
-    private static CatalogueState of(List<CatalogueEvent.CatalogueRestated> events) {
+    private static CatalogueState of(List<CatalogueEvent> events) {
         CatalogueState state = new CatalogueState();
         state.apply(new CatalogueEvent.GraphOpened("forgotten by the compaction", 1));
         events.forEach(state::apply);
@@ -59,6 +60,22 @@ class CatalogueStateTest {
 
         assertThat(List.copyOf(of(state.restated(100)).closed().keySet()))
                 .isEqualTo(closed.subList(closed.size() - 100, closed.size()));
+    }
+
+    @Test
+    void aChargedGraphIsSaidAgainHoweverOldUntilItIsForgotten() {
+        CatalogueState state = grown(new SplittableRandom(6));
+        List<String> closed = List.copyOf(state.closed().keySet());
+        state.apply(new CatalogueEvent.GraphsCharged(
+                List.of(closed.get(0), closed.get(1), "never entered"),
+                List.of("ada", "bob", "eve"),
+                new long[] {5, 6, 7}));
+        state.apply(new CatalogueEvent.GraphForgotten(closed.get(1), 1));
+
+        CatalogueState again = of(state.restated(100));
+
+        assertThat(again.charges()).containsOnly(Map.entry(closed.get(0), new CatalogueState.Charge("ada", 5)));
+        assertThat(again.closed()).hasSize(101).containsKey(closed.get(0));
     }
 
     @Test

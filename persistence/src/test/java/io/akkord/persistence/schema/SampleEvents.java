@@ -92,6 +92,7 @@ public final class SampleEvents {
                 new CatalogueEvent.GraphOpened("nightly-2026.01", 1_767_225_600_000L),
                 new CatalogueEvent.GraphClosed("nightly-2026.01", "FAILED", 1_767_225_700_000L),
                 new CatalogueEvent.GraphForgotten("nightly-2026.01", 1_767_312_100_000L),
+                new CatalogueEvent.GraphsCharged(List.of("a", "b"), List.of("ada", "bob"), new long[] {0, 1L << 33}),
                 new CatalogueEvent.CatalogueStarted(4, "akka://akkord@127.0.0.1:25520", 1_767_225_600_123L),
                 new CatalogueEvent.CatalogueRestated(
                         1,

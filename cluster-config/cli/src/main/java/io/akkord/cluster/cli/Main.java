@@ -21,6 +21,7 @@ import io.akkord.cluster.cli.node.DrainCommand;
 import io.akkord.cluster.cli.node.NodeCommand;
 import io.akkord.cluster.cli.node.NodesCommand;
 import io.akkord.cluster.cli.node.SettingsCommand;
+import io.akkord.cluster.cli.node.TokenCommand;
 import io.akkord.cluster.cli.output.ErrorReport;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Terminal;
@@ -71,6 +72,7 @@ public final class Main {
                 .add("rerun", () -> new RerunCommand(context))
                 .add("drain", () -> new DrainCommand(context))
                 .add("certs", () -> new CertsCommand(context))
+                .add("token", () -> new TokenCommand(context))
                 .add("settings", () -> new SettingsCommand(context))
                 .addContributions("");
         ErrorReport errors = new ErrorReport(context.terminal(), root::isVerbose);

@@ -4,6 +4,7 @@ import akka.actor.typed.ActorSystem;
 import io.akkord.actors.NodeRuntime;
 import io.akkord.actors.RemoteSession;
 import io.akkord.actors.client.ClusterSession;
+import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.supervisor.Leftovers;
 import io.akkord.actors.worker.WorkerHost;
@@ -11,6 +12,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
 import io.akkord.cluster.monitor.Vitals;
+import io.akkord.cluster.settings.AccessSettings;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.core.explain.Explanation;
 import io.akkord.execution.handshake.Handshake;
@@ -163,6 +165,7 @@ final class ActorEntry implements NodeActors {
                 system,
                 system.name(),
                 coordinators.stream().map(HostPort::toString).toList(),
-                handshake));
+                handshake,
+                AccessSettings.pass(system.settings().config(), Addresses.of(system))));
     }
 }

@@ -231,6 +231,7 @@ public final class AkkordNode implements AutoCloseable {
                         all.limits(),
                         all.bytesPerSecond()),
                 settings.allow(),
-                settings.code());
+                settings.code(),
+                settings.access());
     }
 }

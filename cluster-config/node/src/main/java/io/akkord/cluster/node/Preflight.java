@@ -52,6 +52,7 @@ final class Preflight {
         if (!plan.isAlone()) {
             MisspeltAkkaKeys.in(plan.config()).forEach(Notice::give);
             plan.settings().transfer().handshake().prepare();
+            requireNoUser(plan);
             requireOwnEnd(plan);
             requireNoRefusal(plan);
         }
@@ -76,6 +77,14 @@ final class Preflight {
         });
         own.certificate().filter(Finding::isFailure).ifPresent(finding -> {
             throw new SettingsException(finding.text());
+        });
+    }
+
+    /** Nodes have all rights. */
+    private static void requireNoUser(NodePlan plan) {
+        SettingsReader.tls(plan.config()).flatMap(files -> files.get().user()).ifPresent(user -> {
+            throw new SettingsException("the certificate in akkord.tls.certificate is that of the user " + user
+                    + ", for commands and Akkord.connect(). A node needs one that was made without --user");
         });
     }
 

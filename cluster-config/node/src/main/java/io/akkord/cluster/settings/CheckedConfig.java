@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -102,11 +103,16 @@ final class CheckedConfig {
 
     Map<String, Integer> counts(Setting.Counts setting) {
         Map<String, Integer> all = new TreeMap<>();
-        for (String name : read(setting, config::getObject).keySet()) {
+        for (String name : names(setting)) {
             String path = setting.path() + "." + ConfigUtil.joinPath(name);
             all.put(name, count(new Setting.Count(path, setting.low(), setting.high())));
         }
         return all;
+    }
+
+    /** The keys of a section. */
+    Set<String> names(Setting setting) {
+        return read(setting, config::getObject).keySet();
     }
 
     /** The complaint that the value of a setting is not among those allowed. */

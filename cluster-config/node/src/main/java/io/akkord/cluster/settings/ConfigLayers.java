@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import io.akkord.api.SettingsException;
+import io.akkord.cluster.classpath.ClientArtifact;
 import io.akkord.cluster.discovery.Discovery;
 import java.nio.file.Files;
 import java.nio.file.Path;

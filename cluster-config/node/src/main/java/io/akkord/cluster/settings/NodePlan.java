@@ -81,7 +81,8 @@ public record NodePlan(
                 new NodeSettings.Transfer(open.host(), open.port(), open.range(), SecretHandshake.ofThisProcess()),
                 settings.storage(),
                 settings.allow(),
-                settings.code());
+                settings.code(),
+                settings.access());
         return new NodePlan(
                 Seclusion.of(config), name, roles, host, port, join, directory, closed, minFreeSpace, database);
     }

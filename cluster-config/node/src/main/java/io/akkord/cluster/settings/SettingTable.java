@@ -125,6 +125,12 @@ public final class SettingTable {
     static final Text HTTP_PORT = new Text("akkord.http.port", "off, or 0 to 65,535");
     static final Text HTTP_HOST = new Text("akkord.http.host", ADDRESS);
 
+    static final Text USERS = new Text("akkord.access.users", "names, each with a right");
+    static final Choice UNNAMED =
+            new Choice("akkord.access.unnamed", List.of("auto", "none", "viewer", "submitter", "operator"));
+    static final Text AUDIT = new Text("akkord.access.audit", "a path, or off");
+    static final Text TOKEN_FILE = new Text("akkord.access.token-file", "a path, or off");
+
     /** All of them, in the order of {@code reference.conf}. */
     public static final List<Setting> ALL = List.of(
             PROFILE,
@@ -203,11 +209,15 @@ public final class SettingTable {
             TLS_AUTHORITY,
             TLS_CERTIFICATE,
             TLS_KEY,
+            USERS,
+            UNNAMED,
+            AUDIT,
+            TOKEN_FILE,
             HTTP_PORT,
             HTTP_HOST);
 
     /** Sections below which any key may stand. */
-    static final List<String> OPEN_SECTIONS = List.of(RESOURCES.path(), "akkord.dispatchers");
+    static final List<String> OPEN_SECTIONS = List.of(RESOURCES.path(), USERS.path(), "akkord.dispatchers");
 
     /** Read by collections and the log, which know no configuration, from Java's system properties; these are a part of ours, too. */
     static final List<String> SYSTEM_PROPERTIES =

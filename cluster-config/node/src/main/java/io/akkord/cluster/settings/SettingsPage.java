@@ -46,6 +46,7 @@ public final class SettingsPage {
             | variable | what it sets |
             |---|---|
             | `AKKORD_CLUSTER` | `akkord.cluster`: where clients find the cluster |
+            | `AKKORD_TOKEN_FILE` | `akkord.access.token-file`: [who you are](access.md) |
             | `AKKORD_POSTGRESQL_PASSWORD` | `akkord.journal.postgresql.password` |
             | `AKKORD_LOG` | level of the log on standard error, `WARN` by default, of what `./akkord` starts; a `logback.xml` on the class path wins |
             | `AKKORD_JAVA_OPTS` | options for Java, such as `-Xmx4g`, when it is started by `./akkord` |

@@ -124,7 +124,8 @@ public final class SettingsReader {
         checked.path(SettingTable.TLS_DIRECTORY);
         JournalBackend backend = JournalBackend.of(checked.choice(SettingTable.JOURNAL_BACKEND));
         Set<Role> roles = roles();
-        Handshake handshake = handshake(tls(config), config);
+        Optional<Supplier<TlsMaterial>> tls = tls(config);
+        Handshake handshake = handshake(tls, config);
         if (handshake.encrypts()) {
             handshake.prepare();
         }
@@ -136,7 +137,8 @@ public final class SettingsReader {
                 transfer(handshake),
                 storage(backend),
                 checked.texts(SettingTable.ALLOW),
-                code(handshake));
+                code(handshake),
+                AccessSettings.read(config, tls));
         checkTogether(settings);
         Optional<PostgresAccess> database =
                 backend.isShared() ? Optional.of(DatabaseSettings.read(checked)) : Optional.empty();

@@ -2,6 +2,7 @@ package io.akkord.cluster.settings;
 
 import com.typesafe.config.Config;
 import io.akkord.api.SettingsException;
+import io.akkord.cluster.classpath.ClientArtifact;
 import java.util.List;
 
 /** The defaults that Akkord and its libraries ship, each in a {@code reference.conf} in its jar. */

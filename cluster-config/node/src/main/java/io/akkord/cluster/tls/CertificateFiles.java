@@ -38,14 +38,17 @@ public final class CertificateFiles {
     private static final String AUTHORITY_ALIAS = "ca";
     private static final String NODE_ALIAS = "node";
     private static final List<String> LOOPBACK = List.of("localhost", "127.0.0.1", "::1");
+    private static final String NODE_SUBJECT = "CN=Akkord node";
     private static final String AUTHORITY_DAYS = "3650";
     private static final Duration NODE_LASTS = Duration.ofDays(825);
 
     private final Path out;
     private final Path store;
+    private final String subject;
     private final String password;
 
-    private CertificateFiles(Path out, Path store) {
+    private CertificateFiles(Path out, Path store, String subject) {
+        this.subject = subject;
         this.out = out;
         this.store = store;
         this.password = new BigInteger(160, new SecureRandom()).toString(36);
@@ -68,13 +71,26 @@ public final class CertificateFiles {
      * @param left so long it is still valid, at most as long as any other
      */
     public static void make(Path out, List<String> hosts, Optional<Path> authority, Duration left) {
+        make(out, NODE_SUBJECT, hosts, authority, left);
+    }
+
+    /**
+     * As above, for the commands and programs of a user, who is known by it.
+     *
+     * @param hosts from which the user connects
+     */
+    public static void makeForUser(Path out, String user, List<String> hosts, Path authority) {
+        make(out, UserCertificates.subject(user), hosts, Optional.of(authority), NODE_LASTS);
+    }
+
+    private static void make(Path out, String subject, List<String> hosts, Optional<Path> authority, Duration left) {
         try {
             OwnerOnly.directory(out);
             refuseToOverwrite(out);
             Path work = Files.createTempDirectory("akkord-certs");
             Path store = work.resolve("store.p12");
             try {
-                new CertificateFiles(out, store).make(hosts, authority, left);
+                new CertificateFiles(out, store, subject).make(hosts, authority, left);
             } finally {
                 Files.deleteIfExists(store);
                 Files.deleteIfExists(work);
@@ -106,12 +122,12 @@ public final class CertificateFiles {
     public static void renew(Path out, List<String> hosts, Path authority, Duration left) {
         Path fresh = out.resolve("new-" + ProcessHandle.current().pid());
         try {
-            List<String> names = hosts.isEmpty()
-                    ? CertificateNames.of(Pem.certificates(out.resolve(NODE)).get(0))
-                            .all()
-                    : hosts;
+            X509Certificate old = Pem.certificates(out.resolve(NODE)).get(0);
+            List<String> names = hosts.isEmpty() ? CertificateNames.of(old).all() : hosts;
+            String subject =
+                    UserCertificates.userOf(old).map(UserCertificates::subject).orElse(NODE_SUBJECT);
             try {
-                make(fresh, names, Optional.of(authority), left);
+                make(fresh, subject, names, Optional.of(authority), left);
                 // Between the two, nodes keep what they have read.
                 for (String name : List.of(NODE_KEY, NODE)) {
                     Files.move(fresh.resolve(name), out.resolve(name), StandardCopyOption.ATOMIC_MOVE);
@@ -195,7 +211,7 @@ public final class CertificateFiles {
                 "ku:c=keyCertSign,cRLSign");
     }
 
-    private static void makeNode(Keytool keytool, List<String> hosts, Duration left) {
+    private void makeNode(Keytool keytool, List<String> hosts, Duration left) {
         keytool.run(
                 "-genkeypair",
                 "-alias",
@@ -203,7 +219,7 @@ public final class CertificateFiles {
                 "-signer",
                 AUTHORITY_ALIAS,
                 "-dname",
-                "CN=Akkord node",
+                subject,
                 "-keyalg",
                 "EC",
                 "-groupname",

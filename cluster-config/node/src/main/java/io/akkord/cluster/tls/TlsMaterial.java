@@ -7,7 +7,6 @@ import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.PrivateKey;
-import java.security.Signature;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
@@ -18,7 +17,9 @@ import java.util.function.Supplier;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 
 /**
  * The certificate and key of a node and the authorities that it trusts, from PEM files, checked when they are loaded.
@@ -31,11 +32,18 @@ public final class TlsMaterial {
     private final SSLContext context;
     private final Path file;
     private final X509Certificate certificate;
+    private final List<X509Certificate> chain;
+    private final PrivateKey key;
+    private final X509TrustManager trust;
 
-    private TlsMaterial(SSLContext context, Path file, X509Certificate certificate) {
-        this.context = context;
+    private TlsMaterial(Path file, List<X509Certificate> chain, PrivateKey key, X509TrustManager trust)
+            throws GeneralSecurityException, IOException {
+        this.context = context(trust, chain, key);
         this.file = file;
-        this.certificate = certificate;
+        this.certificate = chain.get(0);
+        this.chain = chain;
+        this.key = key;
+        this.trust = trust;
     }
 
     /** As {@link #load}, and again whenever one of the files has changed: for connections that are made from then on. */
@@ -56,10 +64,27 @@ public final class TlsMaterial {
         checkDates(certificate, chain.get(0));
         checkPair(certificate, chain.get(0), key, secret);
         try {
-            return new TlsMaterial(context(trusted, chain, secret), certificate, chain.get(0));
+            return new TlsMaterial(certificate, chain, secret, trust(trusted));
         } catch (GeneralSecurityException | IOException e) {
             throw new SettingsException("TLS cannot be set up from " + certificate + ": " + e.getMessage());
         }
+    }
+
+    /** Whose certificate it is; empty if it is a node's. */
+    public Optional<String> user() {
+        return UserCertificates.userOf(certificate);
+    }
+
+    List<X509Certificate> chain() {
+        return chain;
+    }
+
+    PrivateKey key() {
+        return key;
+    }
+
+    X509TrustManager trust() {
+        return trust;
     }
 
     /** When the certificate ends, and nobody lets this node in any more. */
@@ -111,20 +136,24 @@ public final class TlsMaterial {
         return engine;
     }
 
-    private static SSLContext context(List<X509Certificate> trusted, List<X509Certificate> chain, PrivateKey secret)
-            throws GeneralSecurityException, IOException {
+    private static X509TrustManager trust(List<X509Certificate> trusted) throws GeneralSecurityException, IOException {
         KeyStore authorities = emptyStore();
         for (int i = 0; i < trusted.size(); i++) {
             authorities.setCertificateEntry("authority-" + i, trusted.get(i));
         }
         TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
         trust.init(authorities);
+        return (X509TrustManager) trust.getTrustManagers()[0];
+    }
+
+    private static SSLContext context(X509TrustManager trust, List<X509Certificate> chain, PrivateKey secret)
+            throws GeneralSecurityException, IOException {
         KeyStore own = emptyStore();
         own.setKeyEntry("node", secret, new char[0], chain.toArray(new Certificate[0]));
         KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
         keys.init(own, new char[0]);
         SSLContext context = SSLContext.getInstance("TLS");
-        context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+        context.init(keys.getKeyManagers(), new TrustManager[] {trust}, null);
         return context;
     }
 
@@ -147,18 +176,10 @@ public final class TlsMaterial {
 
     /** Signs with the key and checks with the certificate: a mix-up is named here, not in a failing handshake. */
     private static void checkPair(Path file, X509Certificate certificate, Path keyFile, PrivateKey key) {
-        String algorithm = key.getAlgorithm().equals("EC") ? "SHA256withECDSA" : "SHA256withRSA";
         byte[] probe = {1, 2, 3};
         boolean matches;
         try {
-            Signature signer = Signature.getInstance(algorithm);
-            signer.initSign(key);
-            signer.update(probe);
-            byte[] signature = signer.sign();
-            Signature verifier = Signature.getInstance(algorithm);
-            verifier.initVerify(certificate);
-            verifier.update(probe);
-            matches = verifier.verify(signature);
+            matches = Signatures.verify(certificate, probe, Signatures.sign(key, probe));
         } catch (GeneralSecurityException e) {
             matches = false;
         }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.Version;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.api.SettingsException;
+import io.akkord.cluster.classpath.JacksonVersion;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 

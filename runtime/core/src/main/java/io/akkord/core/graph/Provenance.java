@@ -1,9 +1,9 @@
 package io.akkord.core.graph;
 
 /**
- * What the client of a graph says of itself. Nobody checks it.
+ * What the client of a graph says of itself.
  *
- * @param owner name of the account that ran the program
+ * @param owner the name in its token or certificate, else that of the account that ran it
  * @param program its main class
  */
 public record Provenance(String owner, String program) {

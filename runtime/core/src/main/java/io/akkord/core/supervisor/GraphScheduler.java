@@ -14,6 +14,7 @@ import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
 import io.akkord.core.supervisor.decision.WorkerSessions;
 import io.akkord.core.supervisor.dispatch.Dispatcher;
+import io.akkord.core.supervisor.dispatch.SlotShare;
 import io.akkord.core.supervisor.dispatch.Speculation;
 import io.akkord.core.supervisor.dispatch.Stealing;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -343,6 +344,11 @@ public final class GraphScheduler {
     /** Lets a graph that only waits do without a supervisor. */
     public Passivation passivation() {
         return passivation;
+    }
+
+    /** Holds the graph to a part of its owner's slots. */
+    public SlotShare share() {
+        return dispatcher.share();
     }
 
     /** Where single tasks stand. */

@@ -12,6 +12,8 @@ import picocli.CommandLine.Option;
 /** Where a cluster is, and what lets a command in. */
 final class ConnectionOptions {
 
+    private static final String TOKEN_FILE = "akkord.access.token-file";
+
     @Option(
             names = "--cluster",
             split = ",",
@@ -32,6 +34,12 @@ final class ConnectionOptions {
             description = "The cluster's secret, where it is another account's and has no certificates.")
     private List<Path> secret = new ArrayList<>();
 
+    @Option(
+            names = "--token-file",
+            paramLabel = "FILE",
+            description = "Your token, where the cluster lists users. By default that of AKKORD_TOKEN_FILE.")
+    private List<Path> token = new ArrayList<>();
+
     List<HostPort> addresses() {
         return cluster.stream().map(HostPort::parse).toList();
     }
@@ -45,6 +53,7 @@ final class ConnectionOptions {
         });
         secret.forEach(
                 file -> all.put("akkord.secret-file", file.toAbsolutePath().toString()));
+        token.forEach(file -> all.put(TOKEN_FILE, file.toAbsolutePath().toString()));
         return all;
     }
 
@@ -53,6 +62,7 @@ final class ConnectionOptions {
         ConfigOptions options = new ConfigOptions().setAll(settings);
         certs.forEach(options::certificates);
         secret.forEach(options::secret);
+        token.forEach(file -> options.option("--token-file", TOKEN_FILE, file.toString()));
         return options.load();
     }
 }

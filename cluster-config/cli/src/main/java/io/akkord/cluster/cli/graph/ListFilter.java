@@ -32,7 +32,7 @@ final class ListFilter {
     @Option(names = "--prefix", paramLabel = "TEXT", description = "Those whose id begins with this.")
     private String prefix = "";
 
-    @Option(names = "--owner", paramLabel = "ACCOUNT", description = "Those that this account submitted.")
+    @Option(names = "--owner", paramLabel = "NAME", description = "Those that this user or account submitted.")
     private @Nullable String owner;
 
     @Option(names = "--program", paramLabel = "TEXT", description = "Those whose main class has this in its name.")

@@ -1,5 +1,6 @@
 package io.akkord.cluster.cli.node;
 
+import io.akkord.api.SettingsException;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Terminal;
@@ -39,6 +40,12 @@ public final class CertsCommand implements Callable<Integer> {
     private @Nullable Path authority;
 
     @Option(
+            names = "--user",
+            paramLabel = "NAME",
+            description = "Make it for the commands and programs of this user, not for nodes. Needs --ca.")
+    private @Nullable String user;
+
+    @Option(
             names = "--renew",
             description =
                     "Put a new certificate in the place of the one in --out, for the same names; nodes that run take it.")
@@ -51,6 +58,9 @@ public final class CertsCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         Terminal terminal = context.terminal();
+        if (user != null) {
+            return makeFor(user, terminal);
+        }
         if (renew) {
             CertificateFiles.renew(out, hosts, authority == null ? out : authority);
             terminal.say(
@@ -64,6 +74,21 @@ public final class CertsCommand implements Callable<Integer> {
             terminal.say("ca-key.pem can make certificates that every node trusts: keep it apart.");
         }
         terminal.say("next: akkord node --role coordinator --certs " + out);
+        terminal.data(out);
+        return ExitCode.OK;
+    }
+
+    private int makeFor(String name, Terminal terminal) {
+        if (authority == null || renew) {
+            throw new SettingsException(
+                    renew
+                            ? "--renew keeps the user of a certificate; leave out --user"
+                            : "--user needs the authority of the cluster; name its directory with --ca DIR");
+        }
+        CertificateFiles.makeForUser(out, name, hosts, authority);
+        terminal.say("Made the certificate of " + name + " in " + out
+                + ", for --certs. Coordinators need the setting: akkord.access.users.\"" + name
+                + "\".right = submitter");
         terminal.data(out);
         return ExitCode.OK;
     }

@@ -39,6 +39,7 @@ public final class Dispatcher {
     private final Gate gate;
     private final RemainingWork remaining;
     private final Placement.Choice choice = new Placement.Choice();
+    private final SlotShare share = new SlotShare();
     private @Nullable DispatchPolicy policy;
     private @Nullable Placement placement;
     private long now;
@@ -68,6 +69,7 @@ public final class Dispatcher {
     }
 
     public void dispatch(long nowNanos) {
+        share.begin(0);
         if (!state.isSubmitted()
                 || state.isEnded()
                 || state.unfinished() + state.counts().queued() == 0) {
@@ -79,6 +81,9 @@ public final class Dispatcher {
             changedCode.recheck();
         }
         now = nowNanos;
+        if (share.isLimited()) {
+            share.begin(plan.ledger.ready());
+        }
         if (plan.candidates.count() == 0) {
             return;
         }
@@ -95,6 +100,10 @@ public final class Dispatcher {
         }
     }
 
+    public SlotShare share() {
+        return share;
+    }
+
     /** Fails what no worker may run, when it has waited long enough. */
     public void failUnsatisfiable(long nowNanos) {
         if (policy != null) {
@@ -109,8 +118,12 @@ public final class Dispatcher {
         plan.candidates.touch(worker);
     }
 
-    /** Gives a task that is under way to another worker too. */
+    /** Gives a task that is under way to another worker too, if the graph's share of slots has room. */
     void copy(int task, int worker, long score, long runnerUp) {
+        if (!share.hasRoom()) {
+            return;
+        }
+        share.take();
         choice.choose(-1, score, runnerUp);
         batch.add(task, worker, policy().ranks.rank(task), GraphEvent.TasksDispatched.REASON_SPECULATIVE, choice);
         batch.close();
@@ -127,7 +140,7 @@ public final class Dispatcher {
 
     /** Why some task waits although there are workers, if one does. */
     public Optional<String> waitsFor() {
-        return gate.waitsFor();
+        return share.waitsFor().or(gate::waitsFor);
     }
 
     /** Which task no worker may run, for people. */
@@ -220,8 +233,8 @@ public final class Dispatcher {
             fillFromSet(plan, set, credit);
         }
         while (plan.candidates.anyCredit()) {
-            int task = plan.order.peek(credit == Credit.IDLE);
-            if (task == DispatchOrder.NONE) {
+            int task = plan.order.peek(onlyReady(credit));
+            if (task == DispatchOrder.NONE || share.holdsBack()) {
                 return;
             }
             plan.order.take(task);
@@ -231,8 +244,8 @@ public final class Dispatcher {
 
     private void fillFromSet(DispatchPolicy plan, int set, Credit credit) {
         while (plan.candidates.hasCreditIn(set)) {
-            int task = plan.bySet.peek(set, credit == Credit.IDLE);
-            if (task == DispatchOrder.NONE) {
+            int task = plan.bySet.peek(set, onlyReady(credit));
+            if (task == DispatchOrder.NONE || share.holdsBack()) {
                 return;
             }
             plan.bySet.take(set, task);
@@ -284,8 +297,12 @@ public final class Dispatcher {
     private void dispatchWaitingFor(DispatchPolicy plan, int candidate, Credit credit) {
         plan.candidates.look(credit);
         while (plan.candidates.hasCredit(candidate)) {
-            int task = plan.byWorker.peek(candidate, credit == Credit.IDLE);
+            int task = plan.byWorker.peek(candidate, onlyReady(credit));
             if (task == DispatchOrder.NONE) {
+                return;
+            }
+            if (share.holdsBack()) {
+                plan.candidates.wake(candidate);
                 return;
             }
             plan.byWorker.take(candidate, task);
@@ -298,12 +315,17 @@ public final class Dispatcher {
         }
     }
 
+    private boolean onlyReady(Credit credit) {
+        return credit == Credit.IDLE || share.isLimited();
+    }
+
     private Placement rule() {
         return Objects.requireNonNull(placement);
     }
 
     private void add(DispatchPolicy plan, int task, byte reason) {
         int worker = plan.candidates.worker(choice.candidate);
+        share.take();
         batch.add(task, worker, plan.ranks.rank(task), reason, choice);
     }
 }

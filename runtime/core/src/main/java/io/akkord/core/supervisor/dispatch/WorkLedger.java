@@ -137,6 +137,11 @@ final class WorkLedger {
         return ready[worker];
     }
 
+    /** Those of all workers. */
+    int ready() {
+        return Arrays.stream(ready).sum();
+    }
+
     int inFlight(int worker) {
         return ready[worker] + waiting[worker];
     }

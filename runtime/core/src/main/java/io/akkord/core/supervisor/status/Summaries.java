@@ -17,17 +17,29 @@ public final class Summaries {
 
     /** Without the time of its submission, which only the journal has. */
     public static GraphSummary of(GraphView state, GraphStatus status, Condition condition, String node) {
-        Optional<Provenance> provenance = state.graph().operationCount() == 0
-                ? Optional.empty()
-                : state.graph().operationAt(0).program().provenance();
         return new GraphSummary(
                 status,
                 condition,
-                provenance,
+                provenance(state),
                 0,
                 state.endedMillis(),
                 node,
                 state.isEnded() ? List.of() : shares(state));
+    }
+
+    /** Empty while the graph has no task, or if its client has not said. */
+    public static Optional<Provenance> provenance(GraphView state) {
+        return state.graph().operationCount() == 0
+                ? Optional.empty()
+                : state.graph().operationAt(0).program().provenance();
+    }
+
+    /** Of its results in the journal and the checkpoint store. */
+    public static long storedBytes(GraphView state) {
+        return IntStream.range(0, state.tasks().count())
+                .filter(state.tasks()::isDurable)
+                .mapToLong(state.tasks()::size)
+                .sum();
     }
 
     private static List<GraphSummary.Share> shares(GraphView state) {

@@ -1,4 +1,4 @@
-package io.akkord.cluster.settings;
+package io.akkord.cluster.classpath;
 
 import com.fasterxml.jackson.core.Version;
 import com.fasterxml.jackson.core.json.PackageVersion;
@@ -21,7 +21,8 @@ public final class JacksonVersion {
         require(PackageVersion.VERSION);
     }
 
-    static void require(Version present) {
+    /** As above, for this version. */
+    public static void require(Version present) {
         if (present.getMajorVersion() == 2 && present.getMinorVersion() < OLDEST_MINOR) {
             throw new SettingsException("the program's class path has Jackson " + present + ", and Akkord needs 2."
                     + OLDEST_MINOR

@@ -1,4 +1,4 @@
-package io.akkord.cluster.settings;
+package io.akkord.cluster.classpath;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -11,7 +11,7 @@ public final class ClientArtifact {
     private static final ClassLoader CLASSES = ClientArtifact.class.getClassLoader();
 
     /** The command line tells that the whole of Akkord is there too; Akka's modules may be the program's own. */
-    static final boolean IS_ALONE =
+    public static final boolean IS_ALONE =
             CLASSES.getResource(SETTINGS) != null && CLASSES.getResource("io/akkord/cluster/cli/Main.class") == null;
 
     private ClientArtifact() {}
@@ -30,7 +30,7 @@ public final class ClientArtifact {
     }
 
     /** What wins over the profile. */
-    static Config settings() {
+    public static Config settings() {
         return IS_ALONE ? ConfigFactory.parseResources(CLASSES, SETTINGS) : ConfigFactory.empty();
     }
 }

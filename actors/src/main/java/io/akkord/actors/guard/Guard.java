@@ -1,0 +1,141 @@
+package io.akkord.actors.guard;
+
+import akka.actor.Address;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import io.akkord.actors.access.Pass;
+import io.akkord.actors.membership.Addresses;
+import io.akkord.actors.membership.Members;
+import io.akkord.actors.membership.NamePlate;
+import io.akkord.actors.protocol.CatalogueCommand;
+import io.akkord.actors.protocol.GatewayCommand;
+import io.akkord.core.access.Action;
+import io.akkord.core.access.Caller;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Stands where clients look for the gateway, and passes on what they may ask. Commands for one graph keep their order: while one of them
+ * is inquired into, the next ones wait.
+ */
+public final class Guard {
+
+    /** So long an inquiry holds for the parts and extensions that follow. */
+    private static final Duration BELIEVED = Duration.ofSeconds(10);
+
+    private record Asked(GatewayCommand command, Request request, Optional<Pass> pass) {}
+
+    /** @param verdict empty if nobody answered: the client asks again */
+    private record Inquired(Asked asked, Optional<Inquiry.Verdict> verdict) implements GatewayCommand.Local {}
+
+    private record Grant(String user, Action action, String graph) {}
+
+    private final ActorContext<GatewayCommand> context;
+    private final Inspection inspection;
+    private final Inquiry inquiry;
+    private final Map<String, List<Asked>> waiting = new HashMap<>();
+    private final Recent<Grant> granted = new Recent<>(BELIEVED);
+
+    private Guard(ActorContext<GatewayCommand> context, Inspection inspection, Inquiry inquiry) {
+        this.context = context;
+        this.inspection = inspection;
+        this.inquiry = inquiry;
+    }
+
+    /** The behavior, before this gateway. */
+    public static Behavior<GatewayCommand> create(
+            Inspection inspection, ActorRef<GatewayCommand> gateway, ActorRef<CatalogueCommand> catalogue) {
+        return Behaviors.setup(context -> {
+            Inquiry inquiry =
+                    new Inquiry(gateway, catalogue, context.getSystem().scheduler());
+            return Behaviors.receiveMessage(new Guard(context, inspection, inquiry)::onCommand);
+        });
+    }
+
+    private Behavior<GatewayCommand> onCommand(GatewayCommand command) {
+        if (command instanceof Inquired inquired) {
+            onInquired(inquired);
+        } else if (command instanceof GatewayCommand.ConnectBack) {
+            inquiry.gateway().tell(command);
+        } else if (command instanceof GatewayCommand.Signed signed) {
+            route(command, new Asked(signed.command(), Request.of(signed.command()), Optional.of(signed.pass())));
+        } else {
+            route(command, new Asked(command, Request.of(command), Optional.empty()));
+        }
+        return Behaviors.same();
+    }
+
+    private void route(GatewayCommand asSent, Asked asked) {
+        if (inspection.isOfNode(asked.request())) {
+            inquiry.gateway().tell(asked.command());
+        } else if (inspection.isCoordinator()) {
+            inspectUnlessForAnother(asSent, asked);
+        } else {
+            Members.coordinators(context.getSystem()).stream().findFirst().ifPresent(first -> forward(asSent, first));
+        }
+    }
+
+    /** A coordinator that is to leave is asked itself, and wants to see the pass. */
+    private void inspectUnlessForAnother(GatewayCommand asSent, Asked asked) {
+        Optional<Address> other = asked.command() instanceof GatewayCommand.AskToLeave ask
+                ? Members.coordinators(context.getSystem()).stream()
+                        .filter(each -> Addresses.of(each).equals(ask.node()))
+                        .filter(each -> !each.equals(context.getSystem().address()))
+                        .findFirst()
+                : Optional.empty();
+        other.ifPresentOrElse(coordinator -> forward(asSent, coordinator), () -> inspect(asked));
+    }
+
+    private void forward(GatewayCommand command, Address coordinator) {
+        NamePlate.gateway(context.getSystem(), coordinator).tell(command);
+    }
+
+    private void inspect(Asked asked) {
+        Request request = asked.request();
+        List<Asked> line = waiting.get(request.target());
+        if (line != null) {
+            line.add(asked);
+            return;
+        }
+        Optional<String> refusal = inspection.refusal(request, asked.pass());
+        Caller caller = inspection.caller(asked.pass());
+        if (refusal.isPresent() || !Inquiry.isNeeded(caller, request) || granted.has(grant(asked))) {
+            conclude(asked, refusal);
+            return;
+        }
+        waiting.put(request.target(), new ArrayList<>());
+        context.pipeToSelf(
+                inquiry.into(caller, request), (verdict, silence) -> new Inquired(asked, Optional.ofNullable(verdict)));
+    }
+
+    /** Where nobody answers, those that have waited are dropped too: their clients have asked again meanwhile. */
+    private void onInquired(Inquired inquired) {
+        Asked asked = inquired.asked();
+        List<Asked> line = waiting.remove(asked.request().target());
+        inquired.verdict().ifPresent(verdict -> {
+            if (verdict.refusal().isEmpty() && verdict.lasts()) {
+                granted.add(grant(asked));
+            }
+            conclude(asked, verdict.refusal());
+            line.forEach(this::inspect);
+        });
+    }
+
+    private static Grant grant(Asked asked) {
+        return new Grant(
+                asked.pass().map(Pass::name).orElse(""),
+                asked.request().action(),
+                asked.request().target());
+    }
+
+    private void conclude(Asked asked, Optional<String> refusal) {
+        inspection.record(asked.request(), asked.pass(), refusal);
+        refusal.ifPresentOrElse(asked.request()::refuse, () -> inquiry.gateway().tell(asked.command()));
+    }
+}

@@ -1,0 +1,54 @@
+package io.akkord.core.access;
+
+import java.util.Locale;
+
+/** What a client asks of a cluster, as far as rights tell it apart. */
+public enum Action {
+    VIEW(Right.VIEWER, "look at graphs and nodes"),
+    READ_JOURNAL(Right.VIEWER, "read the journal"),
+    COORDINATE(Right.SUBMITTER, "use locks and shared values"),
+    SEND_CODE(Right.SUBMITTER, "send code"),
+    SUBMIT(Right.SUBMITTER, "submit"),
+    EXTEND(Right.SUBMITTER, "add to"),
+    SCHEDULE(Right.SUBMITTER, "schedule"),
+    SIGNAL(Right.SUBMITTER, "signal"),
+    CANCEL(Right.SUBMITTER, "cancel"),
+    CANCEL_TASK(Right.SUBMITTER, "cancel a task of"),
+    RETRY_TASK(Right.SUBMITTER, "retry a task of"),
+    ACCEPT_CODE(Right.SUBMITTER, "accept changed code for"),
+    DELETE(Right.SUBMITTER, "delete"),
+    DRAIN(Right.OPERATOR, "drain"),
+    ACT_AS_NODE(Right.OPERATOR, "speak as a node to");
+
+    private final Right needs;
+    private final String verb;
+
+    Action(Right needs, String verb) {
+        this.needs = needs;
+        this.verb = verb;
+    }
+
+    Right needs() {
+        return needs;
+    }
+
+    /** With its object, as in "cancel nightly". */
+    String phrase(String target) {
+        return compareTo(SUBMIT) < 0 ? verb : verb + " " + target;
+    }
+
+    /** Whether its target is a graph, which a submitter must own. */
+    boolean changesGraph() {
+        return compareTo(SUBMIT) >= 0 && compareTo(DELETE) <= 0;
+    }
+
+    /** Whether the audit trail has it also when it is allowed. The others come many times a second. */
+    public boolean isAudited() {
+        return this != VIEW && this != COORDINATE && this != EXTEND && this != CANCEL_TASK;
+    }
+
+    /** As the audit trail writes it. */
+    public String word() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}
