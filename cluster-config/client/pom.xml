@@ -37,6 +37,10 @@
         </exclusion>
         <exclusion>
           <groupId>io.akkord</groupId>
+          <artifactId>akkord-node</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>io.akkord</groupId>
           <artifactId>akkord-cli</artifactId>
         </exclusion>
         <exclusion>
@@ -89,6 +93,18 @@
     <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-actors</artifactId>
+      <version>${project.version}</version>
+      <classifier>client</classifier>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-node</artifactId>
       <version>${project.version}</version>
       <classifier>client</classifier>
       <exclusions>

@@ -50,4 +50,42 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-jar-plugin</artifactId>
+        <executions>
+          <!-- For akkord-client, as in actors/pom.xml. -->
+          <execution>
+            <id>client</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>jar</goal>
+            </goals>
+            <configuration>
+              <classifier>client</classifier>
+              <excludes>
+                <exclude>io/akkord/cluster/node/NodeLife*</exclude>
+                <exclude>io/akkord/cluster/node/Join*</exclude>
+                <exclude>io/akkord/cluster/node/Founding*</exclude>
+                <exclude>io/akkord/cluster/node/Coordinator*</exclude>
+                <exclude>io/akkord/cluster/node/Membership*</exclude>
+                <exclude>io/akkord/cluster/node/SystemMembership*</exclude>
+                <exclude>io/akkord/cluster/node/Worker*</exclude>
+                <exclude>io/akkord/cluster/node/ProcessSpill*</exclude>
+                <exclude>io/akkord/cluster/node/UnfinishedGraphs*</exclude>
+                <exclude>io/akkord/cluster/node/Doctor*</exclude>
+                <exclude>io/akkord/cluster/check/Machine*</exclude>
+                <exclude>io/akkord/cluster/settings/SettingsPage*</exclude>
+                <exclude>io/akkord/cluster/settings/ReferenceComments*</exclude>
+                <exclude>io/akkord/cluster/tls/Keytool*</exclude>
+              </excludes>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 </project>
