@@ -32,7 +32,7 @@ public final class Guard {
     private record Asked(GatewayCommand command, Request request, Optional<Pass> pass) {}
 
     /** @param verdict empty if nobody answered: the client asks again */
-    private record Inquired(Asked asked, Optional<Inquiry.Verdict> verdict) implements GatewayCommand.Local {}
+    private record Inquired(Grant about, Optional<Inquiry.Verdict> verdict) implements GatewayCommand.Local {}
 
     private record Grant(String user, Action action, String graph) {}
 
@@ -97,33 +97,45 @@ public final class Guard {
     }
 
     private void inspect(Asked asked) {
+        Optional<String> refusal = inspection.refusal(asked.request(), asked.pass());
+        if (refusal.isPresent()) {
+            conclude(asked, refusal);
+        } else {
+            inquire(asked);
+        }
+    }
+
+    private void inquire(Asked asked) {
         Request request = asked.request();
+        Caller caller = inspection.caller(asked.pass());
         List<Asked> line = waiting.get(request.target());
         if (line != null) {
             line.add(asked);
-            return;
+        } else if (!Inquiry.isNeeded(caller, request) || granted.has(grant(asked))) {
+            conclude(asked, Optional.empty());
+        } else {
+            waiting.put(request.target(), new ArrayList<>(List.of(asked)));
+            context.pipeToSelf(
+                    inquiry.into(caller, request),
+                    (verdict, silence) -> new Inquired(grant(asked), Optional.ofNullable(verdict)));
         }
-        Optional<String> refusal = inspection.refusal(request, asked.pass());
-        Caller caller = inspection.caller(asked.pass());
-        if (refusal.isPresent() || !Inquiry.isNeeded(caller, request) || granted.has(grant(asked))) {
-            conclude(asked, refusal);
-            return;
-        }
-        waiting.put(request.target(), new ArrayList<>());
-        context.pipeToSelf(
-                inquiry.into(caller, request), (verdict, silence) -> new Inquired(asked, Optional.ofNullable(verdict)));
     }
 
-    /** Where nobody answers, those that have waited are dropped too: their clients have asked again meanwhile. */
+    /** The verdict holds for all parts that have waited. Where there is none they are dropped: their clients have asked again. */
     private void onInquired(Inquired inquired) {
-        Asked asked = inquired.asked();
-        List<Asked> line = waiting.remove(asked.request().target());
+        List<Asked> line = waiting.remove(inquired.about().graph());
         inquired.verdict().ifPresent(verdict -> {
             if (verdict.refusal().isEmpty() && verdict.lasts()) {
-                granted.add(grant(asked));
+                granted.add(inquired.about());
             }
-            conclude(asked, verdict.refusal());
-            line.forEach(this::inspect);
+            for (Asked asked : line) {
+                if (grant(asked).equals(inquired.about())
+                        && !waiting.containsKey(asked.request().target())) {
+                    conclude(asked, verdict.refusal());
+                } else {
+                    inquire(asked);
+                }
+            }
         });
     }
 

@@ -103,7 +103,8 @@ class QuotasTest {
             ada.submit("second", waiting());
             bob.compute("large", Task.literal(200_000).map(QuotasTest::noise));
 
-            assertThatThrownBy(() -> ada.submit("third", waiting())).hasMessageContaining("ada has 2 graphs open");
+            Task<Integer> inManyParts = Task.literal("x".repeat(2_000_000)).map(RightsTest::length);
+            assertThatThrownBy(() -> ada.submit("third", inManyParts)).hasMessageContaining("ada has 2 graphs open");
         }
         try (GuardedCluster cluster = new GuardedCluster(directory, ConfigFactory.empty(), users);
                 Session ada = cluster.as("ada");
