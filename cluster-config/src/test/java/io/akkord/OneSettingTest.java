@@ -72,6 +72,12 @@ public class OneSettingTest {
         assertThat(namesCluster("akkord.cluster = []")).isFalse();
     }
 
+    @Test
+    void discoveryCountsAsTheAddressOfACluster() {
+        assertThat(namesCluster("akkord.discovery.method = kubernetes")).isTrue();
+        assertThat(namesCluster("akkord.discovery.method = none")).isFalse();
+    }
+
     private static boolean namesCluster(String text) {
         return ConfigLayers.namesCluster(ConfigFactory.parseString(text).withFallback(ConfigFactory.load()));
     }

@@ -108,11 +108,16 @@ public final class ConfigLayers {
                 : Optional.empty();
     }
 
-    /** Whether somebody has said where a cluster is; an empty text or list says that there is none. */
+    /** Whether somebody has said where a cluster is, or how it is found; an empty text or list says that there is none. */
     public static boolean namesCluster(Config given) {
         Config user = written(given);
+        CheckedConfig checked = new CheckedConfig(user);
+        if (user.hasPath(SettingTable.DISCOVERY.path())
+                && !checked.choice(SettingTable.DISCOVERY).equals("none")) {
+            return true;
+        }
         return user.hasPath(SettingTable.CLUSTER.path())
-                && !new CheckedConfig(user).texts(SettingTable.CLUSTER).isEmpty();
+                && !checked.texts(SettingTable.CLUSTER).isEmpty();
     }
 
     private static List<String> joined(List<String> first, List<String> second) {
