@@ -54,6 +54,21 @@ workers:
   nodeSelector: {}
   tolerations: []
 
+# Sets the number of workers by the work that is expected, in place of workers.replicas.
+scaler:
+  enabled: false
+  min: 0
+  max: 10
+  # More options of "akkord scale kubernetes", such as [--idle, 5m]
+  args: []
+  javaOptions: -XX:MaxRAMPercentage=50
+  resources:
+    requests: {cpu: 100m, memory: 512Mi}
+    limits: {memory: 512Mi}
+  nodeSelector: {}
+  tolerations: []
+
+# Of coordinators and workers.
 serviceAccount:
   annotations: {}
 

@@ -19,7 +19,7 @@ annotations:
 {{- end }}
 
 {{- define "akkord.pod" -}}
-serviceAccountName: {{ .root.Release.Name }}
+serviceAccountName: {{ .root.Release.Name }}{{ if eq .role "scaler" }}-scaler{{ end }}
 enableServiceLinks: false
 securityContext:
   runAsNonRoot: true
@@ -51,13 +51,16 @@ env:
   {{- if eq .role "coordinator" }}
   - {name: AKKORD_POSTGRESQL_PASSWORD, valueFrom: {secretKeyRef: {name: {{ .root.Values.database.secret }}, key: password}}}
   {{- end }}
+{{- if ne .role "scaler" }}
 envFrom:
   - secretRef: {name: {{ .root.Values.checkpoints.secret }}, optional: true}
+{{- end }}
 volumeMounts:
   - {name: settings, mountPath: /etc/akkord/settings, readOnly: true}
   - {name: certificates, mountPath: /etc/akkord/certs, readOnly: true}
   - {name: work, mountPath: /var/lib/akkord}
   - {name: tmp, mountPath: /tmp}
+terminationMessagePolicy: FallbackToLogsOnError
 resources: {{ toJson .own.resources }}
 securityContext:
   allowPrivilegeEscalation: false
@@ -68,20 +71,20 @@ securityContext:
 {{- define "akkord.node" -}}
 {{ include "akkord.container" . }}
 ports:
+  {{- if eq .role "coordinator" }}
   - {name: control, containerPort: 2551}
+  {{- end }}
   - {name: transfer, containerPort: 2552}
   - {name: https, containerPort: 9464}
 startupProbe: {httpGet: {scheme: HTTPS, port: https, path: /health/live}, timeoutSeconds: 6, periodSeconds: 2, failureThreshold: 150}
 livenessProbe: {httpGet: {scheme: HTTPS, port: https, path: /health/live}, timeoutSeconds: 6, failureThreshold: 6}
 readinessProbe: {httpGet: {scheme: HTTPS, port: https, path: /health/ready}, timeoutSeconds: 6, periodSeconds: 5}
-terminationMessagePolicy: FallbackToLogsOnError
 {{- end }}
 
 {{/* Ports are no settings of the file: a command beside the node takes free ones. */}}
 {{- define "akkord.args" -}}
 - node
 - --role={{ .role }}
-- --port=2551
 - --set=akkord.transfer.port=2552
 - --http=9464
 - --json-logs

@@ -6,7 +6,9 @@ metadata:
   labels:
     {{- include "akkord.roleLabels" $role | nindent 4 }}
 spec:
+  {{- if not .Values.scaler.enabled }}
   replicas: {{ .Values.workers.replicas }}
+  {{- end }}
   # A new one is there to take the results before an old one leaves.
   strategy:
     rollingUpdate: {maxSurge: 25%, maxUnavailable: 0}

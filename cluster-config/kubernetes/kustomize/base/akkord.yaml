@@ -1,4 +1,4 @@
-# Made from the chart by: ./render >base/akkord.yaml
+# Made from the chart by ../render
 ---
 # Source: akkord/templates/coordinators.yaml
 apiVersion: policy/v1
@@ -161,7 +161,6 @@ spec:
           args:
             - node
             - --role=worker
-            - --port=2551
             - --set=akkord.transfer.port=2552
             - --http=9464
             - --json-logs
@@ -177,19 +176,18 @@ spec:
             - {name: certificates, mountPath: /etc/akkord/certs, readOnly: true}
             - {name: work, mountPath: /var/lib/akkord}
             - {name: tmp, mountPath: /tmp}
+          terminationMessagePolicy: FallbackToLogsOnError
           resources: {"limits":{"memory":"4Gi"},"requests":{"cpu":"2","memory":"4Gi"}}
           securityContext:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities: {drop: [ALL]}
           ports:
-            - {name: control, containerPort: 2551}
             - {name: transfer, containerPort: 2552}
             - {name: https, containerPort: 9464}
           startupProbe: {httpGet: {scheme: HTTPS, port: https, path: /health/live}, timeoutSeconds: 6, periodSeconds: 2, failureThreshold: 150}
           livenessProbe: {httpGet: {scheme: HTTPS, port: https, path: /health/live}, timeoutSeconds: 6, failureThreshold: 6}
           readinessProbe: {httpGet: {scheme: HTTPS, port: https, path: /health/ready}, timeoutSeconds: 6, periodSeconds: 5}
-          terminationMessagePolicy: FallbackToLogsOnError
 ---
 # Source: akkord/templates/coordinators.yaml
 # They keep no state, but a stateful set never has more of them than the vote counts.
@@ -259,6 +257,7 @@ spec:
             - {name: certificates, mountPath: /etc/akkord/certs, readOnly: true}
             - {name: work, mountPath: /var/lib/akkord}
             - {name: tmp, mountPath: /tmp}
+          terminationMessagePolicy: FallbackToLogsOnError
           resources: {"limits":{"memory":"2Gi"},"requests":{"cpu":"1","memory":"2Gi"}}
           securityContext:
             allowPrivilegeEscalation: false
@@ -269,7 +268,6 @@ spec:
           args:
             - node
             - --role=coordinator
-            - --port=2551
             - --set=akkord.transfer.port=2552
             - --http=9464
             - --json-logs
@@ -286,6 +284,7 @@ spec:
             - {name: certificates, mountPath: /etc/akkord/certs, readOnly: true}
             - {name: work, mountPath: /var/lib/akkord}
             - {name: tmp, mountPath: /tmp}
+          terminationMessagePolicy: FallbackToLogsOnError
           resources: {"limits":{"memory":"2Gi"},"requests":{"cpu":"1","memory":"2Gi"}}
           securityContext:
             allowPrivilegeEscalation: false
@@ -298,4 +297,3 @@ spec:
           startupProbe: {httpGet: {scheme: HTTPS, port: https, path: /health/live}, timeoutSeconds: 6, periodSeconds: 2, failureThreshold: 150}
           livenessProbe: {httpGet: {scheme: HTTPS, port: https, path: /health/live}, timeoutSeconds: 6, failureThreshold: 6}
           readinessProbe: {httpGet: {scheme: HTTPS, port: https, path: /health/ready}, timeoutSeconds: 6, periodSeconds: 5}
-          terminationMessagePolicy: FallbackToLogsOnError

@@ -5,7 +5,6 @@ namespace: akkord
 resources: [../base]
 images:
   - {name: akkord, newName: registry.example/akkord, newTag: "1"}
-replicas:
-  - {name: akkord-worker, count: 2}
+components: [../scaler] # leave it out for a fixed number of workers
 configMapGenerator:
   - {name: akkord, behavior: merge, files: [site.conf]}

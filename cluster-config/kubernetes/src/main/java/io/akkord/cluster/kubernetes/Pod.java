@@ -2,6 +2,7 @@ package io.akkord.cluster.kubernetes;
 
 import com.typesafe.config.Config;
 import io.akkord.api.SettingsException;
+import io.akkord.cluster.settings.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +34,23 @@ final class Pod {
     /** The name that the cluster's DNS has for each address; unlike addresses, all of them fit one certificate. */
     String nameOf(String address) {
         return address.replaceAll("[.:]", "-") + "." + namespace() + ".pod." + settings.getString("pod-domain");
+    }
+
+    HostPort apiServer() {
+        String advice = "Kubernetes sets it in every container";
+        return new HostPort(
+                variable(settings.getString("api-service-host-env-name"), advice),
+                Integer.parseInt(variable(settings.getString("api-service-port-env-name"), advice)));
+    }
+
+    /** The file with the certificates by which the API server is known. */
+    Path authority() {
+        return Path.of(settings.getString("api-ca-path"));
+    }
+
+    /** As it is now: Kubernetes replaces it from time to time. */
+    String token() {
+        return read("api-token-path");
     }
 
     private String variable(String name, String advice) {

@@ -27,8 +27,7 @@ public final class PodDiscovery implements Discovery {
     @Override
     public String host(Config config) {
         Pod pod = new Pod(config, System::getenv);
-        String address = pod.address();
-        return pod.nameOf(address);
+        return pod.nameOf(pod.address());
     }
 
     @Override

@@ -1,4 +1,4 @@
-/** What a process in a pod asks of Kubernetes. Nobody imports it: it is found as a service. Calls block; any thread may make them. */
+/** What a process in a pod asks of Kubernetes. Nobody imports it: discovery and the command are found as services. Calls block; any thread may make them. */
 @NullMarked
 package io.akkord.cluster.kubernetes;
 

@@ -97,7 +97,12 @@ final class ControlPlane implements AutoCloseable {
                         : server.output().isEmpty());
     }
 
-    int port() {
+    /** By which a container finds the API server. */
+    Map<String, String> variables() {
+        return Map.of("KUBERNETES_SERVICE_HOST", "127.0.0.1", "KUBERNETES_SERVICE_PORT", Integer.toString(port()));
+    }
+
+    private int port() {
         return ports.get(0);
     }
 
@@ -114,12 +119,23 @@ final class ControlPlane implements AutoCloseable {
         return run("helm", words, more);
     }
 
-    JsonNode get(String words) throws Exception {
-        return JSON.readTree(kubectl("get --output=json " + words).output());
+    JsonNode get(String words, Object... more) throws Exception {
+        return JSON.readTree(kubectl("get --output=json " + words, more).output());
     }
 
-    Child script(Path file) throws IOException {
-        return Child.start(List.of(file.toString()), environment(), directory);
+    /** As a kubelet would. */
+    void reportRunning(String pod, String address, boolean ready) throws Exception {
+        String status =
+                """
+                {"status": {"phase": "Running", "podIP": "%s", "conditions": [{"type": "Ready", "status": "%s"}]}}""";
+        kubectl(
+                        "patch pod " + pod + " --subresource=status --patch",
+                        status.formatted(address, ready ? "True" : "False"))
+                .output();
+    }
+
+    Child script(Path file, Path argument) throws IOException {
+        return Child.start(List.of(file.toString(), argument.toString()), environment(), directory);
     }
 
     Path file(String text) throws IOException {

@@ -1,11 +1,9 @@
 package io.akkord.cluster.kubernetes;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.io.InputStream;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.KeyStore;
-import java.security.cert.CertificateFactory;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -15,9 +13,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManagerFactory;
 
 /** Does what a kubelet and the cluster's DNS would, each step when the test says so. No address is given twice. */
 final class Kubelet implements AutoCloseable {
@@ -33,7 +29,7 @@ final class Kubelet implements AutoCloseable {
     Kubelet(ControlPlane plane, Path directory, Path authority) throws Exception {
         this.plane = plane;
         this.directory = Files.createDirectories(directory);
-        this.sockets = trusting(authority);
+        this.sockets = ApiServer.trusting(authority).getSocketFactory();
         List<String> names = new ArrayList<>(List.of("127.0.0.1 localhost"));
         for (int last = 1; last < 255; last++) {
             names.add(network + last + " " + RunningPod.hostOf(network + last));
@@ -41,11 +37,12 @@ final class Kubelet implements AutoCloseable {
         this.hosts = Files.write(directory.resolve("hosts"), names);
     }
 
-    /** Starts the pods that are new, as soon as there are so many; the API server is not told yet. */
-    List<RunningPod> startNew(int count) throws Exception {
-        Patience.until("there are " + count + " new pods", () -> unknown().size() == count);
+    /** Starts the pods that are new and of these components, as soon as there are so many; the API server is not told yet. */
+    List<RunningPod> startNew(int count, String components) throws Exception {
+        Patience.until(
+                "there are " + count + " new pods", () -> unknown(components).size() == count);
         List<Callable<RunningPod>> starts = new ArrayList<>();
-        for (JsonNode spec : unknown()) {
+        for (JsonNode spec : unknown(components)) {
             String address = network + ++addresses;
             PodFiles files = new PodFiles(plane, spec.get("spec"), directory.resolve(address));
             RunningPod pod = new RunningPod(spec, address, files, hosts);
@@ -65,9 +62,11 @@ final class Kubelet implements AutoCloseable {
         return pods;
     }
 
-    private List<JsonNode> unknown() throws Exception {
+    private List<JsonNode> unknown(String components) throws Exception {
         List<JsonNode> pods = new ArrayList<>();
-        plane.get("pods").get("items").forEach(pods::add);
+        plane.get("pods --selector", "app.kubernetes.io/component in (" + components + ")")
+                .get("items")
+                .forEach(pods::add);
         pods.removeIf(pod -> byUid.containsKey(pod.at("/metadata/uid").asText()));
         return pods;
     }
@@ -75,15 +74,15 @@ final class Kubelet implements AutoCloseable {
     /** Reports that they run, and when their probes pass that they are ready. */
     void reportUntilReady(Collection<RunningPod> pods) throws Exception {
         for (RunningPod pod : pods) {
-            report(pod, "False");
+            plane.reportRunning(pod.name, pod.address, false);
         }
         for (RunningPod pod : pods) {
             awaitReady(pod);
-            report(pod, "True");
+            plane.reportRunning(pod.name, pod.address, true);
         }
     }
 
-    void awaitReady(RunningPod pod) throws Exception {
+    private void awaitReady(RunningPod pod) throws Exception {
         for (String probe : List.of("startupProbe", "livenessProbe", "readinessProbe")) {
             Patience.until(pod.name + " passes its " + probe, () -> pod.passes(probe, sockets));
         }
@@ -93,26 +92,17 @@ final class Kubelet implements AutoCloseable {
         return pod.passes("readinessProbe", sockets);
     }
 
-    private void report(RunningPod pod, String ready) throws Exception {
-        String status =
-                """
-                {"status": {"phase": "Running", "podIP": "%s", "conditions": [{"type": "Ready", "status": "%s"}]}}""";
-        plane.kubectl("patch pod " + pod.name + " --subresource=status --patch", status.formatted(pod.address, ready))
-                .output();
-    }
-
-    private static SSLSocketFactory trusting(Path authority) throws Exception {
-        KeyStore store = KeyStore.getInstance("PKCS12");
-        store.load(null, null);
-        try (InputStream file = Files.newInputStream(authority)) {
-            store.setCertificateEntry(
-                    "ca", CertificateFactory.getInstance("X.509").generateCertificate(file));
+    /** The last lines that each has logged, for whoever has to find out why a test failed. */
+    String logs() throws IOException {
+        StringBuilder all = new StringBuilder();
+        for (RunningPod pod : byUid.values()) {
+            List<String> lines =
+                    pod.node() == null ? List.of() : pod.node().log().lines().toList();
+            lines.subList(Math.max(0, lines.size() - 15), lines.size())
+                    .forEach(line ->
+                            all.append(pod.name).append(": ").append(line).append('\n'));
         }
-        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
-        trust.init(store);
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, trust.getTrustManagers(), null);
-        return context.getSocketFactory();
+        return all.toString();
     }
 
     @Override

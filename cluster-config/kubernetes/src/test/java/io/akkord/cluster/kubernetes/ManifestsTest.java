@@ -3,6 +3,7 @@ package io.akkord.cluster.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,7 @@ class ManifestsTest {
 
     private static final Path KUSTOMIZE = Path.of("kustomize").toAbsolutePath();
     private static final String STRICTLY = "apply --dry-run=server --validate=strict --warnings-as-errors";
-    private static final String REQUIRED =
+    static final String REQUIRED =
             "--set=image=akkord:1,database.url=jdbc:postgresql://db.example/akkord,checkpoints.url=s3://bucket.example";
 
     private static ControlPlane plane;
@@ -34,13 +35,15 @@ class ManifestsTest {
     }
 
     @Test
-    void theBaseIsWhatTheChartRenders() throws Exception {
-        Path rendered = plane.file(plane.script(KUSTOMIZE.resolve("render")).output());
+    void theManifestsAreWhatTheChartRenders(@TempDir Path rendered) throws Exception {
+        plane.script(KUSTOMIZE.resolve("render"), rendered).output();
         String read = "create --dry-run=client --output=yaml --filename";
 
-        assertThat(plane.kubectl(read, KUSTOMIZE.resolve("base/akkord.yaml")).output())
-                .as("the base is out of date; run in cluster-config/kubernetes/kustomize: ./render >base/akkord.yaml")
-                .isEqualTo(plane.kubectl(read, rendered).output());
+        for (String file : List.of("base/akkord.yaml", "scaler/akkord.yaml")) {
+            assertThat(plane.kubectl(read, KUSTOMIZE.resolve(file)).output())
+                    .as("%s is out of date; run cluster-config/kubernetes/kustomize/render", file)
+                    .isEqualTo(plane.kubectl(read, rendered.resolve(file)).output());
+        }
     }
 
     @Test
@@ -52,7 +55,11 @@ class ManifestsTest {
                 .contains("statefulset.apps/akkord-coordinator created", "deployment.apps/akkord-worker created");
         assertThat(plane.kubectl(STRICTLY + " --output=yaml --kustomize", KUSTOMIZE.resolve("example"))
                         .output())
-                .contains("image: registry.example/akkord:1", "akkord.allow-code = on", "method = kubernetes");
+                .contains(
+                        "image: registry.example/akkord:1",
+                        "akkord.allow-code = on",
+                        "method = kubernetes",
+                        "name: akkord-scaler");
     }
 
     @Test
@@ -64,6 +71,7 @@ class ManifestsTest {
                 settings: "akkord.allow-code = on\\nakkord.files.allow = [/data]"
                 coordinators: {replicas: 5, nodeSelector: {pool: steady}}
                 workers: {maxUnavailable: 20%, args: [--classpath, /app.jar], tolerations: [{key: spot, operator: Exists}]}
+                scaler: {enabled: true, args: [--idle, 5m]}
                 serviceAccount: {annotations: {role: bucket}}
                 """);
         plane.helm("lint --strict " + REQUIRED + " --values", values, CHART).output();
@@ -72,7 +80,14 @@ class ManifestsTest {
 
         assertThat(plane.kubectl(STRICTLY + " --output=yaml --filename", rendered)
                         .output())
-                .contains("coordinators = 5", "pool: steady", "key: spot", "- /app.jar", "role: bucket", "[/data]")
+                .contains(
+                        "coordinators = 5",
+                        "pool: steady",
+                        "key: spot",
+                        "- /app.jar",
+                        "role: bucket",
+                        "[/data]",
+                        "- 5m")
                 .doesNotContain("create-schema");
     }
 

@@ -9,9 +9,9 @@ import java.util.concurrent.locks.LockSupport;
 /** Waits for what other processes do. */
 final class Patience {
 
-    static final Duration LIMIT = Duration.ofMinutes(4);
+    static final Duration LIMIT = Duration.ofMinutes(6);
 
-    private static final Duration LOOK_EVERY = Duration.ofMillis(400);
+    private static final Duration LOOK_EVERY = Duration.ofMillis(700);
 
     private Patience() {}
 

@@ -64,8 +64,7 @@ final class PodFiles {
     }
 
     Map<String, String> environment(JsonNode container, String address) throws Exception {
-        Map<String, String> all = new HashMap<>(Map.of(
-                "KUBERNETES_SERVICE_HOST", "127.0.0.1", "KUBERNETES_SERVICE_PORT", Integer.toString(plane.port())));
+        Map<String, String> all = new HashMap<>(plane.variables());
         for (JsonNode source : container.path("envFrom")) {
             all.putAll(secret(source.at("/secretRef/name").asText()));
         }

@@ -12,12 +12,12 @@ public final class Relay {
 
     private Relay() {}
 
-    /** @param arguments the graph's name, and the addresses of two workers */
+    /** @param arguments the addresses of two workers */
     public static void main(String[] arguments) {
         try (Session akkord = Akkord.connect()) {
-            Task<byte[]> made = Task.call(Relay::make, BYTES).withOptions(TaskOptions.DEFAULT.withNode(arguments[1]));
-            Task<byte[]> marked = made.map(Relay::mark).withOptions(TaskOptions.DEFAULT.withNode(arguments[2]));
-            byte[] result = akkord.compute(arguments[0], marked);
+            Task<byte[]> made = Task.call(Relay::make, BYTES).withOptions(TaskOptions.DEFAULT.withNode(arguments[0]));
+            Task<byte[]> marked = made.map(Relay::mark).withOptions(TaskOptions.DEFAULT.withNode(arguments[1]));
+            byte[] result = akkord.compute(marked);
             System.out.print(result.length + " " + result[0]);
         }
     }

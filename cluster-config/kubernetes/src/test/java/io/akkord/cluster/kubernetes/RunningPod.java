@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLSocketFactory;
 
@@ -18,6 +19,7 @@ import javax.net.ssl.SSLSocketFactory;
 final class RunningPod {
 
     private static final String ACCOUNT = "/var/run/secrets/kubernetes.io/serviceaccount/";
+    private static final Pattern NODE = Pattern.compile("\"node\":\"([^\"]+)\"");
 
     final String name;
     final String address;
@@ -42,8 +44,13 @@ final class RunningPod {
         return address.replace('.', '-') + "." + ControlPlane.NAMESPACE + ".pod.cluster.local";
     }
 
-    String endpoint() {
-        return hostOf(address) + ":2551";
+    /** As its log has it last: a worker takes another port each time that it joins. */
+    String endpoint() throws IOException {
+        return NODE.matcher(node.log())
+                .results()
+                .reduce((earlier, later) -> later)
+                .orElseThrow()
+                .group(1);
     }
 
     boolean is(String role) {
@@ -55,7 +62,9 @@ final class RunningPod {
             run(first, Main.class, arguments(first)).output();
         }
         List<String> arguments = arguments(container);
-        arguments.add("--exit-with=" + ProcessHandle.current().pid());
+        if (!is("scaler")) {
+            arguments.add("--exit-with=" + ProcessHandle.current().pid());
+        }
         node = run(container, Main.class, arguments);
     }
 
@@ -81,6 +90,9 @@ final class RunningPod {
         List<String> command = new ArrayList<>(List.of(System.getProperty("java.home") + "/bin/java", "-Xlog:disable"));
         command.addAll(List.of(environment.get("AKKORD_JAVA_OPTS").split(" ")));
         command.addAll(JvmFlags.QUICK.flags());
+        // Twenty processes start, and each would verify the same classes.
+        command.addAll(
+                List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-PrintWarnings", "-XX:-BytecodeVerificationRemote"));
         command.addAll(List.of("-Djdk.net.hosts.file=" + hosts, "-Djava.io.tmpdir=" + files.moved("/tmp")));
         Map.of("api-ca-path", "ca.crt", "api-token-path", "token", "pod-namespace-path", "namespace")
                 .forEach((key, file) ->
