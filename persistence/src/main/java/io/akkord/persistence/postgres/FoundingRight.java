@@ -24,11 +24,14 @@ public final class FoundingRight implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(FoundingRight.class);
 
     private static final String KEY = "hashtextextended('akkord ' || ?, 0)";
+    private static final long NANOS_BETWEEN_WARNINGS = 60_000_000_000L;
 
     private final PostgresAccess access;
     private final String node;
     private @Nullable Connection connection;
     private boolean held;
+    private boolean silent;
+    private long warnedNanos;
 
     /**
      * @param node name by which the others see this coordinator, such as its address
@@ -74,13 +77,24 @@ public final class FoundingRight implements AutoCloseable {
         try (PreparedStatement statement = connected().prepareStatement(question)) {
             statement.setString(1, access.schema());
             try (ResultSet row = statement.executeQuery()) {
+                silent = false;
                 return row.next() && row.getBoolean(1);
             }
         } catch (SQLException | RuntimeException e) {
-            LOG.warn("the database does not answer: {}", e.getMessage());
+            warn(e);
             close();
             return false;
         }
+    }
+
+    /** It is asked twice a second. */
+    private void warn(Exception silence) {
+        long now = System.nanoTime();
+        if (!silent || now - warnedNanos >= NANOS_BETWEEN_WARNINGS) {
+            LOG.warn("the database does not answer: {}", silence.getMessage());
+            warnedNanos = now;
+        }
+        silent = true;
     }
 
     private Connection connected() throws SQLException {
