@@ -17,6 +17,7 @@ import io.akkord.samples.learn.LargeTrainingCommand;
 import io.akkord.samples.learn.PhotographsCommand;
 import io.akkord.samples.tpch.LargeJoinCommand;
 import io.akkord.samples.tpch.TpchCommand;
+import io.akkord.samples.upgrade.UpgradeCommand;
 import io.akkord.samples.words.WordsCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "run",
         description =
-                "Run a sample: matmul, svd, stats, large-image, words, tpch, large-join, boosting, photographs, digits, large-training, crawl, search, nested, limit, drill or failover.")
+                "Run a sample: matmul, svd, stats, large-image, words, tpch, large-join, boosting, photographs, digits, large-training, crawl, search, nested, limit, drill, failover or upgrade.")
 final class RunCommand implements Runnable {
 
     @Spec
@@ -52,7 +53,8 @@ final class RunCommand implements Runnable {
                 .add("nested", () -> new NestedCommand(terminal))
                 .add("limit", () -> new LimitCommand(terminal))
                 .add("drill", () -> new DrillCommand(terminal))
-                .add("failover", () -> new FailoverCommand(terminal));
+                .add("failover", () -> new FailoverCommand(terminal))
+                .add("upgrade", () -> new UpgradeCommand(terminal));
     }
 
     @Override

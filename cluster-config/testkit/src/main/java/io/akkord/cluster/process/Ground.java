@@ -2,6 +2,7 @@ package io.akkord.cluster.process;
 
 import io.akkord.cluster.settings.HostPort;
 import java.util.List;
+import java.util.Optional;
 
 /** Where the nodes of a cluster stand. A place is used again by the node that follows a dead one there. */
 public interface Ground {
@@ -29,6 +30,11 @@ public interface Ground {
 
     /** Address on which a client in this JVM listens. */
     String clientHost();
+
+    /** What starts the next node, in place of this JVM's class path and the prefix of its seat. */
+    default Optional<Launcher> launcher() {
+        return Optional.empty();
+    }
 
     /** On loopback: a coordinator has a port of its own unless it is alone, a worker any. */
     static Ground loopback(int coordinators) {

@@ -13,8 +13,8 @@ import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A node in a process of its own, with the class path of this JVM. Its output goes to a log file. Safe for use by several
- * threads.
+ * A node in a process of its own, with the class path of this JVM or of a {@link Launcher}. Its output goes to a log file. Safe
+ * for use by several threads.
  */
 public final class NodeProcess implements AutoCloseable {
 
@@ -57,21 +57,40 @@ public final class NodeProcess implements AutoCloseable {
         command.add(java);
         command.addAll(flags.complete());
         command.addAll(ClassArchive.OF_THIS_JVM.options());
-        command.addAll(List.of(Main.class.getName(), "node"));
+        command.add(Main.class.getName());
+        command.addAll(nodeCommand(arguments));
+        ProcessBuilder builder = new ProcessBuilder(command);
+        builder.environment().putIfAbsent("AKKORD_LOG", "INFO");
+        NodeProcess node = start(name, log, builder);
+        try {
+            ClassArchive.OF_THIS_JVM.started(node, java);
+        } catch (IOException e) {
+            throw new UncheckedIOException("the classes of " + name + " could not be archived: " + e.getMessage(), e);
+        }
+        return node;
+    }
+
+    /** As above, of the build that a launcher starts. */
+    static NodeProcess start(String name, Path log, JvmFlags flags, Launcher launcher, List<String> arguments) {
+        return start(name, log, launcher.command(flags, nodeCommand(arguments)));
+    }
+
+    private static List<String> nodeCommand(List<String> arguments) {
+        List<String> command = new ArrayList<>(List.of("node"));
         command.addAll(arguments);
         command.addAll(
                 List.of("--exit-with", Long.toString(ProcessHandle.current().pid())));
+        return command;
+    }
+
+    private static NodeProcess start(String name, Path log, ProcessBuilder builder) {
         try {
             Files.createDirectories(log.toAbsolutePath().getParent());
-            ProcessBuilder builder =
-                    new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()));
-            builder.environment().putIfAbsent("AKKORD_LOG", "INFO");
-            Process process = builder.start();
+            Process process = builder.redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
+                    .start();
             Children.add(process);
             process.getOutputStream().close();
-            NodeProcess node = new NodeProcess(name, process, log, ReadyLine.of(process, log));
-            ClassArchive.OF_THIS_JVM.started(node, java);
-            return node;
+            return new NodeProcess(name, process, log, ReadyLine.of(process, log));
         } catch (IOException e) {
             throw new UncheckedIOException("the node " + name + " could not be started: " + e.getMessage(), e);
         }

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** How long a whole run may take; its time starts when this is made. Safe for use by several threads. */
-final class Deadline {
+public final class Deadline {
 
     private static final double NANOS_A_SECOND = 1e9;
 
@@ -21,7 +21,7 @@ final class Deadline {
      * @param run what must be over in time, for people
      * @param directory what to look at if it is not
      */
-    Deadline(String run, int seconds, Path directory) {
+    public Deadline(String run, int seconds, Path directory) {
         this.run = run;
         this.seconds = seconds;
         this.directory = directory;
@@ -32,7 +32,7 @@ final class Deadline {
      *
      * @throws TimeoutException if there is none left
      */
-    <T> T within(CompletableFuture<T> future) throws Exception {
+    public <T> T within(CompletableFuture<T> future) throws Exception {
         long left = TimeUnit.SECONDS.toNanos(seconds) - (System.nanoTime() - started);
         try {
             return future.get(Math.max(0, left), TimeUnit.NANOSECONDS);
@@ -43,12 +43,12 @@ final class Deadline {
     }
 
     /** Lets some time pass. */
-    void pause(int millis) throws Exception {
+    public void pause(int millis) throws Exception {
         within(new CompletableFuture<>().completeOnTimeout(true, millis, TimeUnit.MILLISECONDS));
     }
 
     /** Seconds since the beginning. */
-    double seconds() {
+    public double seconds() {
         return (System.nanoTime() - started) / NANOS_A_SECOND;
     }
 }

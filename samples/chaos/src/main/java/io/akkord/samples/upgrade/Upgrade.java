@@ -1,0 +1,50 @@
+package io.akkord.samples.upgrade;
+
+import io.akkord.cluster.cli.output.Terminal;
+import io.akkord.cluster.postgres.PostgresServer;
+import io.akkord.persistence.postgres.PostgresAccess;
+import io.akkord.persistence.replay.GraphJournal;
+import io.akkord.samples.drill.Deadline;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+
+/** One run of the drill: starts a database, a cluster and a client of each build, has the cluster rolled, and judges. */
+record Upgrade(Build former, Build newer, Layout layout, Operator operator, Deadline deadline, Terminal terminal) {
+
+    /** Not the one that the server comes with, whose tables this build has made. */
+    private static final String SCHEMA = "upgrade";
+
+    Outcome run() throws Exception {
+        Path jar = LoadProgram.jarIn(layout.root().resolve("program"));
+        Outcome outcome = new Outcome(former, newer, layout);
+        try (PostgresServer server = PostgresServer.startWithoutSync()) {
+            PostgresAccess database = createJournal(server);
+            try (MixedCluster cluster = new MixedCluster(former, layout);
+                    Client ofFormer = new Client(former, jar, cluster.addresses(), layout);
+                    Client ofNewer = new Client(newer, jar, cluster.addresses(), layout)) {
+                List<Client> clients = List.of(ofFormer, ofNewer);
+                new Roll(this, cluster, clients).run();
+                for (Client client : clients) {
+                    client.finish(deadline);
+                    try (GraphJournal journal = GraphJournal.open(database)) {
+                        outcome.addGraphs(client, journal, cluster);
+                    }
+                }
+            }
+            operator.expect(former, "journal", "verify", "--conf", layout.conf().toString());
+        }
+        outcome.addCommands(operator);
+        outcome.addLogs();
+        return outcome;
+    }
+
+    private PostgresAccess createJournal(PostgresServer server) throws Exception {
+        Path conf = server.writeSettings(layout.conf());
+        Files.writeString(conf, "akkord.journal.postgresql.schema = " + SCHEMA + "\n", StandardOpenOption.APPEND);
+        operator.require(former, "journal", "create-schema", "--conf", conf.toString());
+        PostgresAccess access = server.access();
+        return new PostgresAccess(access.url(), access.user(), access.password(), SCHEMA);
+    }
+}
