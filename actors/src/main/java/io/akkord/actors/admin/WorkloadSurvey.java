@@ -36,17 +36,20 @@ record WorkloadSurvey(ActorSystem<?> system, Supplier<Optional<WorkerFigures>> w
         return NodeSurvey.all(Members.all(system).stream().map(member -> ask(member, get.targetMillis())))
                 .thenApply(all -> new Workload(
                         all.stream().mapToDouble(Workload::slots).sum(),
-                        all.stream().flatMap(each -> each.idle().stream()).toList()));
+                        all.stream().flatMap(each -> each.idle().stream()).toList(),
+                        all.stream().anyMatch(Workload::needsResults)));
     }
 
     private Workload own(Duration target) {
         Statistics statistics = Statistics.get(system);
         statistics.keep();
-        List<Demand> demands =
-                statistics.graphs().stream().map(GraphFigures::demand).toList();
+        List<GraphFigures> graphs = List.copyOf(statistics.graphs());
+        List<Demand> demands = graphs.stream().map(GraphFigures::demand).toList();
         boolean idle = worker.get().filter(figures -> figures.tasks() == 0).isPresent();
         return new Workload(
-                DesiredWorkers.slots(demands, target), idle ? List.of(Addresses.of(system.address())) : List.of());
+                DesiredWorkers.slots(demands, target),
+                idle ? List.of(Addresses.of(system.address())) : List.of(),
+                graphs.stream().anyMatch(graph -> graph.tasks().heldAlone() > 0));
     }
 
     private CompletionStage<Workload> ask(Member member, long targetMillis) {
@@ -64,6 +67,6 @@ record WorkloadSurvey(ActorSystem<?> system, Supplier<Optional<WorkerFigures>> w
             throw new AkkordException("the coordinator at " + Addresses.of(member.address())
                     + " does not tell its work, as it is away or of an older release");
         }
-        return new Workload(0, List.of());
+        return new Workload(0, List.of(), false);
     }
 }

@@ -17,8 +17,9 @@ public sealed interface AdminReply {
     /**
      * @param slots that would do the expected work in the time that was given; above zero if any task can run
      * @param idle addresses of the workers that say that they have no task
+     * @param needsResults whether some graph needs a result that only a worker has
      */
-    record Workload(double slots, List<String> idle) implements AdminReply {}
+    record Workload(double slots, List<String> idle, boolean needsResults) implements AdminReply {}
 
     /** A page of persistence ids in ascending order. */
     record Histories(List<String> ids, boolean more) implements AdminReply {}

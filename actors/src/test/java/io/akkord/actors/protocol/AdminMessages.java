@@ -28,7 +28,7 @@ final class AdminMessages {
                 new AdminReply.Load(LOAD),
                 new AdminReply.Nodes(nodes()),
                 new AdminReply.Coordinators(List.of("host:1")),
-                new AdminReply.Workload(2.5, List.of("host:1")),
+                new AdminReply.Workload(2.5, List.of("host:1"), true),
                 new AdminReply.Histories(List.of("catalogue", "graph|g-1"), true),
                 new AdminReply.End(99),
                 new AdminReply.Events(List.of(new AdminReply.Piece(7, 1_767_225_600_123L, new byte[] {1, 2}, true))),

@@ -60,6 +60,7 @@ record PoolSurvey(ClusterAdmin admin, Scaler scaler, Duration target) {
 
     private static PoolWorker worker(Instance instance, @Nullable NodeReport node, Workload work) {
         long bytes = Optional.ofNullable(node)
+                .filter(any -> work.needsResults())
                 .flatMap(NodeReport::load)
                 .map(load -> load.resultBytes() + load.spilledBytes())
                 .orElse(0L);

@@ -24,6 +24,7 @@ import picocli.CommandLine;
 
 class PoolSurveyTest {
     private Scaler scaler;
+    private boolean needsResults = true;
 
     @BeforeEach
     void aScalerOfWorkersWithTwoSlots(@TempDir Path directory) throws IOException {
@@ -45,7 +46,8 @@ class PoolSurveyTest {
     }
 
     private Look look(double slots, List<Instance> instances, NodeReport... nodes) {
-        return PoolSurvey.of(scaler, instances, List.of(nodes), new Workload(slots, List.of("idle", "silent")))
+        return PoolSurvey.of(
+                        scaler, instances, List.of(nodes), new Workload(slots, List.of("idle", "silent"), needsResults))
                 .look();
     }
 
@@ -73,6 +75,15 @@ class PoolSurveyTest {
                                 new PoolWorker("leaving", State.LEAVING, 7),
                                 new PoolWorker("new", State.STARTING, 0)),
                         false));
+    }
+
+    @Test
+    void resultsThatAreDurableKeepNoWorker() {
+        needsResults = false;
+
+        Look look = look(0, List.of(new Instance("idle", Phase.RUNNING)), node("idle", 4, NodeReport.State.UP));
+
+        assertThat(look.pool()).containsExactly(new PoolWorker("idle", State.IDLE, 0));
     }
 
     @Test

@@ -4,7 +4,7 @@ package io.akkord.core.scaling;
  * One of the workers that a scaler has started, at one moment.
  *
  * @param name unique in its pool
- * @param resultBytes of the results that it holds, in memory and on disk
+ * @param resultBytes of the results that it holds, in memory and on disk; 0 while all that graphs need is durable
  */
 public record PoolWorker(String name, State state, long resultBytes) {
 

@@ -14,8 +14,10 @@ import java.util.function.IntPredicate;
  * @param ready for a worker, or for a place of a limit
  * @param dispatched with a worker, running or waiting there
  * @param failed or cancelled, and those that do not run because of them
+ * @param heldAlone results of the completed that are still needed, and that only a worker has
  */
-public record WorkSurvey(int waiting, int ready, int dispatched, int completed, int failed, Demand demand) {
+public record WorkSurvey(
+        int waiting, int ready, int dispatched, int completed, int failed, int heldAlone, Demand demand) {
     /**
      * Looks at every task once, and changes nothing.
      *
@@ -42,6 +44,7 @@ public record WorkSurvey(int waiting, int ready, int dispatched, int completed, 
         private int dispatched;
         private int completed;
         private int failed;
+        private int heldAlone;
         private int runnable;
         private boolean someAtLimit;
         private double workMicros;
@@ -62,6 +65,7 @@ public record WorkSurvey(int waiting, int ready, int dispatched, int completed, 
                 addUndispatched(task);
             } else if (tasks.isRecorded(task)) {
                 completed++;
+                heldAlone += tasks.worker(task) >= 0 && state.isHeldAlone(task, tasks.worker(task)) ? 1 : 0;
             } else {
                 failed++;
             }
@@ -99,7 +103,7 @@ public record WorkSurvey(int waiting, int ready, int dispatched, int completed, 
         /** How many places a limit has left is not known here: those before it ask for one slot more than they have. */
         WorkSurvey result() {
             Demand demand = new Demand((long) workMicros, runnable + (someAtLimit ? 1 : 0));
-            return new WorkSurvey(waiting, ready, dispatched, completed, failed, demand);
+            return new WorkSurvey(waiting, ready, dispatched, completed, failed, heldAlone, demand);
         }
     }
 }

@@ -39,15 +39,15 @@ class WorkSurveyTest {
     @Test
     void eachTaskIsCountedWhereItStands() {
         bench.submit(OF_A_MINUTE, GraphOptions.DEFAULT, true, NONE, NONE, NONE, new int[] {0}, new int[] {1});
-        assertThat(survey(0)).isEqualTo(new WorkSurvey(2, 2, 0, 0, 0, new Demand(4 * MINUTE, 2)));
+        assertThat(survey(0)).isEqualTo(new WorkSurvey(2, 2, 0, 0, 0, 0, new Demand(4 * MINUTE, 2)));
 
         bench.join("a");
         bench.join("b");
-        assertThat(survey(0)).isEqualTo(new WorkSurvey(2, 0, 2, 0, 0, new Demand(4 * MINUTE, 2)));
+        assertThat(survey(0)).isEqualTo(new WorkSurvey(2, 0, 2, 0, 0, 0, new Demand(4 * MINUTE, 2)));
 
         bench.complete(holder(0), Completions.INLINE, 0);
         bench.fail(holder(1), 1);
-        assertThat(survey(0)).isEqualTo(new WorkSurvey(0, 0, 1, 1, 2, new Demand(MINUTE, 1)));
+        assertThat(survey(0)).isEqualTo(new WorkSurvey(0, 0, 1, 1, 2, 0, new Demand(MINUTE, 1)));
     }
 
     private String holder(int task) {
@@ -59,6 +59,7 @@ class WorkSurveyTest {
         bench.submit(OF_A_MINUTE, GraphOptions.DEFAULT, false, NONE, NONE, new int[] {0});
         bench.join("a");
         bench.complete("a", Completions.HELD, 0);
+        assertThat(survey(0).heldAlone()).isOne();
         bench.leave("a");
 
         assertThat(survey(0).completed()).isZero();
@@ -90,7 +91,7 @@ class WorkSurveyTest {
     void tasksBehindALimitAskForOneSlotMore() {
         bench.submit(OF_A_MINUTE.withLimit("database", 2), GraphOptions.DEFAULT, false, NONE, NONE, NONE, NONE);
 
-        assertThat(survey(0)).isEqualTo(new WorkSurvey(0, 3, 0, 0, 0, new Demand(3 * MINUTE, 1)));
+        assertThat(survey(0)).isEqualTo(new WorkSurvey(0, 3, 0, 0, 0, 0, new Demand(3 * MINUTE, 1)));
     }
 
     @Test
