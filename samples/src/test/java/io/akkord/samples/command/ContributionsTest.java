@@ -34,6 +34,7 @@ class ContributionsTest {
                         "limit",
                         "drill",
                         "failover",
+                        "upgrade",
                         "svd",
                         "stats");
         assertThat(line.getSubcommands().get("bench").getSubcommands())
