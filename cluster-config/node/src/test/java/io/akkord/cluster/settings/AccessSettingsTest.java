@@ -80,7 +80,7 @@ class AccessSettingsTest {
         assertThat(AccessSettings.pass(client, "host:1").orElseThrow().get().proof())
                 .isEqualTo(token);
         Files.writeString(file, token.substring(0, 20));
-        assertThatThrownBy(() -> AccessSettings.pass(client, "host:1"))
+        assertThatThrownBy(AccessSettings.pass(client, "host:1").orElseThrow()::get)
                 .hasMessageContaining("there is no token in " + file);
     }
 }

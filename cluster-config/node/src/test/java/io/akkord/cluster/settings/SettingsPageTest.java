@@ -30,7 +30,7 @@ class SettingsPageTest {
     void everyKeyOfTheReferenceIsInTheTable() {
         Set<String> inTable =
                 SettingTable.ALL.stream().map(Setting::path).collect(Collectors.toCollection(TreeSet::new));
-        inTable.remove(SettingTable.RESOURCES.path());
+        SettingTable.OPEN_SECTIONS.forEach(inTable::remove);
         Set<String> inReference = reference().resolve().entrySet().stream()
                 .map(entry -> entry.getKey())
                 .filter(path -> !path.startsWith("akkord.dispatchers."))
