@@ -54,6 +54,7 @@
                 <exclude>io/akkord/core/quota/**</exclude>
                 <exclude>io/akkord/core/access/Caller*</exclude>
                 <exclude>io/akkord/core/access/Action*</exclude>
+                <exclude>io/akkord/core/history/**</exclude>
                 <exclude>io/akkord/core/link/**</exclude>
                 <exclude>io/akkord/core/explain/Explainer*</exclude>
                 <exclude>io/akkord/core/explain/AttemptHistory*</exclude>
