@@ -44,6 +44,7 @@
     <module>cluster-config/testkit</module>
     <module>cluster-config/http</module>
     <module>cluster-config/scaling</module>
+    <module>cluster-config/console</module>
     <module>cluster-config/kubernetes</module>
     <module>cluster-config</module>
     <module>cluster-config/client</module>
@@ -172,6 +173,11 @@
       <dependency>
         <groupId>io.akkord</groupId>
         <artifactId>akkord-sql</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.akkord</groupId>
+        <artifactId>akkord-console</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -58,7 +58,13 @@ final class RemoteJournal implements JournalStore {
 
     @Override
     public void forEach(String persistenceId, Consumer<JournalEntry> consumer) {
+        forEachBehind(persistenceId, 0, consumer);
+    }
+
+    @Override
+    public void forEachBehind(String persistenceId, long number, Consumer<JournalEntry> consumer) {
         Reading reading = new Reading(persistenceId, highestSequenceNumber(persistenceId), consumer);
+        reading.next = number + 1;
         while (reading.next <= reading.last) {
             reading.take(channel.ask(AdminReply.Events.class, reading::question).pieces());
         }

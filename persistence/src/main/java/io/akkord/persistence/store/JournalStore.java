@@ -24,6 +24,13 @@ public interface JournalStore extends AutoCloseable {
      */
     void forEach(String persistenceId, Consumer<JournalEntry> consumer);
 
+    /** As {@link #forEach}, for the events behind one. */
+    default void forEachBehind(String persistenceId, long number, Consumer<JournalEntry> consumer) {
+        forEach(persistenceId, entry -> Optional.of(entry)
+                .filter(it -> it.sequenceNumber() > number)
+                .ifPresent(consumer));
+    }
+
     /** What the store itself said about its files; whatever it lost shows as damage of some ids. */
     Optional<String> logDamage();
 

@@ -255,6 +255,11 @@ public final class JournalOptions {
         return persistenceId.startsWith(GRAPH);
     }
 
+    /** The persistence id of a graph, whether or not a journal has it. */
+    public static String historyOf(String graph) {
+        return GRAPH + graph;
+    }
+
     public static String graphOf(String persistenceId) {
         return persistenceId.substring(GRAPH.length());
     }

@@ -9,11 +9,12 @@ import io.akkord.core.explain.Explanation.Link;
 import io.akkord.core.explain.Explanation.Times;
 
 /** An explanation as one JSON object. What is not known is left out; times are milliseconds or microseconds since 1970. */
-final class ExplanationJson {
+/** An explanation for tools. */
+public final class ExplanationJson {
 
     private ExplanationJson() {}
 
-    static Json of(String graph, Explanation explanation) {
+    public static Json of(String graph, Explanation explanation) {
         Times times = explanation.times();
         return Json.object()
                 .put("graph", graph)

@@ -48,7 +48,7 @@ public final class FailuresCommand implements Callable<Integer> {
                 .run(source, context);
     }
 
-    private static Json json(FailureReport report) {
+    public static Json json(FailureReport report) {
         return StatusView.counts(report.status())
                 .put("message", report.status().message())
                 .put(

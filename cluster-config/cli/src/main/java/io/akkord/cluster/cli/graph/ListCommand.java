@@ -89,7 +89,7 @@ public final class ListCommand implements Callable<Integer> {
     }
 
     /** What is not known is left out. */
-    private static Json json(GraphSummary graph) {
+    public static Json json(GraphSummary graph) {
         Json json = StatusView.json(graph.status());
         if (!graph.coordinator().isEmpty()) {
             json.put("condition", graph.word()).put("coordinator", graph.coordinator());

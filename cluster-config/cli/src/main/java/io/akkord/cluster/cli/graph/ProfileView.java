@@ -14,14 +14,14 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** Where the time of a graph went, as JSON and as text. */
-final class ProfileView {
+public final class ProfileView {
 
     /** Rows of a table for people; JSON has all. */
     private static final int ROWS = 20;
 
     private ProfileView() {}
 
-    static Json json(GraphProfile profile) {
+    public static Json json(GraphProfile profile) {
         GraphProfile.Path path = profile.criticalPath();
         return StatusView.counts(profile.status())
                 .put("wallMicros", profile.wallMicros())

@@ -3,11 +3,15 @@ package io.akkord.cluster.cli.journal;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.cluster.cli.command.JournalOptions;
+import io.akkord.cluster.cli.graph.StatusView;
+import io.akkord.cluster.cli.output.Json;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.schema.GraphEventSchema;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -18,7 +22,22 @@ import java.util.concurrent.atomic.AtomicLong;
  * @param events how many those are; 0 if the graph was deleted, and only the record of that is left
  * @param damage why there are not more
  */
-record GraphPast(GraphStatus status, long events, Optional<Damage> damage) {
+public record GraphPast(GraphStatus status, long events, Optional<Damage> damage) {
+
+    /** All graphs of a journal but those that are deleted, by their ids. */
+    public static List<GraphPast> all(GraphJournal journal) {
+        List<GraphPast> all = new ArrayList<>();
+        for (String graph : JournalOptions.graphs(journal)) {
+            String id = JournalOptions.persistenceId(journal, graph);
+            journal.readAgainIfChanged(id, () -> all.add(read(journal, id)));
+        }
+        all.removeIf(past -> past.events() == 0 && past.damage().isEmpty());
+        return all;
+    }
+
+    public Json json() {
+        return StatusView.counts(status).put("events", events).put("message", status.message());
+    }
 
     static GraphPast read(GraphJournal journal, String persistenceId) {
         GraphState state = new GraphState();

@@ -1,14 +1,10 @@
 package io.akkord.cluster.cli.journal;
 
 import io.akkord.cluster.cli.command.CommandContext;
-import io.akkord.cluster.cli.command.JournalOptions;
 import io.akkord.cluster.cli.command.JournalSource;
-import io.akkord.cluster.cli.graph.StatusView;
 import io.akkord.cluster.cli.output.ExitCode;
-import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.persistence.replay.GraphJournal;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
@@ -38,33 +34,21 @@ final class JournalListCommand implements Callable<Integer> {
     }
 
     private static List<GraphPast> read(GraphJournal opened) {
-        List<GraphPast> all = new ArrayList<>();
         try (GraphJournal journal = opened) {
-            for (String graph : JournalOptions.graphs(journal)) {
-                String id = JournalOptions.persistenceId(journal, graph);
-                journal.readAgainIfChanged(id, () -> all.add(GraphPast.read(journal, id)));
-            }
+            return GraphPast.all(journal);
         }
-        all.removeIf(past -> past.events() == 0 && past.damage().isEmpty());
-        return all;
     }
 
     private void print(List<GraphPast> all) {
         Terminal terminal = context.terminal();
         if (source.json()) {
-            all.forEach(past -> terminal.data(json(past)));
+            all.forEach(past -> terminal.data(past.json()));
         } else if (all.isEmpty()) {
             terminal.say("The journal has no graphs.");
         } else {
             terminal.data(table(all));
         }
         all.forEach(past -> past.damage().ifPresent(damage -> terminal.error(damage.message())));
-    }
-
-    private static Json json(GraphPast past) {
-        return StatusView.counts(past.status())
-                .put("events", past.events())
-                .put("message", past.status().message());
     }
 
     private static String table(List<GraphPast> all) {

@@ -43,7 +43,7 @@ public final class NodesCommand implements Callable<Integer> {
     }
 
     /** What a node does not tell is left out, not given as 0. */
-    private static Json json(NodeReport node) {
+    public static Json json(NodeReport node) {
         Json json = Json.object()
                 .put("address", node.address())
                 .put("roles", node.roles())
@@ -61,7 +61,7 @@ public final class NodesCommand implements Callable<Integer> {
         return json;
     }
 
-    private static TextTable table(List<NodeReport> nodes) {
+    public static TextTable table(List<NodeReport> nodes) {
         TextTable table = new TextTable(
                 "ADDRESS", "ROLES", "STATE", "VERSION", ">BUSY", ">RESULTS", ">SPILLED", ">HEAP", ">HEARTBEAT");
         for (NodeReport node : nodes) {

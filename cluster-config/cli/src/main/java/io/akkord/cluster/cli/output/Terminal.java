@@ -111,7 +111,8 @@ public final class Terminal {
         return colours;
     }
 
-    boolean isInteractive() {
+    /** Whether a person watches the messages as they come. */
+    public boolean isInteractive() {
         return interactive;
     }
 

@@ -4,7 +4,11 @@ import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsExchange;
 import java.io.IOException;
+import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
@@ -35,6 +39,19 @@ public final class Exchange {
         return host == null || LOOPBACK.matcher(host).matches();
     }
 
+    /** Those of the query, decoded; of a name that is there twice, the last. */
+    public Map<String, String> parameters() {
+        Map<String, String> all = new HashMap<>();
+        for (String pair : Objects.requireNonNullElse(exchange.getRequestURI().getRawQuery(), "")
+                .split("&")) {
+            String[] parts = pair.split("=", 2);
+            if (parts.length == 2) {
+                all.put(parts[0], URLDecoder.decode(parts[1], StandardCharsets.UTF_8));
+            }
+        }
+        return all;
+    }
+
     /** Gives the whole answer. */
     public void send(int status, String contentType, String body) throws IOException {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
@@ -51,7 +68,8 @@ public final class Exchange {
         }
     }
 
-    void refuse(int status, String why) throws IOException {
+    /** Answers with a line for people. */
+    public void refuse(int status, String why) throws IOException {
         send(status, "text/plain; charset=utf-8", why + "\n");
     }
 }

@@ -1,0 +1,183 @@
+/** What the server answers, and a report carries. Times are microseconds unless their names say otherwise. */
+
+/** In the order of `Phase` in the core. */
+export const PHASES = ["recorded", "failed", "cancelled", "skipped", "dispatched", "waiting"] as const;
+
+export interface Counts {
+  graph: string;
+  state: string;
+  tasks: number;
+  recorded: number;
+  dispatched: number;
+  failed: number;
+  recomputed: number;
+  attemptsLost: number;
+  epoch: number;
+  message?: string;
+}
+
+export interface Listed extends Counts {
+  condition?: string;
+  owner?: string;
+  submittedMillis?: number;
+}
+
+export interface Run {
+  graph: string;
+  first: number;
+  last: number;
+  behind?: boolean;
+  damage?: string;
+  /** In a report, the only moments that there are. */
+  stops?: number[];
+}
+
+export interface Group {
+  name: string;
+  firstTask: number;
+  depth: number;
+  counts: number[];
+}
+
+export interface Edge {
+  from: number;
+  to: number;
+}
+
+export interface Moment extends Counts {
+  at: number;
+  storedMillis: number;
+  groups: Group[];
+  flows: Edge[];
+}
+
+export interface Timeline {
+  lengthMicros: number;
+  lanes: { node: string; lane: number }[];
+  /** Seven numbers each: lane, start, end, first task, its group, count, event. */
+  bars: number[];
+  marks: { micros: number; event: number; text: string }[];
+}
+
+export interface Operation {
+  operation: string;
+  tasks: number;
+  runMicros: number;
+  longestMicros: number;
+  queuedMicros: number;
+  resultBytes: number;
+}
+
+export interface Profile extends Counts {
+  wallMicros: number;
+  runMicros: number;
+  idleMicros: number;
+  movedBytes: number;
+  criticalPath: {
+    tasks: number;
+    runMicros: number;
+    longest: { key: string; operation: string; worker: string; runMicros: number }[];
+  };
+  operations: Operation[];
+  workers: {
+    worker: string;
+    node: string;
+    slots: number;
+    tasks: number;
+    runMicros: number;
+    idleMicros: number;
+    receivedBytes: number;
+  }[];
+  twiceAsFast: { operation: string; pathMicros: number }[];
+  notes: string[];
+}
+
+export interface Failures {
+  causes: {
+    tasks: number;
+    operation: string;
+    type: string;
+    message: string;
+    place: string;
+    keys: string[];
+    nodes: Record<string, number>;
+  }[];
+  causeCount: number;
+  cancelled: number;
+  skipped: number;
+  lostWorkers: string[];
+}
+
+export interface Thrown {
+  type: string;
+  message: string;
+  /** Each `class|method|file|line`. */
+  stack: string[];
+  causes: Thrown[];
+}
+
+export interface Attempt {
+  attempt: number;
+  reason: string;
+  worker: string;
+  node: string;
+  event: number;
+  end: string;
+  detail: string;
+  candidates: {
+    worker: string;
+    node: string;
+    slots: number;
+    inFlight: number;
+    lacks: string[];
+    hasRoom: boolean;
+    score?: number;
+  }[];
+}
+
+export interface Explanation {
+  task: number;
+  key: string;
+  operation: string;
+  state: string;
+  reason: string;
+  strategy: string;
+  restrictions: string;
+  waitMicros: number;
+  runMicros: number;
+  recordedEvent: number;
+  attempts: Attempt[];
+  inputCount: number;
+  inputs: { task: number; key: string; worker: string; state: string }[];
+  chain: { task: number; key: string; worker: string; runMicros: number; cause: string; gapMicros: number }[];
+  notes: string[];
+  failure?: Thrown;
+}
+
+export interface Node {
+  address: string;
+  roles: string[];
+  state: string;
+  version: string;
+  slots: number;
+  busySlots?: number;
+  resultBytes?: number;
+  spilledBytes?: number;
+  heapBytes?: number;
+  heapLimitBytes?: number;
+  heartbeatAgeMillis?: number;
+}
+
+export interface Answers {
+  graphs: { live: boolean; graphs: Listed[] };
+  nodes: { nodes: Node[] };
+  run: Run;
+  moment: Moment;
+  tasks: { total: number; tasks: { task: number; key: string; depth: number }[]; edges: Edge[]; hasAllEdges: boolean };
+  phases: { phases: string };
+  timeline: Timeline;
+  events: { events: ({ number: number; type: string; storedMillis: number } & Record<string, unknown>)[] };
+  profile: Profile;
+  failures: Failures;
+  task: Explanation;
+}

@@ -1,0 +1,152 @@
+import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import { adjust, pageHref, wholeNumber } from "../address";
+import type { Timeline as Answer, Moment } from "../answers";
+import { count, duration } from "../format";
+import { type Bar, barsOf, colour, Gantt, type Span } from "../gantt";
+import { Await, Table } from "../parts";
+import { isReport } from "../source";
+import { useAnswer } from "../useAnswer";
+import type { View } from "../view";
+
+const SHORTEST_MICROS = 20;
+
+/** What is there is drawn at once; the server's finer picture of the same span follows. */
+export function Timeline({ address, run, moment }: View) {
+  const [from, to] = [wholeNumber(address.from), wholeNumber(address.to)];
+  const chosen = from !== undefined && to !== undefined && from < to ? { from, to } : undefined;
+  const asked = useAnswer("timeline", { graph: run.graph, ...(isReport ? {} : chosen) }, { version: run.last });
+  return (
+    <Await asked={asked}>
+      {(timeline) =>
+        timeline.lanes.length === 0 ? (
+          <p>No task has been recorded yet.</p>
+        ) : (
+          <Chart
+            timeline={timeline}
+            moment={moment}
+            span={chosen ?? { from: 0, to: Math.max(1, timeline.lengthMicros) }}
+          />
+        )
+      }
+    </Await>
+  );
+}
+
+function useWidth(element: { current: HTMLElement | null }): number {
+  const [width, setWidth] = useState(1);
+  useLayoutEffect(() => {
+    const observer = new ResizeObserver(([entry]) => setWidth(Math.max(1, entry?.contentRect.width ?? 1)));
+    element.current && observer.observe(element.current);
+    return () => observer.disconnect();
+  }, []);
+  return width;
+}
+
+function Chart({ timeline, moment, span }: { timeline: Answer; moment: Moment; span: Span }) {
+  const canvas = useRef<HTMLCanvasElement>(null);
+  const dragged = useRef<{ x: number; span: Span } | undefined>(undefined);
+  const [pointed, setPointed] = useState<Bar | undefined>(undefined);
+  const width = useWidth(canvas);
+  const all = useMemo(() => barsOf(timeline), [timeline]);
+  const gantt = useMemo(
+    () =>
+      new Gantt(
+        timeline,
+        all.filter((bar) => bar.event <= moment.at),
+        span,
+        width,
+      ),
+    [all, moment.at, span.from, span.to, width],
+  );
+  useLayoutEffect(() => {
+    canvas.current && gantt.draw(canvas.current, moment.at);
+  }, [gantt]);
+
+  const length = span.to - span.from;
+  const middle = span.from + length / 2;
+
+  function show(start: number, micros: number) {
+    const size = Math.round(Math.max(SHORTEST_MICROS, micros));
+    const from = Math.round(Math.max(0, Math.min(timeline.lengthMicros - size, start)));
+    adjust(size >= timeline.lengthMicros ? { from: undefined, to: undefined } : { from, to: from + size });
+  }
+
+  const zoom = (factor: number, around: number) => show(around - (around - span.from) * factor, length * factor);
+
+  function onWheel(event: WheelEvent) {
+    event.preventDefault();
+    zoom(event.deltaY < 0 ? 0.8 : 1.25, gantt.microsAt(event.offsetX));
+  }
+
+  function onMove(event: PointerEvent) {
+    const start = dragged.current;
+    if (start && event.buttons === 1) {
+      show(start.span.from + ((start.x - event.offsetX) / width) * length, length);
+    } else {
+      setPointed(gantt.barAt(event.offsetX, event.offsetY));
+    }
+  }
+
+  function onUp(event: PointerEvent) {
+    const bar = gantt.barAt(event.offsetX, event.offsetY);
+    if (bar && Math.abs(event.offsetX - (dragged.current?.x ?? Number.NaN)) < 3) {
+      location.assign(pageHref("task", { task: bar.task }));
+    }
+    dragged.current = undefined;
+  }
+
+  return (
+    <>
+      <p class="tools">
+        <button type="button" onClick={() => zoom(0.5, middle)}>
+          Zoom in
+        </button>
+        <button type="button" onClick={() => zoom(2, middle)}>
+          Zoom out
+        </button>
+        <button type="button" onClick={() => show(span.from - length / 2, length)}>
+          Earlier
+        </button>
+        <button type="button" onClick={() => show(span.from + length / 2, length)}>
+          Later
+        </button>
+        <span class="quiet">
+          {pointed ? describe(pointed, moment) : "Scroll to zoom, drag to move, click for a task."}
+        </span>
+      </p>
+      <canvas
+        ref={canvas}
+        role="img"
+        aria-label={`Runs of tasks in ${timeline.lanes.length} lanes, over ${duration(length)}`}
+        style={{ height: `${gantt.height}px` }}
+        onWheel={onWheel}
+        onPointerDown={(event) => {
+          dragged.current = { x: event.offsetX, span };
+        }}
+        onPointerMove={onMove}
+        onPointerUp={onUp}
+      />
+      <p class="legend">
+        {moment.groups.map((group, index) => (
+          <span key={group.name}>
+            <i style={{ background: colour(index) }} /> {group.name}
+          </span>
+        ))}
+      </p>
+      <Table
+        title="Marks"
+        rows={timeline.marks.filter((mark) => mark.event <= moment.at)}
+        columns={[
+          [">time", (mark) => duration(mark.micros)],
+          [">event", (mark) => <a href={pageHref("journal", { at: mark.event })}>{count(mark.event)}</a>],
+          ["what", (mark) => mark.text],
+        ]}
+      />
+    </>
+  );
+}
+
+function describe(bar: Bar, moment: Moment): string {
+  const more = bar.count > 1 ? ` and ${count(bar.count - 1)} more` : "";
+  return `${moment.groups[bar.group]?.name}: task ${bar.task}${more}, ${duration(bar.to - bar.from)}`;
+}

@@ -1,0 +1,72 @@
+package io.akkord.cluster.console;
+
+import io.akkord.api.SettingsException;
+import io.akkord.cluster.cli.command.CommandContext;
+import io.akkord.cluster.cli.command.JournalSource;
+import io.akkord.cluster.cli.output.ExitCode;
+import io.akkord.cluster.cli.output.Json;
+import io.akkord.cluster.console.page.ConsoleServer;
+import io.akkord.cluster.console.run.ClosedJournal;
+import io.akkord.cluster.console.run.RunningCluster;
+import io.akkord.cluster.console.run.Source;
+import java.io.IOException;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "console",
+        description = {
+            "Show graphs in a browser: as they run, and at any past moment.",
+            "With --cluster those of a running cluster, else those of a closed journal. Runs until Ctrl-C."
+        })
+final class ConsoleCommand implements Callable<Integer> {
+
+    private final CommandContext context;
+
+    @Mixin
+    private final JournalSource journal = new JournalSource();
+
+    @Option(names = "--port", paramLabel = "PORT", description = "On 127.0.0.1. Default: any free one.")
+    private int port;
+
+    ConsoleCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() {
+        if (port < 0 || port > 65_535) {
+            throw new SettingsException("--port is " + port + "; give 0 to 65,535");
+        }
+        return journal.use(
+                context,
+                () -> serve(new ClosedJournal(journal.options().open())),
+                access -> serve(new RunningCluster(access)));
+    }
+
+    /** A source that refuses does so here, not in the browser. */
+    private int serve(Source opened) {
+        try (Source source = opened) {
+            int graphs = source.graphs().size();
+            try (ConsoleServer server = new ConsoleServer(source, port)) {
+                String address = server.address().toString();
+                context.terminal()
+                        .say("The console shows " + graphs + (graphs == 1 ? " graph" : " graphs")
+                                + " until Ctrl-C, to whoever has this address:");
+                context.terminal().data(journal.json() ? Json.object().put("address", address) : address);
+                new CountDownLatch(1).await();
+            }
+        } catch (IOException e) {
+            context.terminal()
+                    .error("the console cannot listen on 127.0.0.1:" + port + " (" + e.getMessage()
+                            + "); give another --port, or none");
+            return ExitCode.NO_RESOURCES;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        return ExitCode.INTERRUPTED;
+    }
+}

@@ -1,0 +1,30 @@
+package io.akkord.cluster.console;
+
+import io.akkord.cluster.cli.command.CommandContext;
+import io.akkord.cluster.console.page.Report;
+import io.akkord.cluster.console.run.Run;
+import io.akkord.persistence.chain.Damage;
+import java.io.IOException;
+import java.io.Writer;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+
+@Command(
+        name = "report",
+        description = "Write the console's pages of a graph into one HTML file, which needs no server and no network.")
+final class ReportCommand extends FileCommand {
+
+    ReportCommand(CommandContext context) {
+        super(context, ".html");
+    }
+
+    @Override
+    void write(Run run, Optional<Damage> damage, Writer file) throws IOException {
+        file.write(Report.html(run, damage));
+    }
+
+    @Override
+    String next() {
+        return "open it in a browser, or send it. It has the keys of tasks and what they threw, and no results";
+    }
+}

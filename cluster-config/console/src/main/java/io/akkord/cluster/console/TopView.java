@@ -1,0 +1,120 @@
+package io.akkord.cluster.console;
+
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphNotFoundException;
+import io.akkord.api.GraphStatus;
+import io.akkord.api.TaskStatus;
+import io.akkord.cluster.cli.graph.Answers;
+import io.akkord.cluster.cli.node.NodesCommand;
+import io.akkord.cluster.cli.output.Figures;
+import io.akkord.cluster.cli.output.TextTable;
+import io.akkord.cluster.node.ClusterAccess;
+import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.admin.NodeReport;
+import io.akkord.core.graph.Provenance;
+import io.akkord.core.liveness.WorkerInfo;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The frames of {@code akkord top}. Rates are since the frame before. */
+final class TopView {
+
+    /** Tasks are listed page by page, which would keep the supervisor of a larger graph from its work. */
+    private static final int MOST_LISTED = 10_000;
+
+    private final ClusterAccess access;
+    private final int rows;
+    private Map<GraphId, Integer> recorded = Map.of();
+    private long nanos;
+
+    TopView(ClusterAccess access, int rows) {
+        this.access = access;
+        this.rows = rows;
+    }
+
+    String next() {
+        List<NodeReport> nodes = access.admin().nodes();
+        List<GraphStatus> open = Answers.of(access.graphs()).stream()
+                .filter(graph -> !graph.state().isFinal())
+                .sorted(Comparator.comparingInt(GraphStatus::dispatched)
+                        .reversed()
+                        .thenComparing(GraphStatus::id))
+                .toList();
+        List<GraphStatus> shown = open.stream().limit(rows).toList();
+        return String.join(
+                System.lineSeparator().repeat(2),
+                String.format(
+                        Locale.ROOT,
+                        "open graphs %,d   nodes %,d   busy slots %,d of %,d",
+                        open.size(),
+                        nodes.size(),
+                        nodes.stream().mapToInt(TopView::busy).sum(),
+                        nodes.stream()
+                                .flatMap(node -> node.worker().stream())
+                                .mapToInt(WorkerInfo::slots)
+                                .sum()),
+                graphs(access.admin().describe(shown)).toString(),
+                NodesCommand.table(nodes.stream()
+                                .sorted(Comparator.comparingInt(TopView::busy).reversed())
+                                .limit(rows)
+                                .toList())
+                        .toString(),
+                running(shown).toString());
+    }
+
+    private static int busy(NodeReport node) {
+        return node.load().map(NodeReport.Load::busySlots).orElse(0);
+    }
+
+    private TextTable graphs(List<GraphSummary> graphs) {
+        TextTable table =
+                new TextTable("GRAPH", "STATE", ">DONE", ">TASKS", ">DISPATCHED", ">FAILED", ">A SECOND", "OWNER");
+        long now = System.nanoTime();
+        for (GraphSummary graph : graphs) {
+            GraphStatus status = graph.status();
+            Integer before = recorded.get(status.id());
+            table.add(
+                    status.id(),
+                    graph.word(),
+                    Figures.percent(status.recorded(), status.tasks()),
+                    status.tasks(),
+                    status.dispatched(),
+                    status.failed(),
+                    before == null ? "" : Math.round((status.recorded() - before) * 1e9 / (now - nanos)),
+                    graph.provenance().map(Provenance::owner).orElse(""));
+        }
+        recorded = graphs.stream()
+                .map(GraphSummary::status)
+                .collect(Collectors.toMap(GraphStatus::id, GraphStatus::recorded));
+        nanos = now;
+        return table;
+    }
+
+    private TextTable running(List<GraphStatus> graphs) {
+        TextTable table = new TextTable("RUNS IN", "ON", "TASK");
+        graphs.stream()
+                .filter(graph -> graph.dispatched() > 0)
+                .flatMap(graph -> runningIn(graph).stream())
+                .limit(rows)
+                .forEach(row -> table.add(row.toArray()));
+        return table;
+    }
+
+    private List<List<String>> runningIn(GraphStatus graph) {
+        String id = graph.id().value();
+        if (graph.tasks() > MOST_LISTED) {
+            return List.of(List.of(id, "", "(too many to list)"));
+        }
+        try {
+            return Answers.of(access.session().attach(graph.id()).tasks()).stream()
+                    .filter(task -> task.state() == TaskStatus.State.RUNNING)
+                    .map(task -> List.of(id, task.node().orElse(""), task.key().replaceAll("\\p{Cc}", "?")))
+                    .toList();
+        } catch (GraphNotFoundException deletedMeanwhile) {
+            return List.of();
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package io.akkord.cluster.console.page;
+
+import io.akkord.api.GraphNotFoundException;
+import io.akkord.cluster.cli.graph.ExplanationJson;
+import io.akkord.cluster.cli.graph.FailuresCommand;
+import io.akkord.cluster.cli.graph.ProfileView;
+import io.akkord.cluster.cli.output.Json;
+import io.akkord.cluster.console.run.Run;
+import io.akkord.core.explain.Explainer;
+import io.akkord.core.explain.Explanation;
+import io.akkord.core.explain.FailureAnalysis;
+import io.akkord.core.explain.FailureReport;
+import io.akkord.core.explain.GraphProfile;
+import io.akkord.core.explain.Profiler;
+import io.akkord.core.history.Shape;
+import io.akkord.core.history.Speedups;
+import io.akkord.core.message.Failure;
+import io.akkord.core.supervisor.decision.SchedulerSettings;
+import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.persistence.replay.EventRenderer;
+import io.akkord.persistence.schema.GraphEventSchema;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** Answers that are those of commands, made by their code from the events up to a moment. */
+final class Analyses {
+
+    static final int EVENTS_A_PAGE = 50;
+    static final int CAUSES_A_PAGE = 50;
+
+    private static final int SPEEDUPS = 8;
+    private static final EventRenderer<GraphEvent> RENDERER = new EventRenderer<>(GraphEventSchema.INSTANCE);
+
+    private Analyses() {}
+
+    /** As {@code akkord journal show --json}. Page 0 has the numbers from 1 on. */
+    static Json events(Run run, Query query) {
+        long first = query.number("page", 0, 0, run.history().lastEvent()) * EVENTS_A_PAGE + 1;
+        return Json.object()
+                .putRaw(
+                        "events",
+                        run.events(first, first + EVENTS_A_PAGE - 1).stream()
+                                .map(stored -> RENDERER.json(stored, false))
+                                .collect(Collectors.joining(",", "[", "]")));
+    }
+
+    /** As {@code akkord explain GRAPH --json}, with what the slowest operations could gain. */
+    static Json profile(Run run, Query query) {
+        long at = Question.at(run, query);
+        GraphProfile profile = run.replay(at, new Profiler()).profile(run.id());
+        Speedups speedups = new Speedups(run.history(), at);
+        List<String> groups =
+                run.history().shape().groups().stream().map(Shape.Group::name).toList();
+        return ProfileView.json(profile)
+                .put(
+                        "twiceAsFast",
+                        profile.operations().stream()
+                                .map(GraphProfile.Operation::name)
+                                .filter(groups::contains)
+                                .limit(SPEEDUPS)
+                                .map(name -> Json.object()
+                                        .put("operation", name)
+                                        .put("pathMicros", speedups.pathMicrosWithHalfOf(groups.indexOf(name))))
+                                .toList());
+    }
+
+    /** As {@code akkord failures --json}, with a page of the causes. */
+    static Json failures(Run run, Query query) {
+        FailureReport all =
+                run.replay(Question.at(run, query), new FailureAnalysis()).report(run.id());
+        List<FailureReport.Cause> page = all.causes().stream()
+                .skip(query.number("page", 0, 0, Integer.MAX_VALUE) * CAUSES_A_PAGE)
+                .limit(CAUSES_A_PAGE)
+                .toList();
+        return FailuresCommand.json(
+                        new FailureReport(all.status(), page, all.cancelled(), all.skipped(), all.lostWorkers()))
+                .put("causeCount", all.causes().size());
+    }
+
+    /** As {@code akkord explain GRAPH TASK --json}, with what the task threw last. */
+    static Json task(Run run, Query query) {
+        long at = Question.at(run, query);
+        Explainer explainer = run.replay(at, new Explainer(query.text("task"), SchedulerSettings.USUAL));
+        Explanation found = explainer
+                .explanation()
+                .orElseThrow(() ->
+                        new GraphNotFoundException(explainer.unknown(run.id().value())));
+        Json json = ExplanationJson.of(run.id().value(), found);
+        run.events(0, at).forEach(stored -> {
+            if (stored.event() instanceof GraphEvent.TaskFailed failed && failed.task() == found.task()) {
+                json.put("failure", thrown(failed.failure()));
+            }
+        });
+        return json;
+    }
+
+    private static Json thrown(Failure failure) {
+        return Json.object()
+                .put("type", failure.type())
+                .put("message", failure.message())
+                .put("stack", failure.stack())
+                .put("causes", failure.causes().stream().map(Analyses::thrown).toList());
+    }
+}

@@ -1,0 +1,46 @@
+package io.akkord.cluster.console.page;
+
+import io.akkord.cluster.cli.output.Json;
+import io.akkord.cluster.console.run.Run;
+import java.util.Locale;
+import java.util.function.BiFunction;
+
+/** What pages ask of a graph; {@code answers.ts} has the types of the answers. Those that take {@code at} are of the moment after that event. */
+enum Question {
+    MOMENT(Pictures::moment),
+    TASKS(Pictures::tasks),
+    PHASES(Pictures::phases),
+    TIMELINE(Pictures::timeline),
+    EVENTS(Analyses::events),
+    PROFILE(Analyses::profile),
+    FAILURES(Analyses::failures),
+    TASK(Analyses::task);
+
+    private final BiFunction<Run, Query, Json> answer;
+
+    Question(BiFunction<Run, Query, Json> answer) {
+        this.answer = answer;
+    }
+
+    Json answer(Run run, Query query) {
+        return answer.apply(run, query);
+    }
+
+    String word() {
+        return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** The event that a question is about; by default the last. */
+    static long at(Run run, Query query) {
+        long last = run.history().lastEvent();
+        return query.number("at", last, run.history().firstEvent(), last);
+    }
+
+    /** Which events there are. */
+    static Json extent(Run run) {
+        return Json.object()
+                .put("graph", run.id().value())
+                .put("first", run.history().firstEvent())
+                .put("last", run.history().lastEvent());
+    }
+}

@@ -1,0 +1,85 @@
+package io.akkord.cluster.console.run;
+
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphNotFoundException;
+import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.persistence.chain.Damage;
+import io.akkord.persistence.replay.StoredEvent;
+import io.akkord.persistence.store.HistoryChangedException;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** Keeps the {@link Run} of one graph up with its source. One thread reads on, while any number look at what there is. */
+public final class Follower {
+
+    private static final int MOST_BEGINNINGS = 4;
+
+    private final Source source;
+    private final GraphId id;
+    private Source.Feed feed;
+    private Run run;
+    private volatile Optional<Damage> damage = Optional.empty();
+    private volatile long movedNanos = System.nanoTime();
+
+    public Follower(Source source, GraphId id) {
+        this.source = source;
+        this.id = id;
+        this.feed = source.follow(id);
+        this.run = new Run(id);
+    }
+
+    /** Returns when all is read that there was at the call. */
+    public void readOn() {
+        movedNanos = System.nanoTime();
+        for (int beginnings = 1; ; beginnings++) {
+            try {
+                damage = feed.readOn(this::add);
+                return;
+            } catch (HistoryChangedException changed) {
+                beginAnew();
+                if (beginnings == MOST_BEGINNINGS) {
+                    throw changed;
+                }
+            }
+        }
+    }
+
+    private synchronized void beginAnew() {
+        feed = source.follow(id);
+        run = new Run(id);
+    }
+
+    /** Behind a deletion the id is another graph's. */
+    private synchronized void add(StoredEvent<GraphEvent> stored) {
+        if (stored.event() instanceof GraphEvent.GraphPruned) {
+            run = new Run(id);
+        }
+        run.add(stored);
+        movedNanos = System.nanoTime();
+    }
+
+    /** @throws GraphNotFoundException if nothing of the graph was read */
+    public synchronized <T> T look(Function<Run, T> question) {
+        if (run.isEmpty()) {
+            throw new GraphNotFoundException(damage.map(Damage::message)
+                    .orElse("the journal has nothing of graph " + id
+                            + ": it was deleted, never submitted, or has the durability"
+                            + " none; \"akkord journal list\" shows the graphs"));
+        }
+        return question.apply(run);
+    }
+
+    /** Why there are not more events. */
+    public Optional<Damage> damage() {
+        return damage;
+    }
+
+    /** Since reading last began or gave an event. */
+    long silentNanos() {
+        return System.nanoTime() - movedNanos;
+    }
+
+    synchronized boolean isEmpty() {
+        return run.isEmpty();
+    }
+}
