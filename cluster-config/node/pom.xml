@@ -80,7 +80,6 @@
                 <exclude>io/akkord/cluster/check/Machine*</exclude>
                 <exclude>io/akkord/cluster/settings/SettingsPage*</exclude>
                 <exclude>io/akkord/cluster/settings/ReferenceComments*</exclude>
-                <exclude>io/akkord/cluster/tls/Keytool*</exclude>
               </excludes>
             </configuration>
           </execution>

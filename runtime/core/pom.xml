@@ -51,7 +51,8 @@
                 <exclude>io/akkord/core/ordering/**</exclude>
                 <exclude>io/akkord/core/worker/*</exclude>
                 <exclude>io/akkord/core/worker/dataflow/**</exclude>
-                <exclude>io/akkord/core/quota/**</exclude>
+                <exclude>io/akkord/core/quota/Accounts*</exclude>
+                <exclude>io/akkord/core/quota/SlotShares*</exclude>
                 <exclude>io/akkord/core/access/Caller*</exclude>
                 <exclude>io/akkord/core/access/Action*</exclude>
                 <exclude>io/akkord/core/history/**</exclude>
