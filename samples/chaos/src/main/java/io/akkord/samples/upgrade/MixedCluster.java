@@ -47,6 +47,8 @@ final class MixedCluster implements AutoCloseable {
             "akkord.coordinator.lease=30s",
             "akkord.coordinator.adoption-grace=30s",
             "akkord.worker.orphan-after=2m",
+            // A worker that has left is then waited for as long, also by shards that move: longer than a client would.
+            "akka.cluster.sharding.handoff-timeout=15s",
             "akka.cluster.failure-detector.heartbeat-interval=2s",
             "akka.cluster.failure-detector.acceptable-heartbeat-pause=60s");
 
