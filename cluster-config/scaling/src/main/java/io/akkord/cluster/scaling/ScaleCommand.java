@@ -82,6 +82,11 @@ public abstract class ScaleCommand implements CommandContribution, Callable<Inte
      */
     protected abstract Scaler scaler(Pool pool) throws IOException;
 
+    /** How many workers may be on their way at a time; all, unless they start on the same processors. */
+    protected int together() {
+        return Integer.MAX_VALUE;
+    }
+
     @Override
     public final String group() {
         return GROUP;
@@ -132,7 +137,7 @@ public abstract class ScaleCommand implements CommandContribution, Callable<Inte
         List<HostPort> coordinators = cluster.addresses().isEmpty()
                 ? SettingsReader.cluster(ConfigLayers.forProfile(config, "client"))
                 : cluster.addresses();
-        return new Pool(pool, coordinators, config, new ScalingRules(minimum, maximum, idle, startTimeout));
+        return new Pool(pool, coordinators, config, new ScalingRules(minimum, maximum, together(), idle, startTimeout));
     }
 
     private static void requireTime(String option, Duration time) {

@@ -15,6 +15,6 @@ public final class Pools {
                 "pool",
                 List.of(HostPort.parse(coordinator)),
                 ConfigFactory.parseString(settings).withFallback(ConfigFactory.load()),
-                new ScalingRules(0, 4, Duration.ofSeconds(30), Duration.ofMinutes(5)));
+                new ScalingRules(0, 4, 4, Duration.ofSeconds(30), Duration.ofMinutes(5)));
     }
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Decides, look by look, how a pool of workers follows the work. It grows at once, and shrinks to the most that was desired or busy
+ * Decides, look by look, how a pool of workers follows the work. It grows as fast as workers may start together, and shrinks to the most that was desired or busy
  * within the idle time.
  *
  * <ul>
@@ -66,7 +66,9 @@ public final class ScalingPolicy {
 
         int desired = bounded(look.desired());
         going.addAll(surplus(usable, kept(desired, usable, nowNanos), look));
-        int start = arrivals.admit(Math.min(desired, rules.maximum() - departing) - staying.size(), nowNanos);
+        int missing = Math.min(desired, rules.maximum() - departing) - staying.size();
+        int room = rules.together() - names(usable, State::isComing).size();
+        int start = arrivals.admit(Math.min(missing, room), nowNanos);
 
         List<String> stop = names(going, State::isComing);
         List<String> drain = names(going, State::hasJoined);

@@ -45,7 +45,11 @@ class RandomPoolsTest {
             int maximum = 1 + random.nextInt(8);
             int minimum = random.nextBoolean() ? 0 : random.nextInt(maximum + 1);
             rules = new ScalingRules(
-                    minimum, maximum, Duration.ofSeconds(1 + random.nextInt(30)), Duration.ofSeconds(20));
+                    minimum,
+                    maximum,
+                    Integer.MAX_VALUE,
+                    Duration.ofSeconds(1 + random.nextInt(30)),
+                    Duration.ofSeconds(20));
             policy = new ScalingPolicy(rules);
         }
 

@@ -19,7 +19,8 @@ class ScalingPolicyTest {
     private boolean hasOthers;
 
     private static ScalingPolicy policy(int minimum, int maximum) {
-        return new ScalingPolicy(new ScalingRules(minimum, maximum, Duration.ofSeconds(30), Duration.ofSeconds(100)));
+        return new ScalingPolicy(
+                new ScalingRules(minimum, maximum, Integer.MAX_VALUE, Duration.ofSeconds(30), Duration.ofSeconds(100)));
     }
 
     private static PoolWorker worker(String name, State state) {
@@ -35,6 +36,15 @@ class ScalingPolicyTest {
         assertThat(at(0, 100).start()).isEqualTo(6);
         policy = policy(2, 6);
         assertThat(at(0, 0).start()).isEqualTo(2);
+    }
+
+    @Test
+    void noMoreAreOnTheirWayThanMayStartTogether() {
+        policy = new ScalingPolicy(new ScalingRules(0, 6, 2, Duration.ofSeconds(30), Duration.ofSeconds(100)));
+        assertThat(at(0, 6).start()).isEqualTo(2);
+        assertThat(at(1, 6, worker("a", STARTING), worker("b", STARTING)).start())
+                .isZero();
+        assertThat(at(2, 6, worker("a", BUSY), worker("b", STARTING)).start()).isOne();
     }
 
     @Test

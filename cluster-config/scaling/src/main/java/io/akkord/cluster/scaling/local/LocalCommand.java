@@ -24,6 +24,12 @@ public final class LocalCommand extends ScaleCommand {
         return "local";
     }
 
+    /** A JVM that starts keeps two processors busy: more at once, and those that have joined miss their leases. */
+    @Override
+    protected int together() {
+        return Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
+    }
+
     @Override
     protected Scaler scaler(Pool pool) throws IOException {
         int most = Math.max(1, pool.rules().maximum());
