@@ -106,6 +106,7 @@
                 <exclude>io/akkord/actors/membership/Lea*</exclude>
                 <exclude>io/akkord/actors/membership/*Register*</exclude>
                 <exclude>io/akkord/actors/admin/**</exclude>
+                <exclude>io/akkord/actors/measure/**</exclude>
                 <exclude>io/akkord/actors/entity/**</exclude>
                 <exclude>io/akkord/actors/statistics/**</exclude>
                 <exclude>io/akkord/actors/NodeRuntime*</exclude>

@@ -3,12 +3,14 @@ package io.akkord.actors.admin;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.Props;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import io.akkord.actors.access.Pass;
 import io.akkord.actors.guard.Inspection;
+import io.akkord.actors.measure.MeasurementFiles;
 import io.akkord.actors.membership.AdminLookup;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.protocol.AdminCommand;
@@ -17,6 +19,7 @@ import io.akkord.actors.protocol.DirectoryCommand;
 import io.akkord.actors.statistics.WorkerFigures;
 import io.akkord.api.Results;
 import io.akkord.core.admin.NodeReport;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -90,11 +93,22 @@ public final class AdminEndpoint {
             return journal.histories(list.behind());
         } else if (command instanceof AdminCommand.ReadEvents read) {
             return journal.events(read);
+        } else if (command instanceof AdminCommand.ReadMeasurements read) {
+            return CompletableFuture.supplyAsync(
+                    () -> measurements(read), system.dispatchers().lookup(DispatcherSelector.blocking()));
         }
         return CompletableFuture.completedStage(
                 command instanceof AdminCommand.LocateResults
                         ? new AdminReply.ResultsAt(node.settings().transfer().host(), node.transferPort())
                         : new AdminReply.Load(load()));
+    }
+
+    private AdminReply measurements(AdminCommand.ReadMeasurements read) {
+        try {
+            return MeasurementFiles.beside(node.settings().storage().journal()).read(read.file(), read.offset());
+        } catch (IOException e) {
+            return new AdminReply.Failed(e.toString());
+        }
     }
 
     private NodeReport.Load load() {

@@ -31,11 +31,20 @@ public interface ClusterAdmin {
     /** More about these graphs, as they are now; without those that were deleted meanwhile. */
     List<GraphSummary> describe(List<GraphStatus> graphs);
 
+    /** Those of the open graphs, and if wanted of all that are kept, in ascending order. It starts no supervisor. */
+    List<GraphId> ids(boolean ended);
+
+    /** Empty if it was deleted. */
+    Optional<GraphSummary> describe(GraphId graph);
+
     /**
      * The journal, for one thread. Each history ends where it did when it was first asked for. Reading throws a {@link
      * io.akkord.persistence.store.HistoryChangedException} if the coordinator deletes events that have not been read yet.
      */
     JournalStore journal();
+
+    /** What the nodes have measured, behind the place that the last answer gave; 0 and 0 at first. */
+    AdminReply.Measurements measurements(long file, long offset);
 
     /** A result from the checkpoint store, encoded; empty if it is not there intact. */
     Optional<byte[]> storedResult(GraphId graph, int task);

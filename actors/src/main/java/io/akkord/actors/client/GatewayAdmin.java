@@ -63,16 +63,35 @@ final class GatewayAdmin implements ClusterAdmin {
     }
 
     private CompletionStage<Optional<GraphSummary>> describe(GraphStatus graph) {
-        if (graph.state() == GraphStatus.State.NOT_ANSWERING) {
-            return CompletableFuture.completedStage(Optional.of(GraphSummary.of(graph)));
+        return graph.state() == GraphStatus.State.NOT_ANSWERING
+                ? CompletableFuture.completedStage(Optional.of(GraphSummary.of(graph)))
+                : summary(graph.id());
+    }
+
+    @Override
+    public List<GraphId> ids(boolean ended) {
+        List<GraphId> all = new ArrayList<>();
+        List<String> page = List.of("");
+        while (!page.isEmpty()) {
+            page = Results.await(GraphSearch.ids(gateway, "", ended, page.get(page.size() - 1)));
+            page.forEach(id -> all.add(new GraphId(id)));
         }
-        return gateway.ask(graph.id().value(), GraphCommand.DescribeGraph::new).thenApply(reply -> {
+        return all;
+    }
+
+    @Override
+    public Optional<GraphSummary> describe(GraphId graph) {
+        return Results.await(summary(graph));
+    }
+
+    private CompletionStage<Optional<GraphSummary>> summary(GraphId graph) {
+        return gateway.ask(graph.value(), GraphCommand.DescribeGraph::new).thenApply(reply -> {
             if (reply instanceof ClientReply.Described described) {
                 return Optional.of(described.summary())
                         .filter(summary -> summary.status().epoch() > 0);
             }
             if (reply instanceof ClientReply.Damaged damaged) {
-                return Optional.of(GraphSummary.of(damaged.asStatus(graph.id())));
+                return Optional.of(GraphSummary.of(damaged.asStatus(graph)));
             }
             throw ResultFetcher.exception(reply);
         });
@@ -97,6 +116,12 @@ final class GatewayAdmin implements ClusterAdmin {
     @Override
     public JournalStore journal() {
         return new RemoteJournal(channel);
+    }
+
+    @Override
+    public AdminReply.Measurements measurements(long file, long offset) {
+        return channel.ask(
+                AdminReply.Measurements.class, replyTo -> new AdminCommand.ReadMeasurements(file, offset, replyTo));
     }
 
     @Override

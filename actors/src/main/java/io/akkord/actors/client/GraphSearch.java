@@ -30,11 +30,16 @@ final class GraphSearch {
     /** What was found, with the graphs behind this id. */
     CompletionStage<List<GraphStatus>> behind(String id) {
         boolean ended = filter.states().stream().anyMatch(GraphStatus.State::isFinal);
+        return ids(gateway, filter.prefix(), ended, id).thenCompose(this::take);
+    }
+
+    /** A page, as {@link GatewayCommand.ListIds} gives it. */
+    static CompletionStage<List<String>> ids(GatewayClient gateway, String prefix, boolean ended, String behind) {
         return gateway.askGateway(
-                        client -> new GatewayCommand.ListIds(filter.prefix(), ended, id, client), Duration.ofSeconds(5))
-                .thenCompose(reply -> {
+                        client -> new GatewayCommand.ListIds(prefix, ended, behind, client), Duration.ofSeconds(5))
+                .thenApply(reply -> {
                     if (reply instanceof ClientReply.GraphIds page) {
-                        return take(page.ids());
+                        return page.ids();
                     }
                     throw ResultFetcher.exception(reply);
                 });

@@ -33,6 +33,20 @@ public final class Members {
                         .toList();
     }
 
+    /** Addresses of the coordinators whose heartbeats this node misses. Workers are judged by their leases instead. */
+    public static List<String> unheard(ActorSystem<?> system) {
+        return all(system).stream()
+                .filter(member -> member.hasRole("coordinator") && !isHeard(akka.cluster.Cluster.get(system), member))
+                .map(member -> Addresses.of(member.address()))
+                .toList();
+    }
+
+    /** What Akka calls unreachable are nodes of the own data centre only. */
+    public static boolean isHeard(akka.cluster.Cluster cluster, Member coordinator) {
+        return !cluster.state().getUnreachable().contains(coordinator)
+                && cluster.crossDcFailureDetector().isAvailable(coordinator.address());
+    }
+
     public static boolean isStaying(MemberStatus status) {
         return status.equals(MemberStatus.up())
                 || status.equals(MemberStatus.joining())

@@ -47,6 +47,9 @@ public sealed interface AdminCommand {
     /** Answer: {@link AdminReply.ResultsAt}. */
     record LocateResults(ActorRef<AdminReply> replyTo) implements AdminCommand {}
 
+    /** Answer: {@link AdminReply.Measurements}, behind the place that the last one gave; 0 and 0 at first. */
+    record ReadMeasurements(long file, long offset, ActorRef<AdminReply> replyTo) implements AdminCommand {}
+
     /** As {@link GatewayCommand.Signed}. */
     record Signed(
             Pass pass,
@@ -59,7 +62,8 @@ public sealed interface AdminCommand {
                         @JsonSubTypes.Type(value = ListHistories.class, name = "ListHistories"),
                         @JsonSubTypes.Type(value = GetEnd.class, name = "GetEnd"),
                         @JsonSubTypes.Type(value = ReadEvents.class, name = "ReadEvents"),
-                        @JsonSubTypes.Type(value = LocateResults.class, name = "LocateResults")
+                        @JsonSubTypes.Type(value = LocateResults.class, name = "LocateResults"),
+                        @JsonSubTypes.Type(value = ReadMeasurements.class, name = "ReadMeasurements")
                     })
                     AdminCommand command)
             implements AdminCommand {

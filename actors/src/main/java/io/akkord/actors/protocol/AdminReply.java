@@ -33,6 +33,9 @@ public sealed interface AdminReply {
     /** The transfer server that gives stored results. */
     record ResultsAt(String host, int port) implements AdminReply {}
 
+    /** Whole lines, and the place behind them; none if there are no more. */
+    record Measurements(String lines, long file, long offset) implements AdminReply {}
+
     /** The asker may not know. */
     record Refused(String message) implements AdminReply {}
 

@@ -9,4 +9,8 @@ package io.akkord.actors.statistics;
  * @param diskBytes of results that were spilled and are still needed
  * @param scratchBytes that operations have spilled while they ran, since the worker began
  */
-public record WorkerFigures(int busySlots, int tasks, int stuck, long memoryBytes, long diskBytes, long scratchBytes) {}
+public record WorkerFigures(int busySlots, int tasks, int stuck, long memoryBytes, long diskBytes, long scratchBytes) {
+
+    /** Of a node that has no worker, or not yet. */
+    public static final WorkerFigures NONE = new WorkerFigures(0, 0, 0, 0, 0, 0);
+}

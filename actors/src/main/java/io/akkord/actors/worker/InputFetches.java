@@ -1,5 +1,6 @@
 package io.akkord.actors.worker;
 
+import io.akkord.actors.measure.Measurement.Way;
 import io.akkord.actors.membership.AwakeClock;
 import io.akkord.api.GraphId;
 import io.akkord.api.TaskEnvironment;
@@ -32,6 +33,8 @@ final class InputFetches {
     /** So long nothing is fetched again from a worker that could not be reached. */
     private static final long AVOIDED_NANOS = 30_000_000_000L;
 
+    private record Arrival(WorkerMessage message, long bytes) {}
+
     private final WorkerHost host;
 
     /** Workers from which a fetch has failed, as they could not be reached, with the time. */
@@ -49,13 +52,23 @@ final class InputFetches {
     }
 
     CompletionStage<WorkerMessage> fetch(WorkerAddress from, String graph, int task, int[] parts) {
+        long began = System.nanoTime();
         return answer(graph, task, holds -> (parts.length == 0
                         ? fetched(from, graph, task, holds)
                         : fetchedParts(from, graph, task, parts, holds))
-                .whenComplete((fetched, error) -> note(from.workerId(), error)));
+                .whenComplete((fetched, error) -> note(from.workerId(), error))
+                .thenApply(arrival -> {
+                    host.transfers().received(from.workerId(), arrival.bytes());
+                    return counted(arrival, Way.FETCH, graph, task, began);
+                }));
     }
 
-    private CompletionStage<WorkerMessage> fetchedParts(
+    private WorkerMessage counted(Arrival arrival, Way way, String graph, int task, long beganNanos) {
+        host.transfers().add(way, graph, task, beganNanos, arrival.bytes());
+        return arrival.message();
+    }
+
+    private CompletionStage<Arrival> fetchedParts(
             WorkerAddress from, String graph, int task, int[] parts, Holds holds) {
         Intake<ReceivedPart> each = (body, length) -> ReceivedPart.read(body, length, host.codec(graph));
         return host.transferClient()
@@ -78,11 +91,12 @@ final class InputFetches {
         } else if (cause(error) instanceof TransferException failure
                 && failure.reason() == TransferException.Reason.UNREACHABLE) {
             notReached.put(workerId, AwakeClock.nanoTime());
+            host.transfers().notReached(workerId);
         }
     }
 
     /** What cannot be decoded here is kept as it came: the task that needs it fails with the reason. */
-    private CompletionStage<WorkerMessage> fetched(WorkerAddress from, String graph, int task, Holds holds) {
+    private CompletionStage<Arrival> fetched(WorkerAddress from, String graph, int task, Holds holds) {
         TransferClient client = host.transferClient();
         return client.fetch(
                         from.transferHost(),
@@ -105,9 +119,9 @@ final class InputFetches {
         return error instanceof CompletionException ? error.getCause() : error;
     }
 
-    private WorkerMessage keep(String graph, int task, Intake.Taken fetched, Holds holds) {
+    private Arrival keep(String graph, int task, Intake.Taken fetched, Holds holds) {
         host.results().put(graph, task, Kept.shared(fetched.value()), fetched.size(), holds.files());
-        return new WorkerMessage.InputArrived(graph, task, fetched.size());
+        return new Arrival(new WorkerMessage.InputArrived(graph, task, fetched.size()), fetched.size());
     }
 
     /** Whatever goes wrong, the dataflow gets its answer, and no file stays but those that the store holds. */
@@ -124,16 +138,18 @@ final class InputFetches {
                 .exceptionally(error -> new WorkerMessage.InputUnavailable(graph, task, String.valueOf(error)));
     }
 
-    private WorkerMessage keep(String graph, int task, byte[] bytes) {
+    private Arrival keep(String graph, int task, byte[] bytes) {
         host.results().putEncoded(graph, task, bytes);
-        return new WorkerMessage.InputArrived(graph, task, bytes.length);
+        return new Arrival(new WorkerMessage.InputArrived(graph, task, bytes.length), bytes.length);
     }
 
-    private WorkerMessage keepParts(String graph, int task, int[] parts, List<ReceivedPart> values) {
+    private Arrival keepParts(String graph, int task, int[] parts, List<ReceivedPart> values) {
         for (int i = 0; i < parts.length; i++) {
             host.results().parts().put(graph, task, parts[i], values.get(i));
         }
-        return new WorkerMessage.PartsArrived(graph, task, parts);
+        return new Arrival(
+                new WorkerMessage.PartsArrived(graph, task, parts),
+                values.stream().mapToLong(ReceivedPart::size).sum());
     }
 
     CompletionStage<WorkerMessage> readCheckpoint(String graph, int task, int[] parts) {
@@ -152,7 +168,8 @@ final class InputFetches {
 
     private WorkerMessage stored(String graph, int task, int[] parts, Holds holds) {
         GraphId id = new GraphId(graph);
-        Optional<WorkerMessage> arrived = parts.length == 0
+        long began = System.nanoTime();
+        Optional<Arrival> arrived = parts.length == 0
                 ? ServedResults.storedLarge(host.checkpoints(), id, task)
                         .flatMap(source -> decoded(source, graph))
                         .map(taken -> keep(graph, task, taken, holds))
@@ -162,7 +179,8 @@ final class InputFetches {
                                 .map(part -> part.receive(host.codec(graph)))
                                 .toList())
                         .map(values -> keepParts(graph, task, parts, values));
-        return arrived.orElseGet(() -> new WorkerMessage.InputUnavailable(graph, task, "the checkpoint is damaged"));
+        return arrived.map(arrival -> counted(arrival, Way.LOAD, graph, task, began))
+                .orElseGet(() -> new WorkerMessage.InputUnavailable(graph, task, "the checkpoint is damaged"));
     }
 
     private Optional<Intake.Taken> decoded(EncodedSource source, String graph) {

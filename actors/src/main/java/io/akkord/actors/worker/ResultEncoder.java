@@ -1,5 +1,6 @@
 package io.akkord.actors.worker;
 
+import io.akkord.actors.measure.Measurement.Way;
 import io.akkord.api.GraphId;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.scratch.ScratchFile;
@@ -57,9 +58,13 @@ record ResultEncoder(WorkerHost host, Runnable beforeVisible) {
             return Encoded.of(isShared ? Kept.shared(value) : Kept.returned(value, small), small, Completions.INLINE);
         }
         Kept kept = isShared ? Kept.shared(value) : Kept.returned(value, codec);
-        return task.mustBeDurable()
-                ? store(task, Encoded.of(kept, codec, Completions.CHECKPOINT), codec)
-                : Encoded.of(kept, codec, Completions.HELD);
+        if (!task.mustBeDurable()) {
+            return Encoded.of(kept, codec, Completions.HELD);
+        }
+        long began = System.nanoTime();
+        Encoded stored = store(task, Encoded.of(kept, codec, Completions.CHECKPOINT), codec);
+        host.transfers().add(Way.STORE, task.graphId(), task.task(), began, stored.size());
+        return stored;
     }
 
     private Encoded store(TaskRow task, Encoded result, ValueCodec codec) throws InterruptedException {

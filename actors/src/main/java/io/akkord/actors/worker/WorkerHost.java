@@ -1,6 +1,7 @@
 package io.akkord.actors.worker;
 
 import akka.actor.typed.ActorRef;
+import io.akkord.actors.measure.TransferTally;
 import io.akkord.actors.membership.SleeplessClock;
 import io.akkord.actors.membership.WorkerIdentity;
 import io.akkord.actors.node.BucketCode;
@@ -58,6 +59,7 @@ public final class WorkerHost implements AutoCloseable {
     private final ParkedBodies parked;
     private final OuterSessions sessions = new OuterSessions();
     private final PermitSource permits = new PermitSource();
+    private final TransferTally transfers = new TransferTally();
     private final ResultStore results;
     private final CheckpointStore checkpoints;
     private final SpaceGauge space;
@@ -196,6 +198,10 @@ public final class WorkerHost implements AutoCloseable {
 
     public PermitSource permits() {
         return permits;
+    }
+
+    public TransferTally transfers() {
+        return transfers;
     }
 
     public OuterSessions sessions() {

@@ -41,6 +41,7 @@ public final class RemoteMessages {
             DirectoryCommand.class,
             LeaseReply.class,
             RemovalCommand.class,
+            MeasurementCommand.class,
             CatalogueCommand.class,
             CatalogueReply.class,
             GatewayCommand.class,

@@ -10,6 +10,7 @@ import io.akkord.actors.protocol.DirectoryCommand;
 import io.akkord.actors.protocol.GatewayCommand;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.actors.protocol.LeaseReply;
+import io.akkord.actors.protocol.MeasurementCommand;
 import io.akkord.actors.protocol.RemovalCommand;
 import io.akkord.actors.protocol.WorkerCommand;
 import io.akkord.core.message.ToPeer;
@@ -33,6 +34,7 @@ final class WireMessages {
             GatewayCommand.class,
             GraphCommand.class,
             LeaseReply.class,
+            MeasurementCommand.class,
             RemovalCommand.class,
             WorkerCommand.class);
     private static final List<Class<?>> NUMBERED = List.of(ToPeer.class, ToSupervisor.class, ToWorker.class);

@@ -5,6 +5,7 @@ import io.akkord.cluster.settings.HttpSettings;
 import io.akkord.cluster.settings.NodePlan;
 import java.io.IOException;
 import java.net.URI;
+import java.util.Optional;
 import java.util.ServiceLoader;
 
 /** The HTTP port of a node. It is open before the node joins, and until it has left. */
@@ -32,6 +33,9 @@ public interface HttpPort extends AutoCloseable {
 
     /** With the port that was taken, and no path. */
     URI url();
+
+    /** With its key; empty unless the node is a coordinator, and has the console on its class path. */
+    Optional<URI> console();
 
     @Override
     void close();

@@ -11,6 +11,7 @@ import io.akkord.actors.worker.WorkerHost;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
+import io.akkord.cluster.monitor.Measuring;
 import io.akkord.cluster.monitor.Vitals;
 import io.akkord.cluster.settings.AccessSettings;
 import io.akkord.cluster.settings.HostPort;
@@ -19,6 +20,7 @@ import io.akkord.execution.handshake.Handshake;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** The only place that calls the actors' entry. */
 final class ActorEntry implements NodeActors {
@@ -55,7 +57,14 @@ final class ActorEntry implements NodeActors {
         }
     }
 
-    private record RunningOf(NodeRuntime runtime, Vitals vitals) implements Running {
+    private record RunningOf(NodeRuntime runtime, NodeSettings settings, Vitals vitals) implements Running {
+        static RunningOf start(
+                ActorSystem<?> system, NodeSettings settings, Vitals vitals, Supplier<NodeRuntime> actors) {
+            NodeRuntime runtime = vitals.lives(system, actors);
+            Measuring.start(system, settings, vitals.host(), runtime.workers());
+            return new RunningOf(runtime, settings, vitals);
+        }
+
         @Override
         public ClusterAccess access() {
             return new AccessOf(runtime.session());
@@ -63,7 +72,7 @@ final class ActorEntry implements NodeActors {
 
         @Override
         public Running startAgain(ActorSystem<?> next, Optional<Host> host) {
-            return new RunningOf(vitals.lives(next, () -> runtime.startAgain(next, workerOf(host))), vitals);
+            return start(next, settings, vitals, () -> runtime.startAgain(next, workerOf(host)));
         }
 
         @Override
@@ -150,8 +159,8 @@ final class ActorEntry implements NodeActors {
 
     @Override
     public Running start(ActorSystem<?> system, NodeSettings settings, Optional<Host> host, Leftovers leftovers) {
-        return new RunningOf(
-                vitals.lives(system, () -> NodeRuntime.start(system, settings, workerOf(host), leftovers)), vitals);
+        return RunningOf.start(
+                system, settings, vitals, () -> NodeRuntime.start(system, settings, workerOf(host), leftovers));
     }
 
     @Override

@@ -174,6 +174,11 @@ public final class AkkordNode implements AutoCloseable {
         return Optional.ofNullable(http).map(HttpPort::url);
     }
 
+    /** The address of the console on that port, with its key; empty unless it is a coordinator that has {@code akkord-console}. */
+    public Optional<URI> console() {
+        return Optional.ofNullable(http).flatMap(HttpPort::console);
+    }
+
     public Set<Role> roles() {
         return plan.roles();
     }

@@ -10,6 +10,7 @@ import akka.cluster.Cluster;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.remote.artery.ThisActorSystemQuarantinedEvent;
+import io.akkord.actors.membership.Members;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.cluster.settings.Role;
 import java.time.Duration;
@@ -77,7 +78,7 @@ record MembershipWatch(CompletableFuture<Void> up, CompletableFuture<Void> cutOf
         if (isUp(cluster.selfMember())) {
             up.complete(null);
         }
-        if (up.isDone() && coordinators(cluster).noneMatch(each -> isReachable(cluster, each))) {
+        if (up.isDone() && coordinators(cluster).noneMatch(each -> Members.isHeard(cluster, each))) {
             cutOff.complete(null);
         }
     }
@@ -86,7 +87,7 @@ record MembershipWatch(CompletableFuture<Void> up, CompletableFuture<Void> cutOf
     static List<HostPort> otherCoordinators(ActorSystem<?> system) {
         Cluster cluster = ActorSystems.cluster(system);
         return coordinators(cluster)
-                .filter(each -> isReachable(cluster, each))
+                .filter(each -> Members.isHeard(cluster, each))
                 .map(Member::address)
                 .filter(address -> !address.equals(cluster.selfAddress()))
                 .map(ActorSystems::address)
@@ -100,12 +101,6 @@ record MembershipWatch(CompletableFuture<Void> up, CompletableFuture<Void> cutOf
 
     private static boolean isCoordinator(Member member) {
         return member.hasRole(Role.COORDINATOR.word());
-    }
-
-    /** What Akka calls unreachable are nodes of the own data centre only. */
-    private static boolean isReachable(Cluster cluster, Member coordinator) {
-        return !cluster.state().getUnreachable().contains(coordinator)
-                && cluster.crossDcFailureDetector().isAvailable(coordinator.address());
     }
 
     private static boolean isUp(Member self) {

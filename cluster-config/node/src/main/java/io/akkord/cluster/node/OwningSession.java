@@ -38,6 +38,11 @@ public final class OwningSession implements Session {
         this.end = end;
     }
 
+    /** The one for which it stands now. */
+    public Session inner() {
+        return session.get();
+    }
+
     @Override
     public <T> T compute(Task<T> task) {
         return session.get().compute(task);

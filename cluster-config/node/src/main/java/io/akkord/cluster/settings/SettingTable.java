@@ -122,6 +122,8 @@ public final class SettingTable {
     static final Text TLS_CERTIFICATE = new Text("akkord.tls.certificate", PEM);
     static final Text TLS_KEY = new Text("akkord.tls.key", PEM);
 
+    static final Size MEASUREMENT_LIMIT = new Size("akkord.measurements.limit", MIB, 256 * MIB, true);
+
     static final Text HTTP_PORT = new Text("akkord.http.port", "off, or 0 to 65,535");
     static final Text HTTP_HOST = new Text("akkord.http.host", ADDRESS);
 
@@ -213,6 +215,7 @@ public final class SettingTable {
             UNNAMED,
             AUDIT,
             TOKEN_FILE,
+            MEASUREMENT_LIMIT,
             HTTP_PORT,
             HTTP_HOST);
 

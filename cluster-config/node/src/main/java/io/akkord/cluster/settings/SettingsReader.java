@@ -55,6 +55,7 @@ public final class SettingsReader {
         SettingsFiles.checkNamed();
         MisplacedKeys.refuseOtherCase(config);
         UnknownKeys.refuse(config);
+        measurementLimit(config);
         return new SettingsReader(config).plan();
     }
 
@@ -94,6 +95,11 @@ public final class SettingsReader {
     /** Where the stored results of graphs are. */
     public static StorePlace checkpoints(Config config) {
         return new CheckedConfig(config).place(SettingTable.STORAGE_CHECKPOINTS);
+    }
+
+    /** Bytes; 0 if the node measures nothing. */
+    public static long measurementLimit(Config config) {
+        return new CheckedConfig(config).size(SettingTable.MEASUREMENT_LIMIT);
     }
 
     /** The certificates and key of this node, if TLS is on, as they are at each moment. */

@@ -8,13 +8,11 @@ import java.util.function.Supplier;
 
 /** What a worker runs and holds. */
 final class WorkerMeters {
-    private static final WorkerFigures NOT_STARTED = new WorkerFigures(0, 0, 0, 0, 0, 0);
-
     private WorkerMeters() {}
 
     static void add(Meters meters, NodeSettings.Worker settings, Vitals vitals) {
         Supplier<WorkerFigures> now =
-                () -> vitals.host().map(WorkerHost::figures).orElse(NOT_STARTED);
+                () -> vitals.host().map(WorkerHost::figures).orElse(WorkerFigures.NONE);
         meters.gauge("akkord.worker.slots", "Tasks that can run at the same time.", settings::slots);
         meters.gauge("akkord.worker.busy.slots", "Slots that run a task.", () -> now.get()
                 .busySlots());

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -55,17 +56,33 @@ public final class Exchange {
     /** Gives the whole answer. */
     public void send(int status, String contentType, String body) throws IOException {
         byte[] bytes = body.getBytes(StandardCharsets.UTF_8);
+        try (exchange) {
+            if (begin(status, contentType, bytes.length)) {
+                exchange.getResponseBody().write(bytes);
+            }
+        }
+    }
+
+    /** Gives an answer piece by piece, each as soon as it comes, until there are no more or the peer has gone. */
+    public void stream(String contentType, Iterator<String> pieces) throws IOException {
+        try (exchange) {
+            boolean hasBody = begin(200, contentType, 0);
+            while (hasBody && pieces.hasNext()) {
+                exchange.getResponseBody().write(pieces.next().getBytes(StandardCharsets.UTF_8));
+                exchange.getResponseBody().flush();
+            }
+        }
+    }
+
+    /** Whether a body follows. */
+    private boolean begin(int status, String contentType, long length) throws IOException {
         Headers headers = exchange.getResponseHeaders();
         headers.set("Content-Type", contentType);
         headers.set("Cache-Control", "no-store");
         headers.set("X-Content-Type-Options", "nosniff");
         boolean head = exchange.getRequestMethod().equals("HEAD");
-        try (exchange) {
-            exchange.sendResponseHeaders(status, head ? -1 : bytes.length);
-            if (!head) {
-                exchange.getResponseBody().write(bytes);
-            }
-        }
+        exchange.sendResponseHeaders(status, head ? -1 : length);
+        return !head;
     }
 
     /** Answers with a line for people. */

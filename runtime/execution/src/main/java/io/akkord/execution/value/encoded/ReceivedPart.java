@@ -11,9 +11,17 @@ import org.jspecify.annotations.Nullable;
 
 /** A part that came from elsewhere. It stays encoded, which takes less heap, unless it has large blobs: these go straight to files. */
 public sealed interface ReceivedPart {
-    record Bytes(byte[] encoded) implements ReceivedPart {}
+    /** In bytes, as it came. */
+    int size();
 
-    record Decoded(@Nullable Object value) implements ReceivedPart {}
+    record Bytes(byte[] encoded) implements ReceivedPart {
+        @Override
+        public int size() {
+            return encoded.length;
+        }
+    }
+
+    record Decoded(@Nullable Object value, int size) implements ReceivedPart {}
 
     /** Takes so many bytes, at least one. What cannot be decoded here fails its reader, with the reason. */
     static ReceivedPart read(InputStream stream, int size, ValueCodec codec) throws IOException {
@@ -21,7 +29,7 @@ public sealed interface ReceivedPart {
         byte tag = in.readByte();
         if (tag == PartsForm.WITH_BLOBS) {
             try {
-                return new Decoded(codec.decode(in, size - 1L));
+                return new Decoded(codec.decode(in, size - 1L), size);
             } catch (UndecodableException | NotAllowedException e) {
                 return new Bytes(PartsForm.undecodable(String.valueOf(e.getMessage())));
             }
