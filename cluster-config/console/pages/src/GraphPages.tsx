@@ -2,17 +2,20 @@ import type { ComponentType } from "preact";
 import { useEffect } from "preact/hooks";
 import { type Address, pageHref, wholeNumber } from "./address";
 import type { Run } from "./answers";
+import { CriticalPath } from "./pages/CriticalPath";
 import { Failures } from "./pages/Failures";
 import { Journal } from "./pages/Journal";
 import { Overview } from "./pages/Overview";
 import { Structure } from "./pages/Structure";
 import { Task } from "./pages/Task";
 import { Timeline } from "./pages/Timeline";
-import { CriticalPath, Workers } from "./pages/Times";
+import { WhatIf } from "./pages/WhatIf";
+import { Workers } from "./pages/Workers";
 import { Alert, Await, State } from "./parts";
 import { Slider } from "./Slider";
 import { isReport } from "./source";
 import { useAnswer } from "./useAnswer";
+import { usePushed } from "./usePushed";
 import type { View } from "./view";
 
 interface Page {
@@ -29,14 +32,22 @@ const PAGES = new Map<string, Page>([
   ["timeline", { title: "Timeline", Body: Timeline }],
   ["workers", { title: "Workers", Body: Workers, isAnalysis: true }],
   ["path", { title: "Critical path", Body: CriticalPath, isAnalysis: true }],
+  ["what-if", { title: "What if", Body: WhatIf }],
   ["failures", { title: "Failures", Body: Failures, isAnalysis: true }],
   ["journal", { title: "Journal", Body: Journal }],
   ["task", { title: "Task", Body: Task, isAnalysis: true }],
 ]);
 
 export function GraphPages({ address }: { address: Address }) {
-  const asked = useAnswer("run", { graph: address.graph }, { again: true });
-  return <Await asked={asked}>{(run) => <AtMoment address={address} run={run} />}</Await>;
+  const pushed = usePushed("version", { graph: address.graph });
+  const version = pushed.answer?.version;
+  const again = (run: Run) => run.behind === true || (!run.damage && run.last < (version ?? 0));
+  const asked = useAnswer("run", { graph: address.graph }, { version, again });
+  return (
+    <Await asked={{ ...asked, trouble: pushed.trouble ?? asked.trouble, isStale: asked.isStale && !asked.answer }}>
+      {(run) => <AtMoment address={address} run={run} />}
+    </Await>
+  );
 }
 
 /** Without a choice the last event, so that the pages follow a graph that runs. */

@@ -5,19 +5,35 @@ import { given, type Parameters } from "./source";
 
 export type Address = Record<string, string | undefined>;
 
-const CHANGED = "hashchange";
+/** Browsers ignore a page that writes its address with each move of a slider. */
+const WRITTEN_AFTER_MILLIS = 150;
 
-function read(): Address {
-  return Object.fromEntries(new URLSearchParams(location.hash.slice(1)));
+const listeners = new Set<(address: Address) => void>();
+let current = parse(location.hash);
+let writing: ReturnType<typeof setTimeout> | undefined;
+
+addEventListener("hashchange", () => change(location.hash));
+
+function parse(hash: string): Address {
+  return Object.fromEntries(new URLSearchParams(hash.slice(1)));
+}
+
+function change(hash: string): void {
+  clearTimeout(writing);
+  current = parse(hash);
+  for (const listener of listeners) {
+    listener(current);
+  }
 }
 
 export function useAddress(): Address {
-  const [address, setAddress] = useState(read);
+  const [address, setAddress] = useState(current);
   useEffect(() => {
-    const listener = () => setAddress(read());
-    addEventListener(CHANGED, listener);
-    listener();
-    return () => removeEventListener(CHANGED, listener);
+    listeners.add(setAddress);
+    setAddress(current);
+    return () => {
+      listeners.delete(setAddress);
+    };
   }, []);
   return address;
 }
@@ -28,13 +44,15 @@ export function href(parameters: Parameters): string {
 
 /** Another page of the same graph, at the same moment. */
 export function pageHref(page: string, parameters: Parameters = {}): string {
-  const { graph, at } = read();
+  const { graph, at } = current;
   return href({ graph, at, page, ...parameters });
 }
 
 /** Changes what is no step of its own for the browser's back button. */
 export function adjust(parameters: Parameters): void {
-  location.replace(href({ ...read(), ...parameters }));
+  const hash = href({ ...current, ...parameters });
+  change(hash);
+  writing = setTimeout(() => history.replaceState(null, "", hash), WRITTEN_AFTER_MILLIS);
 }
 
 export function wholeNumber(text: string | undefined): number | undefined {

@@ -28,6 +28,7 @@ export interface Run {
   last: number;
   behind?: boolean;
   damage?: string;
+  hasImages?: boolean;
   /** In a report, the only moments that there are. */
   stops?: number[];
 }
@@ -37,6 +38,8 @@ export interface Group {
   firstTask: number;
   depth: number;
   counts: number[];
+  /** What it does, if it is a stage of a query. */
+  plan?: string;
 }
 
 export interface Edge {
@@ -53,10 +56,53 @@ export interface Moment extends Counts {
 
 export interface Timeline {
   lengthMicros: number;
+  /** That of a worker's transfers is below 0. */
   lanes: { node: string; lane: number }[];
-  /** Seven numbers each: lane, start, end, first task, its group, count, event. */
+  /** Eight numbers each: lane, start, end, first task, its group, count, event, wait of the first task. */
   bars: number[];
+  transfers: Transfer[];
   marks: { micros: number; event: number; text: string }[];
+  markCount: number;
+}
+
+export interface Transfer {
+  lane: number;
+  from: number;
+  to: number;
+  millis: number;
+  way: "FETCH" | "LOAD" | "STORE";
+  task: number;
+  bytes: number;
+}
+
+export type Gauge = "busySlots" | "cpuPercent" | "heapBytes" | "resultBytes" | "spilledBytes";
+
+export interface Load {
+  fromMillis: number;
+  nodes: ({ node: string; millis: number[] } & Record<Gauge, number[]>)[];
+  traffic: { from: string; to: string; bytes: number }[];
+}
+
+export interface Forecast {
+  realWorkers: number;
+  realSlots: number;
+  realSeconds: number;
+  simulatedSeconds: number;
+  errorPercent: number;
+  lives: number;
+  workers: number;
+  slots: number;
+  predictedSeconds: number;
+  lowerBoundSeconds: number;
+  predictedBytesMoved: number;
+  predictedPeakBytes: number;
+}
+
+export interface NodeView {
+  node: string;
+  millis: number;
+  unreachable: string[];
+  settings: { key: string; value: string; origin: string }[];
 }
 
 export interface Operation {
@@ -168,9 +214,16 @@ export interface Node {
   heartbeatAgeMillis?: number;
 }
 
-export interface Answers {
+/** What comes again whenever it changes. */
+export interface Pushed {
   graphs: { live: boolean; graphs: Listed[] };
   nodes: { nodes: Node[] };
+  cluster: { views: NodeView[]; changes: { millis: number; node: string; member: string; what: string }[] };
+  version: { version: number };
+  images: { images: { name: string; data: string }[] };
+}
+
+export interface Answers {
   run: Run;
   moment: Moment;
   tasks: { total: number; tasks: { task: number; key: string; depth: number }[]; edges: Edge[]; hasAllEdges: boolean };
@@ -180,4 +233,6 @@ export interface Answers {
   profile: Profile;
   failures: Failures;
   task: Explanation;
+  load: Load;
+  forecast: Forecast | { refused: string };
 }

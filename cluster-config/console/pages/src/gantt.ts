@@ -1,6 +1,6 @@
 /** Draws a timeline on a canvas, and finds what lies under a point of it. */
 
-import type { Timeline } from "./answers";
+import type { Timeline, Transfer } from "./answers";
 import { duration } from "./format";
 
 export interface Span {
@@ -14,10 +14,13 @@ export interface Bar extends Span {
   group: number;
   count: number;
   event: number;
+  /** How long its first task was ready before. */
+  wait: number;
 }
 
 /** Okabe and Ito's colours, which people with any colour vision tell apart. */
 const COLOURS = ["#0072b2", "#e69f00", "#009e73", "#cc79a7", "#56b4e9", "#f0e442", "#8c8c8c"];
+export const WAYS = { FETCH: "#8c8c8c", LOAD: "#56b4e9", STORE: "#cc79a7" };
 const AXIS = 22;
 const TICK_PIXELS = 110;
 
@@ -26,12 +29,12 @@ export function colour(group: number): string {
 }
 
 export function barsOf(timeline: Timeline): Bar[] {
-  return Array.from({ length: timeline.bars.length / 7 }, (_, index) => {
-    const [lane = 0, from = 0, to = 0, task = 0, group = 0, count = 0, event = 0] = timeline.bars.slice(
-      7 * index,
-      7 * index + 7,
+  return Array.from({ length: timeline.bars.length / 8 }, (_, index) => {
+    const [lane = 0, from = 0, to = 0, task = 0, group = 0, count = 0, event = 0, wait = 0] = timeline.bars.slice(
+      8 * index,
+      8 * index + 8,
     );
-    return { lane, from, to, task, group, count, event };
+    return { lane, from, to, task, group, count, event, wait };
   });
 }
 
@@ -39,15 +42,20 @@ export class Gantt {
   readonly height: number;
   private readonly laneHeight: number;
 
-  /** @param bars those that are to be seen */
+  /** Bars and transfers are those that are to be seen. */
   constructor(
     private readonly timeline: Timeline,
     private readonly bars: Bar[],
+    private readonly transfers: Transfer[],
     private readonly span: Span,
     private readonly width: number,
   ) {
     this.laneHeight = Math.max(2, Math.min(34, Math.floor(640 / Math.max(1, timeline.lanes.length))));
     this.height = AXIS + this.laneHeight * timeline.lanes.length;
+  }
+
+  top(lane: number): number {
+    return AXIS + lane * this.laneHeight;
   }
 
   microsAt(x: number): number {
@@ -58,13 +66,18 @@ export class Gantt {
     return ((micros - this.span.from) / (this.span.to - this.span.from)) * this.width;
   }
 
-  barAt(x: number, y: number): Bar | undefined {
+  at(x: number, y: number): Bar | Transfer | undefined {
     const lane = Math.floor((y - AXIS) / this.laneHeight);
-    return this.bars.findLast((bar) => bar.lane === lane && this.x(bar.from) - 1 <= x && x <= this.x(bar.to) + 1);
+    const isThere = (each: Bar | Transfer) =>
+      each.lane === lane && this.x(each.from) - 1 <= x && x <= this.x(each.to) + 1;
+    return this.bars.findLast(isThere) ?? this.transfers.findLast(isThere);
   }
 
-  /** @param event the last whose marks are drawn */
-  draw(canvas: HTMLCanvasElement, event: number): void {
+  /**
+   * @param event the last whose marks are drawn
+   * @param pointed of which the wait is drawn
+   */
+  draw(canvas: HTMLCanvasElement, event: number, pointed?: Bar | Transfer): void {
     canvas.width = this.width * devicePixelRatio;
     canvas.height = this.height * devicePixelRatio;
     const pen = canvas.getContext("2d");
@@ -74,7 +87,15 @@ export class Gantt {
     const style = getComputedStyle(canvas);
     pen.scale(devicePixelRatio, devicePixelRatio);
     pen.font = `12px ${style.fontFamily}`;
-    this.drawBars(pen);
+    for (const bar of this.bars) {
+      this.fill(pen, bar, colour(bar.group), 1);
+    }
+    for (const transfer of this.transfers) {
+      this.fill(pen, transfer, WAYS[transfer.way], 0.4);
+    }
+    if (pointed && "wait" in pointed) {
+      this.fill(pen, { lane: pointed.lane, from: pointed.from - pointed.wait, to: pointed.from }, style.color, 0.15);
+    }
     pen.fillStyle = "#d55e00";
     for (const mark of this.timeline.marks.filter((each) => each.event <= event)) {
       pen.fillRect(this.x(mark.micros) - 1, AXIS - 6, 2, this.height);
@@ -85,20 +106,14 @@ export class Gantt {
     this.drawWorkers(pen);
   }
 
-  private drawBars(pen: CanvasRenderingContext2D): void {
-    const gap = this.laneHeight > 6 ? 2 : 0;
-    for (const bar of this.bars) {
-      const left = Math.max(-1, this.x(bar.from));
-      const length = Math.min(this.width + 1, this.x(bar.to)) - left;
-      if (length >= 0) {
-        pen.fillStyle = colour(bar.group);
-        pen.fillRect(
-          left,
-          AXIS + bar.lane * this.laneHeight + gap,
-          length > 4 ? length - 1 : Math.max(1, length),
-          this.laneHeight - gap,
-        );
-      }
+  /** @param share of the lane's height, from below */
+  private fill(pen: CanvasRenderingContext2D, span: Span & { lane: number }, paint: string, share: number): void {
+    const height = Math.max(1, share * (this.laneHeight - (this.laneHeight > 6 ? 2 : 0)));
+    const left = Math.max(-1, this.x(span.from));
+    const length = Math.min(this.width + 1, this.x(span.to)) - left;
+    if (length >= 0) {
+      pen.fillStyle = paint;
+      pen.fillRect(left, this.top(span.lane + 1) - height, length > 4 ? length - 1 : Math.max(1, length), height);
     }
   }
 
@@ -117,7 +132,7 @@ export class Gantt {
     pen.lineWidth = 4;
     pen.lineJoin = "round";
     this.timeline.lanes.forEach(({ node, lane }, index) => {
-      const top = AXIS + index * this.laneHeight;
+      const top = this.top(index);
       if (lane === 0) {
         pen.fillRect(0, top, this.width, 1);
         pen.strokeText(node, 4, top + 15);

@@ -1,6 +1,6 @@
 /** Where answers come from: the server, or the report that this page is. */
 
-import type { Answers } from "./answers";
+import type { Answers, Pushed } from "./answers";
 
 export type Parameters = Record<string, string | number | undefined>;
 
@@ -43,10 +43,37 @@ async function lookUp(question: string, parameters: Parameters): Promise<unknown
   return answer;
 }
 
-async function request(question: string, parameters: Parameters): Promise<unknown> {
+const SILENT = new Trouble("the console, or its cluster, does not answer", true);
+
+function url(question: string, parameters: Parameters): string {
   const key = new URLSearchParams(location.search).get("key") ?? "";
-  const response = await fetch(`api/${question}?${new URLSearchParams(given({ ...parameters, key }))}`).catch(() => {
-    throw new Trouble("the console, or its cluster, does not answer", true);
+  return `api/${question}?${new URLSearchParams(given({ ...parameters, key }))}`;
+}
+
+/** Hands over each new answer until the function that it returns is called. The browser connects again by itself. */
+export function listen<Q extends keyof Pushed>(
+  question: Q,
+  parameters: Parameters,
+  each: (news: Pushed[Q] | Trouble) => void,
+): () => void {
+  const events = new EventSource(url(question, parameters));
+  events.onmessage = (event) => each(JSON.parse(event.data));
+  events.addEventListener("trouble", (event) => {
+    const { status, message } = JSON.parse(event.data);
+    each(new Trouble(message, status === 503));
+  });
+  events.onerror = () =>
+    each(
+      events.readyState === EventSource.CLOSED
+        ? new Trouble("The console refuses this page. Open the address that it has printed last.", false)
+        : SILENT,
+    );
+  return () => events.close();
+}
+
+async function request(question: string, parameters: Parameters): Promise<unknown> {
+  const response = await fetch(url(question, parameters)).catch(() => {
+    throw SILENT;
   });
   if (!response.ok) {
     throw new Trouble((await response.text()).trim(), response.status === 503);

@@ -11,9 +11,9 @@ export interface Asked<T> {
   isStale: boolean;
 }
 
-export interface Asking {
-  /** Asks again each second. */
-  again?: boolean;
+export interface Asking<T> {
+  /** Asks again each second, while this holds. */
+  again?: (answer: T) => boolean;
   /** Asks again when this has changed. */
   version?: number;
 }
@@ -25,7 +25,7 @@ export interface Asking {
 export function useAnswer<Q extends keyof Answers>(
   question: Q,
   parameters: Parameters,
-  asking: Asking = {},
+  asking: Asking<Answers[Q]> = {},
 ): Asked<Answers[Q]> {
   const wanted = JSON.stringify([question, parameters, asking.version]);
   const [state, setState] = useState<{ of?: string; answer?: Answers[Q]; trouble?: Trouble }>({});
@@ -52,12 +52,13 @@ export function useAnswer<Q extends keyof Answers>(
     );
   });
 
+  const again = state.trouble ? state.trouble.passes : state.answer !== undefined && asking.again?.(state.answer);
   useEffect(() => {
-    if (state.of !== undefined && !isReport && (asking.again || state.trouble?.passes)) {
+    if (again && !isReport) {
       const timer = setTimeout(() => setRound((last) => last + 1), PAUSE_MILLIS);
       return () => clearTimeout(timer);
     }
-  }, [state, asking.again]);
+  }, [state, again]);
 
   return { answer: state.answer, trouble: state.trouble, isStale: state.of !== wanted };
 }

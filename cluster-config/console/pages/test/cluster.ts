@@ -13,7 +13,8 @@ const LAUNCHER = resolve("../../../akkord");
 /** Markup, unless the pictures of the manual are made. */
 export const ODD_TEXT = process.env.SCREENSHOTS ? "reading-" : "<img src=x onerror=alert(1)></script>";
 
-const env = { ...process.env, ODD_TEXT, AKKORD_NO_BUILD: "1", AKKORD_JAVA_OPTS: "-XX:TieredStopAtLevel=1" };
+const JAVA = process.env.AKKORD_JAVA_OPTS ?? "-XX:TieredStopAtLevel=1";
+const env = { ...process.env, ODD_TEXT, AKKORD_NO_BUILD: "1", AKKORD_JAVA_OPTS: JAVA };
 const started: ChildProcess[] = [];
 
 export const directory = mkdtempSync(join(tmpdir(), "akkord-console-"));
@@ -31,22 +32,24 @@ export async function compile(): Promise<void> {
     (await akkord("classpath")).trim(),
     "-d",
     classes,
+    "test/Million.java",
     "test/Readings.java",
   ]);
 }
 
+/** The first word is its class. */
 export function program(cluster: string, ...words: string[]): Promise<unknown> {
   return akkord("classpath").then((libraries) =>
-    promisify(execFile)(
-      "java",
-      ["-XX:TieredStopAtLevel=1", "-cp", `${classes}:${libraries.trim()}`, "Readings", ...words],
-      { env: { ...env, AKKORD_CLUSTER: cluster } },
-    ),
+    promisify(execFile)("java", [JAVA, "-cp", `${classes}:${libraries.trim()}`, ...words], {
+      env: { ...env, AKKORD_CLUSTER: cluster || undefined },
+    }),
   );
 }
 
 export interface Running {
   address: string;
+  /** Of a coordinator with an HTTP port. */
+  console: string;
   end(signal: NodeJS.Signals): Promise<unknown>;
 }
 
@@ -56,14 +59,32 @@ export async function start(...words: string[]): Promise<Running> {
   const ended = once(child, "exit");
   started.push(child);
   for await (const line of createInterface(child.stdout)) {
-    return { address: JSON.parse(line).address, end: (signal) => (child.kill(signal) ? ended : Promise.resolve()) };
+    return { ...JSON.parse(line), end: (signal) => (child.kill(signal) ? ended : Promise.resolve()) };
   }
   throw new Error(`akkord ${words.join(" ")} has ended with ${await ended}`);
 }
 
-export function endAll(): void {
-  for (const child of started) {
-    child.kill("SIGKILL");
+/** The address of the console that the demonstration prints; it goes on until {@link endAll}. */
+export async function startDemo(): Promise<string> {
+  const child = spawn(LAUNCHER, ["demo", "--images", "20000"], {
+    env,
+    cwd: directory,
+    stdio: ["ignore", "ignore", "pipe"],
+  });
+  started.push(child);
+  let said = "";
+  for await (const text of child.stderr.iterator({ destroyOnReturn: false })) {
+    said += text;
+    const address = /console (http\S+)\s/.exec(said)?.[1];
+    if (address) {
+      child.stderr.resume();
+      return address;
+    }
   }
+  throw new Error(`akkord demo has ended with ${said}`);
+}
+
+export async function endAll(): Promise<void> {
+  await Promise.all(started.map((child) => child.kill("SIGKILL") && once(child, "exit")));
   rmSync(directory, { recursive: true, force: true, maxRetries: 5 });
 }

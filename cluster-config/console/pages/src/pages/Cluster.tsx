@@ -1,12 +1,14 @@
-import { bytes } from "../format";
+import type { Pushed } from "../answers";
+import { bytes, instant } from "../format";
 import { Await, State, Table } from "../parts";
-import { useAnswer } from "../useAnswer";
+import { usePushed } from "../usePushed";
 
 /** What a node does not tell stays empty. */
 const told = (value: number | undefined, text: (value: number) => string) => (value === undefined ? "" : text(value));
 
 export function Cluster() {
-  const asked = useAnswer("nodes", {}, { again: true });
+  const asked = usePushed("nodes");
+  const measured = usePushed("cluster");
   return (
     <>
       <h1>Cluster</h1>
@@ -38,6 +40,42 @@ export function Cluster() {
           )
         }
       </Await>
+      <Await asked={{ ...measured, trouble: undefined }}>{(cluster) => <Measured {...cluster} />}</Await>
+    </>
+  );
+}
+
+function Measured({ views, changes }: Pushed["cluster"]) {
+  return (
+    <>
+      <Table
+        title="Who sees whom, by the last word of each"
+        rows={views}
+        columns={[
+          ["node", (view) => view.node],
+          ["at", (view) => <time>{instant(view.millis)}</time>],
+          ["does not reach", (view) => view.unreachable.join(", ") || <span class="quiet">it misses nobody</span>],
+        ]}
+      />
+      <Table
+        title="Membership, the latest first"
+        rows={changes}
+        columns={[
+          ["time", (change) => <time>{instant(change.millis)}</time>],
+          ["what", (change) => `${change.member} ${change.what}`],
+          ["says", (change) => change.node],
+        ]}
+      />
+      <Table
+        title="Settings that are not at their defaults"
+        rows={views.flatMap(({ node, settings }) => settings.map((setting) => ({ node, ...setting })))}
+        columns={[
+          ["node", (setting) => setting.node],
+          ["key", (setting) => setting.key],
+          ["value", (setting) => <code>{setting.value}</code>],
+          ["from", (setting) => setting.origin],
+        ]}
+      />
     </>
   );
 }

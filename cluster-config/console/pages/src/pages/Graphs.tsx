@@ -3,12 +3,12 @@ import { type Address, adjust, href } from "../address";
 import type { Listed } from "../answers";
 import { count, instant } from "../format";
 import { Await, Progress, State, Table } from "../parts";
-import { useAnswer } from "../useAnswer";
+import { usePushed } from "../usePushed";
 
 const MOST_ROWS = 200;
 
 export function Graphs({ address }: { address: Address }) {
-  const asked = useAnswer("graphs", {}, { again: true });
+  const asked = usePushed("graphs");
   return (
     <>
       <h1>Graphs</h1>

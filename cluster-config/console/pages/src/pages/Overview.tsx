@@ -1,10 +1,11 @@
 import { pageHref } from "../address";
-import { type Group, PHASES } from "../answers";
+import { type Group, type Moment, PHASES } from "../answers";
 import { count, sum } from "../format";
 import { Alert, type Column, Figures, Legend, Progress, Table } from "../parts";
+import { usePushed } from "../usePushed";
 import type { View } from "../view";
 
-export function Overview({ moment }: View) {
+export function Overview({ moment, run }: View) {
   const groups = moment.groups.filter((group) => sum(group.counts) > 0);
   const byPhase = PHASES.map(
     (phase, index): Column<Group> => [`>${phase}`, (group) => (group.counts[index] ? count(group.counts[index]) : "")],
@@ -43,6 +44,37 @@ export function Overview({ moment }: View) {
         ]}
       />
       <Legend />
+      <Table
+        title="The plan, by stage"
+        rows={groups.filter((group) => group.plan)}
+        columns={[
+          ["stage", (group) => group.name],
+          ["reads", (group) => readBy(group, moment)],
+          ["does", (group) => <code>{group.plan}</code>],
+        ]}
+      />
+      {run.hasImages && <Images />}
+    </>
+  );
+}
+
+function readBy(group: Group, { groups, flows }: Moment): string {
+  return flows
+    .filter((flow) => groups[flow.to] === group)
+    .map((flow) => groups[flow.from]?.name)
+    .join(", ");
+}
+
+function Images() {
+  const images = usePushed("images").answer?.images ?? [];
+  return (
+    <>
+      <h2>The newest images</h2>
+      <div class="gallery">
+        {images.map(({ name, data }) => (
+          <img key={name} src={data} alt={name} title={name} />
+        ))}
+      </div>
     </>
   );
 }

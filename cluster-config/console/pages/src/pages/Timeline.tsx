@@ -1,20 +1,26 @@
-import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { adjust, pageHref, wholeNumber } from "../address";
-import type { Timeline as Answer, Moment } from "../answers";
-import { count, duration } from "../format";
-import { type Bar, barsOf, colour, Gantt, type Span } from "../gantt";
+import type { Timeline as Answer, Moment, Transfer } from "../answers";
+import { bytes, count, duration, word } from "../format";
+import { type Bar, barsOf, colour, Gantt, type Span, WAYS } from "../gantt";
 import { Await, Table } from "../parts";
 import { isReport } from "../source";
 import { useAnswer } from "../useAnswer";
 import type { View } from "../view";
 
 const SHORTEST_MICROS = 20;
+const AT_REST_MILLIS = 150;
 
-/** What is there is drawn at once; the server's finer picture of the same span follows. */
+/** What is there is drawn at once; the server's finer picture of the same span follows when the zoom rests. */
 export function Timeline({ address, run, moment }: View) {
   const [from, to] = [wholeNumber(address.from), wholeNumber(address.to)];
   const chosen = from !== undefined && to !== undefined && from < to ? { from, to } : undefined;
-  const asked = useAnswer("timeline", { graph: run.graph, ...(isReport ? {} : chosen) }, { version: run.last });
+  const [settled, setSettled] = useState(chosen);
+  useEffect(() => {
+    const timer = setTimeout(() => setSettled(chosen), AT_REST_MILLIS);
+    return () => clearTimeout(timer);
+  }, [from, to]);
+  const asked = useAnswer("timeline", { graph: run.graph, ...(isReport ? {} : settled) }, { version: run.last });
   return (
     <Await asked={asked}>
       {(timeline) =>
@@ -45,7 +51,7 @@ function useWidth(element: { current: HTMLElement | null }): number {
 function Chart({ timeline, moment, span }: { timeline: Answer; moment: Moment; span: Span }) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const dragged = useRef<{ x: number; span: Span } | undefined>(undefined);
-  const [pointed, setPointed] = useState<Bar | undefined>(undefined);
+  const [pointed, setPointed] = useState<Bar | Transfer | undefined>(undefined);
   const width = useWidth(canvas);
   const all = useMemo(() => barsOf(timeline), [timeline]);
   const gantt = useMemo(
@@ -53,14 +59,17 @@ function Chart({ timeline, moment, span }: { timeline: Answer; moment: Moment; s
       new Gantt(
         timeline,
         all.filter((bar) => bar.event <= moment.at),
+        timeline.transfers.filter((transfer) => transfer.millis <= moment.storedMillis),
         span,
         width,
       ),
     [all, moment.at, span.from, span.to, width],
   );
   useLayoutEffect(() => {
-    canvas.current && gantt.draw(canvas.current, moment.at);
-  }, [gantt]);
+    canvas.current && gantt.draw(canvas.current, moment.at, pointed);
+  }, [gantt, pointed]);
+
+  const marks = useMemo(() => <Marks timeline={timeline} moment={moment} />, [timeline, moment]);
 
   const length = span.to - span.from;
   const middle = span.from + length / 2;
@@ -83,12 +92,12 @@ function Chart({ timeline, moment, span }: { timeline: Answer; moment: Moment; s
     if (start && event.buttons === 1) {
       show(start.span.from + ((start.x - event.offsetX) / width) * length, length);
     } else {
-      setPointed(gantt.barAt(event.offsetX, event.offsetY));
+      setPointed(gantt.at(event.offsetX, event.offsetY));
     }
   }
 
   function onUp(event: PointerEvent) {
-    const bar = gantt.barAt(event.offsetX, event.offsetY);
+    const bar = gantt.at(event.offsetX, event.offsetY);
     if (bar && Math.abs(event.offsetX - (dragged.current?.x ?? Number.NaN)) < 3) {
       location.assign(pageHref("task", { task: bar.task }));
     }
@@ -133,20 +142,44 @@ function Chart({ timeline, moment, span }: { timeline: Answer; moment: Moment; s
           </span>
         ))}
       </p>
-      <Table
-        title="Marks"
-        rows={timeline.marks.filter((mark) => mark.event <= moment.at)}
-        columns={[
-          [">time", (mark) => duration(mark.micros)],
-          [">event", (mark) => <a href={pageHref("journal", { at: mark.event })}>{count(mark.event)}</a>],
-          ["what", (mark) => mark.text],
-        ]}
-      />
+      {timeline.lanes.some(({ lane }) => lane < 0) && (
+        <p class="legend">
+          Thin, below each worker, its longest transfers:
+          {Object.entries(WAYS).map(([way, background]) => (
+            <span key={way}>
+              <i style={{ background }} /> {word(way)}
+            </span>
+          ))}
+        </p>
+      )}
+      {marks}
     </>
   );
 }
 
-function describe(bar: Bar, moment: Moment): string {
-  const more = bar.count > 1 ? ` and ${count(bar.count - 1)} more` : "";
-  return `${moment.groups[bar.group]?.name}: task ${bar.task}${more}, ${duration(bar.to - bar.from)}`;
+function Marks({ timeline, moment }: { timeline: Answer; moment: Moment }) {
+  return (
+    <Table
+      title={
+        timeline.markCount > timeline.marks.length
+          ? `${timeline.marks.length} of ${count(timeline.markCount)} marks`
+          : "Marks"
+      }
+      rows={timeline.marks.filter((mark) => mark.event <= moment.at)}
+      columns={[
+        [">time", (mark) => duration(mark.micros)],
+        [">event", (mark) => <a href={pageHref("journal", { at: mark.event })}>{count(mark.event)}</a>],
+        ["what", (mark) => mark.text],
+      ]}
+    />
+  );
+}
+
+function describe(bar: Bar | Transfer, moment: Moment): string {
+  const took = duration(bar.to - bar.from);
+  if ("way" in bar) {
+    return `${word(bar.way)} of task ${bar.task}: ${bytes(bar.bytes)} in ${took}`;
+  }
+  const more = bar.count > 1 ? ` and ${count(bar.count - 1)} more` : `, queued for ${duration(bar.wait)}`;
+  return `${moment.groups[bar.group]?.name}: task ${bar.task}${more}, ran for ${took}`;
 }

@@ -5,13 +5,15 @@ import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.JournalSource;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
-import io.akkord.cluster.console.page.ConsoleServer;
 import io.akkord.cluster.console.run.ClosedJournal;
 import io.akkord.cluster.console.run.RunningCluster;
 import io.akkord.cluster.console.run.Source;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,6 +34,9 @@ final class ConsoleCommand implements Callable<Integer> {
     @Option(names = "--port", paramLabel = "PORT", description = "On 127.0.0.1. Default: any free one.")
     private int port;
 
+    @Option(names = "--images", paramLabel = "DIR", description = "Show the newest small PNG and JPEG files in here.")
+    private @Nullable Path images;
+
     ConsoleCommand(CommandContext context) {
         this.context = context;
     }
@@ -43,15 +48,20 @@ final class ConsoleCommand implements Callable<Integer> {
         }
         return journal.use(
                 context,
-                () -> serve(new ClosedJournal(journal.options().open())),
-                access -> serve(new RunningCluster(access)));
+                () -> serve(new ClosedJournal(
+                        journal.options().open(), journal.options().measurements(""))),
+                access -> serve(RunningCluster.of(access.session())));
     }
 
     /** A source that refuses does so here, not in the browser. */
     private int serve(Source opened) {
         try (Source source = opened) {
             int graphs = source.graphs().size();
-            try (ConsoleServer server = new ConsoleServer(source, port)) {
+            try (ConsoleServer server = new ConsoleServer(
+                    source,
+                    Optional.ofNullable(images),
+                    port,
+                    Runtime.getRuntime().maxMemory() / 2)) {
                 String address = server.address().toString();
                 context.terminal()
                         .say("The console shows " + graphs + (graphs == 1 ? " graph" : " graphs")

@@ -19,6 +19,7 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,8 @@ import picocli.CommandLine.Option;
 
 /** Reads one graph from wherever its journal is, and writes a file about it. Of a damaged history it takes what is intact. */
 abstract class FileCommand implements Callable<Integer> {
+
+    private static final Duration MEASUREMENTS_WITHIN = Duration.ofSeconds(10);
 
     private final CommandContext context;
     private final String ending;
@@ -55,18 +58,21 @@ abstract class FileCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        String name = graph.id().value();
         Follower follower = journal.useFor(
                 graph.id(),
                 context,
-                () -> read(new ClosedJournal(journal.options().open(graph.id().value()))),
-                access -> read(new RunningCluster(access)));
+                () -> read(new ClosedJournal(
+                        journal.options().open(name), journal.options().measurements(name))),
+                access -> read(RunningCluster.of(access.session())));
         return follower.look(run -> save(run, follower.damage(), out == null ? Path.of(graph.id() + ending) : out));
     }
 
     private Follower read(Source opened) {
         try (Source source = opened) {
-            Follower follower = new Follower(source, graph.id());
+            Follower follower = new Follower(source, graph.id(), Long.MAX_VALUE);
             follower.readOn();
+            source.measured().all(MEASUREMENTS_WITHIN);
             return follower;
         }
     }

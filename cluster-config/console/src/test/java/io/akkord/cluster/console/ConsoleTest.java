@@ -7,16 +7,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.typesafe.config.ConfigFactory;
+import io.akkord.actors.measure.MeasurementFiles;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.Session;
+import io.akkord.api.SettingsException;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
 import io.akkord.cluster.cli.Main;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.output.Terminal;
-import io.akkord.cluster.console.page.ConsoleServer;
 import io.akkord.cluster.console.run.ClosedJournal;
 import io.akkord.cluster.console.run.Follower;
 import io.akkord.cluster.console.run.RunningCluster;
@@ -35,6 +36,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -85,9 +87,11 @@ class ConsoleTest {
                                     .toList()));
             assertThatThrownBy(rows::await).isInstanceOf(TaskFailedException.class);
             awaitEnd(rows);
+            awaitEnd(node.akkord().submit("sound", Task.call(ConsoleTest::parse, "1")));
         }
-        journal = new ClosedJournal(GraphJournal.open(closed.resolve("journal")));
-        server = new ConsoleServer(journal, 0);
+        journal = new ClosedJournal(
+                GraphJournal.open(closed.resolve("journal")), MeasurementFiles.beside(closed.resolve("journal")));
+        server = new ConsoleServer(journal, Optional.empty(), 0, Long.MAX_VALUE);
     }
 
     private static void awaitEnd(GraphHandle<?> graph) {
@@ -115,13 +119,17 @@ class ConsoleTest {
                 .resolve("/api/" + question + "&" + server.address().getQuery()));
     }
 
-    /** As a page does, it lets the server finish reading. */
-    private static ObjectNode answer(String question) throws Exception {
-        for (HttpResponse<String> run = get("run?graph=rows");
+    /** As a page does. */
+    private static void awaitRead(String graph) throws Exception {
+        for (HttpResponse<String> run = get("run?graph=" + graph);
                 !run.body().contains("\"behind\":false");
-                run = get("run?graph=rows")) {
+                run = get("run?graph=" + graph)) {
             assertThat(run.statusCode()).as(run.body()).isIn(200, 503);
         }
+    }
+
+    private static ObjectNode answer(String question) throws Exception {
+        awaitRead("rows");
         return (ObjectNode) JSON.readTree(get(question).body());
     }
 
@@ -162,13 +170,28 @@ class ConsoleTest {
     }
 
     @Test
+    void aForecastIsThatOfTheCommandAndOfAFailedGraphThereIsNone() throws Exception {
+        assertThat(answer("forecast?graph=rows").get("refused").asText()).contains("Only a completed run");
+        awaitRead("sound");
+        assertThat(JSON.readTree(get("forecast?graph=sound&workers=4").body()))
+                .isEqualTo(printed("simulate from-journal sound --workers 4"));
+    }
+
+    @Test
+    void aGraphThatIsTooLargeForTheHeapIsRefused() {
+        assertThatThrownBy(new Follower(journal, new GraphId("rows"), 10_000)::readOn)
+                .isInstanceOf(SettingsException.class)
+                .hasMessageContaining("-Xmx");
+    }
+
+    @Test
     void withoutTheKeyNothingIsToldAndOtherMistakesAreNamed() throws Exception {
         assertThat(get(server.address().resolve("/api/graphs?key=guess")).statusCode())
                 .isEqualTo(403);
         assertThat(get(server.address().resolve("/")).body())
                 .doesNotContain(server.address().getQuery().substring(4));
         assertThat(get("moment?graph=no%20id").statusCode()).isEqualTo(400);
-        answer("run?graph=rows");
+        awaitRead("rows");
         assertThat(get("task?graph=rows&task=row-400").body()).contains("Maybe you mean");
     }
 
@@ -193,7 +216,7 @@ class ConsoleTest {
         try (AkkordNode node = node(directory, "coordinator,worker");
                 ClusterClient client = ClusterClient.connect(ConfigFactory.load(), List.of(node.address()))) {
             Session session = client.session();
-            Follower follower = new Follower(new RunningCluster(client), new GraphId("live"));
+            Follower follower = new Follower(RunningCluster.of(session), new GraphId("live"), Long.MAX_VALUE);
             GraphHandle<Integer> graph =
                     session.submit("live", Task.awaiting("go", String.class).map(ConsoleTest::parse));
             assertThat(recorded(follower)).isZero();

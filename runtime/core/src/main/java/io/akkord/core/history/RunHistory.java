@@ -27,13 +27,14 @@ public final class RunHistory implements EventSink {
     private final GraphState past = new GraphState();
     private final GraphView state = past.view();
     private final PhaseLog phases = new PhaseLog(state);
-    private final Shape shape = new Shape(state);
+    private final Shape shape;
     private final Runs runs = new Runs();
     private final List<Entry> entries = new ArrayList<>();
     private long first;
 
-    public RunHistory(GraphId id) {
+    public RunHistory(GraphId id, Stages stages) {
         this.id = id;
+        this.shape = new Shape(state, stages);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.akkord.core.message.Completions;
 import io.akkord.core.supervisor.event.GraphEvent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -50,6 +51,7 @@ public final class Runs {
     private final LongList events = new LongList();
     private final List<Mark> marks = new ArrayList<>();
     private final Map<Integer, List<Long>> freeFrom = new TreeMap<>();
+    private final LongSummaryStatistics times = new LongSummaryStatistics();
     private int[] byStart = {};
     private int[] lanes = {};
 
@@ -77,7 +79,19 @@ public final class Runs {
             lengths.add(columns.runMicros()[row]);
             waits.add(columns.waitMicros()[row]);
             events.add(event);
+            times.accept(columns.startMicros()[row]);
+            times.accept(columns.startMicros()[row] + columns.runMicros()[row]);
         }
+    }
+
+    /** The start of the first run; 0 if there is none. */
+    public long firstMicros() {
+        return tasks.isEmpty() ? 0 : times.getMin();
+    }
+
+    /** The end of the last run; 0 if there is none. */
+    public long lastMicros() {
+        return tasks.isEmpty() ? 0 : times.getMax();
     }
 
     public List<Mark> marks() {

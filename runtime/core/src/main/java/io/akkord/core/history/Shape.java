@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -18,13 +19,24 @@ public final class Shape {
     /** More cannot be drawn; the last one takes all further operations. */
     public static final int MOST_GROUPS = 200;
 
-    /** @param depth of its first task: the longest chain of inputs below that */
-    public record Group(String name, int firstTask, int depth) {}
+    /**
+     * The tasks of one operation, or of one stage of a plan; those are numbered as their first tasks come.
+     *
+     * @param depth of its first task: the longest chain of inputs below that
+     * @param plan what it does, if it is a stage
+     */
+    public record Group(String name, int firstTask, int depth, Optional<String> plan) {}
+
+    private record Label(String name, Optional<String> plan) {}
 
     /** Some task of a group reads one of another. */
     public record Flow(int from, int to) {}
 
+    private static final Label OTHERS = new Label("other operations", Optional.empty());
+
     private final GraphView state;
+    private final Stages stages;
+    private final Map<Integer, Label> stageByRow = new LinkedHashMap<>();
     private final Map<String, Integer> byName = new LinkedHashMap<>();
     private final Map<Integer, Integer> byRow = new LinkedHashMap<>();
     private final List<Group> groups = new ArrayList<>();
@@ -32,7 +44,8 @@ public final class Shape {
     private final IntList groupOfTask = new IntList();
     private final IntList depths = new IntList();
 
-    Shape(GraphView state) {
+    Shape(GraphView state, Stages stages) {
+        this.stages = stages;
         this.state = state;
     }
 
@@ -55,13 +68,33 @@ public final class Shape {
 
     private int groupFor(int task) {
         return byRow.computeIfAbsent(state.graph().operationRow(task), row -> {
-            String own = OperationNames.of(state.graph(), row);
-            String name = byName.containsKey(own) || groups.size() < MOST_GROUPS - 1 ? own : "other operations";
-            return byName.computeIfAbsent(name, first -> {
-                groups.add(new Group(name, task, depths.get(task)));
+            Label own = label(row);
+            Label label = byName.containsKey(own.name()) || groups.size() < MOST_GROUPS - 1 ? own : OTHERS;
+            return byName.computeIfAbsent(label.name(), name -> {
+                groups.add(new Group(name, task, depths.get(task), label.plan()));
                 return groups.size() - 1;
             });
         });
+    }
+
+    /** A stage may be fused with the gathering of its inputs. */
+    private Label label(int row) {
+        return IntStream.concat(
+                        IntStream.of(row),
+                        IntStream.of(state.graph().operationAt(row).steps()))
+                .mapToObj(this::stage)
+                .flatMap(Optional::stream)
+                .findFirst()
+                .orElseGet(() -> new Label(OperationNames.of(state.graph(), row), Optional.empty()));
+    }
+
+    private Optional<Label> stage(int row) {
+        if (!stageByRow.containsKey(row)) {
+            stages.describe(state.graph().operationAt(row))
+                    .ifPresent(plan ->
+                            stageByRow.put(row, new Label("stage " + (stageByRow.size() + 1), Optional.of(plan))));
+        }
+        return Optional.ofNullable(stageByRow.get(row));
     }
 
     /** In the order of their first tasks. */

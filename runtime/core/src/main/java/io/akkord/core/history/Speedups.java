@@ -1,6 +1,8 @@
 package io.akkord.core.history;
 
 import io.akkord.core.graph.CompiledGraph;
+import java.util.Comparator;
+import java.util.stream.IntStream;
 
 /** How long the critical path would be if one operation were twice as fast. Another path may then be the longest. */
 public final class Speedups {
@@ -19,6 +21,21 @@ public final class Speedups {
                 runMicros[run.task()] = run.runMicros();
             }
         });
+    }
+
+    /** Those whose tasks ran longest together, the longest first. */
+    public int[] slowestGroups(int most) {
+        long[] sums = new long[history.shape().groups().size()];
+        for (int task = 0; task < runMicros.length; task++) {
+            sums[history.shape().groupOf(task)] += runMicros[task];
+        }
+        return IntStream.range(0, sums.length)
+                .filter(group -> sums[group] > 0)
+                .boxed()
+                .sorted(Comparator.comparingLong(group -> -sums[group]))
+                .limit(most)
+                .mapToInt(Integer::intValue)
+                .toArray();
     }
 
     /** One pass over all edges. */

@@ -24,7 +24,7 @@ class RunHistoryTest {
     private static final int TASKS = 40;
 
     private final SchedulerBench bench = new SchedulerBench();
-    private final RunHistory history = new RunHistory(ID);
+    private final RunHistory history = new RunHistory(ID, Stages.NONE);
 
     static IntStream seeds() {
         return IntStream.range(0, 30);

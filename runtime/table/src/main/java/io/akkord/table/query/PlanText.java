@@ -5,7 +5,6 @@ import io.akkord.table.stage.Input;
 import io.akkord.table.stage.Origin;
 import io.akkord.table.stage.Plan;
 import io.akkord.table.stage.Stage;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
@@ -29,19 +28,14 @@ record PlanText(Plan plan, Map<Integer, Relation.Computed> leaves) {
 
     private static String source(Relation.Computed leaf) {
         TableFacts facts = leaf.facts();
-        return facts.label() + ": " + count(leaf.partitions().size(), "partition") + ", about "
-                + count(facts.rows(), "row") + "\n"
+        return facts.label() + ": " + Stage.count(leaf.partitions().size(), "partition") + ", about "
+                + Stage.count(facts.rows(), "row") + "\n"
                 + String.join("\n", facts.guesses()).indent(INDENT);
     }
 
     private String stage(int index) {
         Stage stage = plan.stages().get(index);
-        String head = "\nstage " + (index + 1) + ": " + count(stage.tasks(), "task") + ", about "
-                + count(stage.estimate().rows(), "row")
-                + " and " + count(stage.estimate().bytes(), "byte")
-                + (stage.buckets() == 0 ? "" : ", exchanged in " + count(stage.buckets(), "bucket"))
-                + (stage.mayVary() ? ", kept durably" : "");
-        return head + "\n"
+        return "\nstage " + (index + 1) + ": " + stage.summary() + "\n"
                 + (stage.inputs().stream().map(this::input).collect(Collectors.joining()) + stage.select())
                         .indent(INDENT);
     }
@@ -61,9 +55,5 @@ record PlanText(Plan plan, Map<Integer, Relation.Computed> leaves) {
                 ? ""
                 : ", only files with " + String.join(" AND ", input.pathConditions());
         return "-- " + input.name() + " is " + share + " of " + name + files + "\n";
-    }
-
-    private static String count(long number, String thing) {
-        return String.format(Locale.ROOT, "%,d %s%s", number, thing, number == 1 ? "" : "s");
     }
 }

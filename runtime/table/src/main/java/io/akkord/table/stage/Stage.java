@@ -2,6 +2,7 @@ package io.akkord.table.stage;
 
 import io.akkord.table.schema.Column;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * The same query on each partition, between two exchanges.
@@ -21,4 +22,17 @@ public record Stage(
         Estimate estimate) {
     /** What all tasks together are expected to give. */
     public record Estimate(long rows, long bytes) {}
+
+    /** For people. */
+    public String summary() {
+        return count(tasks, "task") + ", about " + count(estimate.rows(), "row") + " and "
+                + count(estimate.bytes(), "byte")
+                + (buckets == 0 ? "" : ", exchanged in " + count(buckets, "bucket"))
+                + (mayVary ? ", kept durably" : "");
+    }
+
+    /** As {@code 1,200 rows}. */
+    public static String count(long number, String thing) {
+        return String.format(Locale.ROOT, "%,d %s%s", number, thing, number == 1 ? "" : "s");
+    }
 }

@@ -1,6 +1,7 @@
 package io.akkord.cluster.cli.command;
 
 import com.typesafe.config.Config;
+import io.akkord.actors.measure.MeasurementFiles;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.cluster.settings.ConfigLayers;
@@ -200,6 +201,14 @@ public final class JournalOptions {
         return ConfigLayers.writtenText(given(), "akkord.storage.checkpoints").isPresent()
                 ? SettingsReader.checkpoints(coordinator())
                 : StorePlace.of(journal.toAbsolutePath().resolveSibling("checkpoints"));
+    }
+
+    /** What the coordinator has kept of the measurements of its nodes; the graph may be empty. */
+    public MeasurementFiles measurements(String graph) {
+        if (database().isPresent()) {
+            return MeasurementFiles.beside((directory == null ? home() : directory).resolve("journal"));
+        }
+        return MeasurementFiles.beside(graph.isEmpty() ? journal() : journalOf(graph));
     }
 
     public Path snapshotDirectory(String graph) {

@@ -71,6 +71,7 @@ public final class NodeCommand implements Callable<Integer> {
         say.accept("akkord " + Version.number() + "  " + words + " at " + node.address() + "  (pid "
                 + ProcessHandle.current().pid() + ")   directory " + node.directory());
         node.http().ifPresent(url -> say.accept("metrics at " + url + "/metrics, health at /health/ready"));
+        node.console().ifPresent(url -> say.accept("console at " + url));
         if (node.roles().contains(Role.WORKER) && node.allowsNothing()) {
             say.accept("Nothing may run here yet: name the user's code with --classpath or --allow.");
         }
@@ -87,6 +88,7 @@ public final class NodeCommand implements Callable<Integer> {
                 .put("pid", ProcessHandle.current().pid())
                 .put("directory", node.directory().toString());
         node.http().ifPresent(url -> ready.put("http", url.toString()));
+        node.console().ifPresent(url -> ready.put("console", url.toString()));
         context.terminal().data(ready);
     }
 

@@ -10,18 +10,11 @@ import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.JournalOptions;
 import io.akkord.cluster.cli.command.StoredGraphArgument;
 import io.akkord.cluster.cli.output.ExitCode;
-import io.akkord.cluster.cli.output.Json;
-import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.schema.GraphEventSchema;
-import io.akkord.simulation.quality.LowerBound;
-import io.akkord.simulation.quality.Policy;
-import io.akkord.simulation.quality.QualityStudy;
-import io.akkord.simulation.recorded.Forecast;
 import io.akkord.simulation.recorded.RecordedRun;
 import io.akkord.simulation.recorded.RunRecorder;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -40,7 +33,6 @@ import picocli.CommandLine.Option;
         })
 final class SimulateFromJournalCommand implements Callable<Integer> {
 
-    private static final double NANOS_A_SECOND = 1e9;
     private static final double BITS_A_BYTE = 8;
 
     private final CommandContext context;
@@ -76,14 +68,11 @@ final class SimulateFromJournalCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         RecordedRun run = read();
-        Forecast before = Forecast.asItWas(run, QualityStudy.USUAL);
         int count = workers == null ? run.workers() : requireAtLeastOne("--workers", workers);
         int each = slots == null ? run.slots() : requireAtLeastOne("--slots", slots);
         GraphOptions how = policy(run.options());
         long rate = bandwidth == null ? run.bytesPerSecond() : rate(bandwidth);
-        Forecast after = Forecast.on(run, count, each, rate, how, QualityStudy.USUAL);
-        long bound =
-                run.startupNanos() + LowerBound.of(run.workload(), count * each).nanos();
+        WhatIf whatIf = WhatIf.of(run, count, each, rate, how);
         if (run.lives() > 1) {
             context.terminal()
                     .say("the run was interrupted " + (run.lives() - 1)
@@ -91,9 +80,9 @@ final class SimulateFromJournalCommand implements Callable<Integer> {
                             + " what was lost and done again shows as its error");
         }
         if (options.json()) {
-            context.terminal().data(json(run, before, after, count, each, how, bound));
+            context.terminal().data(whatIf.json(graph.name()));
         } else {
-            print(run, before, after, count, each, how, bound);
+            whatIf.lines().forEach(context.terminal()::data);
         }
         return ExitCode.OK;
     }
@@ -138,58 +127,5 @@ final class SimulateFromJournalCommand implements Callable<Integer> {
             throw new SettingsException("--bandwidth is " + gigabits + "; give Gbit/s above 0, such as 10");
         }
         return (long) Math.max(1, gigabits * 1e9 / BITS_A_BYTE);
-    }
-
-    private Json json(
-            RecordedRun run, Forecast before, Forecast after, int count, int each, GraphOptions how, long bound) {
-        return Json.object()
-                .put("graph", graph.name())
-                .put("tasks", run.workload().taskCount())
-                .put("realWorkers", run.workers())
-                .put("realSlots", run.slots())
-                .put("realSeconds", run.realNanos() / NANOS_A_SECOND)
-                .put("simulatedSeconds", before.nanos() / NANOS_A_SECOND)
-                .put("errorPercent", before.errorPercent(run))
-                .put("startupSeconds", run.startupNanos() / NANOS_A_SECOND)
-                .put("overheadMicros", run.overheadNanos() / 1000.0)
-                .put("latencyMicros", run.latencyNanos() / 1000.0)
-                .put("commitMillis", run.commitNanos() / 1e6)
-                .put("bandwidthGbit", run.bytesPerSecond() * BITS_A_BYTE / 1e9)
-                .put("lives", run.lives())
-                .put("workers", count)
-                .put("slots", each)
-                .put("strategy", Policy.label(how.sharding()))
-                .put("ordering", Policy.label(how.ordering()))
-                .put("predictedSeconds", after.nanos() / NANOS_A_SECOND)
-                .put("lowerBoundSeconds", bound / NANOS_A_SECOND)
-                .put("predictedBytesMoved", after.bytesMoved())
-                .put("predictedPeakBytes", after.peakBytes());
-    }
-
-    private void print(
-            RecordedRun run, Forecast before, Forecast after, int count, int each, GraphOptions how, long bound) {
-        Terminal terminal = context.terminal();
-        terminal.data(String.format(
-                Locale.ROOT,
-                "really      %9.3f s  on %d workers of %d slots, %s/%s",
-                run.realNanos() / NANOS_A_SECOND,
-                run.workers(),
-                run.slots(),
-                Policy.label(run.options().sharding()),
-                Policy.label(run.options().ordering())));
-        terminal.data(String.format(
-                Locale.ROOT,
-                "simulated   %9.3f s  on the same, so the error is %+.1f %%",
-                before.nanos() / NANOS_A_SECOND,
-                before.errorPercent(run)));
-        terminal.data(String.format(
-                Locale.ROOT,
-                "predicted   %9.3f s  on %d workers of %d slots, %s/%s; no schedule takes less than %.3f s",
-                after.nanos() / NANOS_A_SECOND,
-                count,
-                each,
-                Policy.label(how.sharding()),
-                Policy.label(how.ordering()),
-                bound / NANOS_A_SECOND));
     }
 }

@@ -5,6 +5,7 @@ import io.akkord.cluster.cli.graph.ExplanationJson;
 import io.akkord.cluster.cli.graph.FailuresCommand;
 import io.akkord.cluster.cli.graph.ProfileView;
 import io.akkord.cluster.cli.output.Json;
+import io.akkord.cluster.cli.simulate.WhatIf;
 import io.akkord.cluster.console.run.Run;
 import io.akkord.core.explain.Explainer;
 import io.akkord.core.explain.Explanation;
@@ -19,8 +20,12 @@ import io.akkord.core.supervisor.decision.SchedulerSettings;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.replay.EventRenderer;
 import io.akkord.persistence.schema.GraphEventSchema;
+import io.akkord.simulation.recorded.RecordedRun;
+import io.akkord.simulation.recorded.RunRecorder;
+import io.akkord.simulation.workload.WorkloadException;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Answers that are those of commands, made by their code from the events up to a moment. */
 final class Analyses {
@@ -29,6 +34,9 @@ final class Analyses {
     static final int CAUSES_A_PAGE = 50;
 
     private static final int SPEEDUPS = 8;
+    private static final int MOST_SIMULATED = 100_000;
+    private static final int MOST_WORKERS = 1_000;
+    private static final int MOST_MEGABITS = 1_000_000;
     private static final EventRenderer<GraphEvent> RENDERER = new EventRenderer<>(GraphEventSchema.INSTANCE);
 
     private Analyses() {}
@@ -49,19 +57,45 @@ final class Analyses {
         long at = Question.at(run, query);
         GraphProfile profile = run.replay(at, new Profiler()).profile(run.id());
         Speedups speedups = new Speedups(run.history(), at);
-        List<String> groups =
-                run.history().shape().groups().stream().map(Shape.Group::name).toList();
+        List<Shape.Group> groups = run.history().shape().groups();
         return ProfileView.json(profile)
                 .put(
                         "twiceAsFast",
-                        profile.operations().stream()
-                                .map(GraphProfile.Operation::name)
-                                .filter(groups::contains)
-                                .limit(SPEEDUPS)
-                                .map(name -> Json.object()
-                                        .put("operation", name)
-                                        .put("pathMicros", speedups.pathMicrosWithHalfOf(groups.indexOf(name))))
+                        IntStream.of(speedups.slowestGroups(SPEEDUPS))
+                                .mapToObj(group -> Json.object()
+                                        .put("operation", groups.get(group).name())
+                                        .put("pathMicros", speedups.pathMicrosWithHalfOf(group)))
                                 .toList());
+    }
+
+    /** As {@code akkord simulate from-journal --json}, or why there is none. */
+    static Json forecast(Run run, Query query) {
+        if (run.history().graph().taskCount() > MOST_SIMULATED) {
+            return refused("the graph has more than " + MOST_SIMULATED + " tasks, which takes too long for a page;"
+                    + " run \"akkord simulate from-journal " + run.id() + " --workers N\"");
+        }
+        if (run.events(0, run.history().firstEvent()).get(0).event() instanceof GraphEvent.ResultsCarried) {
+            return refused("the first events of the graph were deleted; raise akkord.journal.keep-events");
+        }
+        try {
+            RunRecorder recorder = new RunRecorder();
+            run.replay(run.history().lastEvent(), (number, millis, event) -> recorder.accept(event, millis));
+            RecordedRun recorded = recorder.run(run.id().value());
+            long megabits = query.number("megabits", 0, 0, MOST_MEGABITS);
+            return WhatIf.of(
+                            recorded,
+                            (int) query.number("workers", recorded.workers(), 1, MOST_WORKERS),
+                            (int) query.number("slots", recorded.slots(), 1, MOST_WORKERS),
+                            megabits == 0 ? recorded.bytesPerSecond() : megabits * 1_000_000 / Byte.SIZE,
+                            recorded.options())
+                    .json(run.id().value());
+        } catch (WorkloadException e) {
+            return refused(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static Json refused(String why) {
+        return Json.object().put("refused", why);
     }
 
     /** As {@code akkord failures --json}, with a page of the causes. */

@@ -4,16 +4,10 @@ import io.akkord.cluster.cli.graph.StatusView;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.console.run.Run;
 import io.akkord.core.graph.CompiledGraph;
-import io.akkord.core.history.Bars;
 import io.akkord.core.history.RunHistory;
-import io.akkord.core.history.Runs;
 import io.akkord.core.history.Shape;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.LongSummaryStatistics;
-import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -24,9 +18,6 @@ final class Pictures {
 
     private static final int MOST_EDGES = 4_000;
     private static final int LONGEST_KEY = 120;
-    private static final int MOST_STEPS = 4_000;
-    private static final int MOST_CELLS = 40_000;
-    private static final int MOST_MARKS = 500;
 
     private Pictures() {}
 
@@ -56,6 +47,7 @@ final class Pictures {
                 .put("name", group.name())
                 .put("firstTask", group.firstTask())
                 .put("depth", group.depth())
+                .put("plan", group.plan())
                 .put("counts", Arrays.stream(counts).boxed().toList());
     }
 
@@ -110,62 +102,5 @@ final class Pictures {
                                 .filter(task -> task < phases.length)
                                 .mapToObj(task -> Byte.toString(phases[task]))
                                 .collect(Collectors.joining()));
-    }
-
-    /** Times count from the start of the first run, which is {@code originMicros}. A bar is seven numbers. */
-    static Json timeline(Run run, Query query) {
-        RunHistory history = run.history();
-        LongSummaryStatistics times = extent(history.runs());
-        long origin = times.getCount() == 0 ? 0 : times.getMin();
-        long length = times.getCount() == 0 ? 0 : times.getMax() - origin;
-        List<Json> lanes = new ArrayList<>();
-        Map<Integer, Integer> firstLane = new HashMap<>();
-        history.runs().lanes().forEach((worker, count) -> {
-            firstLane.put(worker, lanes.size());
-            IntStream.range(0, count)
-                    .forEach(lane -> lanes.add(Json.object()
-                            .put("node", history.workers().node(worker))
-                            .put("lane", lane)));
-        });
-        long from = origin + query.number("from", 0, 0, length);
-        long to = origin + query.number("to", length, 0, length);
-        List<Number> bars = new ArrayList<>();
-        for (Bars.Bar bar : Bars.of(
-                history.runs(), from, to, Math.max(1, Math.min(MOST_STEPS, MOST_CELLS / Math.max(1, lanes.size()))))) {
-            Runs.Run first = bar.first();
-            bars.addAll(List.of(
-                    firstLane.getOrDefault(first.worker(), 0) + first.lane(),
-                    first.startMicros() - origin,
-                    bar.endMicros() - origin,
-                    first.task(),
-                    history.shape().groupOf(first.task()),
-                    bar.count(),
-                    bar.event()));
-        }
-        return Json.object()
-                .put("originMicros", origin)
-                .put("lengthMicros", length)
-                .put("lanes", lanes)
-                .put("bars", bars)
-                .put("marks", marks(history, origin));
-    }
-
-    private static LongSummaryStatistics extent(Runs runs) {
-        LongSummaryStatistics times = new LongSummaryStatistics();
-        runs.forEach(run -> {
-            times.accept(run.startMicros());
-            times.accept(run.endMicros());
-        });
-        return times;
-    }
-
-    private static List<Json> marks(RunHistory history, long origin) {
-        return history.runs().marks().stream()
-                .limit(MOST_MARKS)
-                .map(mark -> Json.object()
-                        .put("micros", mark.wallMillis() * 1000 - origin)
-                        .put("event", mark.event())
-                        .put("text", history.describe(mark)))
-                .toList();
     }
 }

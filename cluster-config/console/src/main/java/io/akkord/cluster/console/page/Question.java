@@ -10,11 +10,13 @@ enum Question {
     MOMENT(Pictures::moment),
     TASKS(Pictures::tasks),
     PHASES(Pictures::phases),
-    TIMELINE(Pictures::timeline),
+    TIMELINE(TimelinePicture::of),
+    LOAD(Measurements::load),
     EVENTS(Analyses::events),
     PROFILE(Analyses::profile),
     FAILURES(Analyses::failures),
-    TASK(Analyses::task);
+    TASK(Analyses::task),
+    FORECAST(Analyses::forecast);
 
     private final BiFunction<Run, Query, Json> answer;
 
@@ -24,6 +26,10 @@ enum Question {
 
     Json answer(Run run, Query query) {
         return answer.apply(run, query);
+    }
+
+    boolean needsMeasurements() {
+        return this == TIMELINE || this == LOAD;
     }
 
     String word() {

@@ -24,6 +24,9 @@ public final class Report {
 
     private static final int MOST_STOPS = 100;
 
+    /** As in {@code WhatIf.tsx}. */
+    private static final List<Integer> FORECAST_WORKERS = List.of(1, 2, 4, 8, 16, 32);
+
     /** Each task that is explained costs a replay: so many tasks and events are replayed for them, at most. */
     private static final long REPLAYED = 2_000_000;
 
@@ -44,8 +47,15 @@ public final class Report {
     private Json answers(Optional<Damage> damage) {
         List<Long> stops = stops();
         answers.put("run", Question.extent(run).put("stops", stops).put("damage", damage.map(Damage::message)));
-        Stream.of(Question.TASKS, Question.TIMELINE, Question.PROFILE, Question.FAILURES)
+        Stream.of(
+                        Question.TASKS,
+                        Question.TIMELINE,
+                        Question.LOAD,
+                        Question.PROFILE,
+                        Question.FAILURES,
+                        Question.FORECAST)
                 .forEach(each -> add(each, Query.NONE));
+        FORECAST_WORKERS.forEach(workers -> add(Question.FORECAST, Query.NONE.with("workers", workers)));
         for (long stop : stops) {
             add(Question.MOMENT, Query.NONE.with("at", stop));
             add(Question.PHASES, Query.NONE.with("at", stop));

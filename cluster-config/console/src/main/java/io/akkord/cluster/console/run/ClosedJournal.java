@@ -1,5 +1,6 @@
 package io.akkord.cluster.console.run;
 
+import io.akkord.actors.measure.MeasurementFiles;
 import io.akkord.api.GraphId;
 import io.akkord.cluster.cli.command.JournalOptions;
 import io.akkord.cluster.cli.journal.GraphPast;
@@ -18,11 +19,13 @@ import org.jspecify.annotations.Nullable;
 public final class ClosedJournal implements Source {
 
     private final GraphJournal journal;
+    private final Measured measured;
     private volatile @Nullable List<Json> graphs;
 
     /** @param journal is closed with this */
-    public ClosedJournal(GraphJournal journal) {
+    public ClosedJournal(GraphJournal journal, MeasurementFiles measurements) {
         this.journal = journal;
+        this.measured = new Measured(measurements::read);
     }
 
     @Override
@@ -46,6 +49,16 @@ public final class ClosedJournal implements Source {
     @Override
     public List<Json> nodes() {
         return List.of();
+    }
+
+    @Override
+    public long version(GraphId graph) {
+        return 0;
+    }
+
+    @Override
+    public Measured measured() {
+        return measured;
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.akkord.cluster.console.run;
 
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
+import io.akkord.api.SettingsException;
+import io.akkord.cluster.cli.output.Figures;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.replay.StoredEvent;
@@ -16,19 +18,26 @@ public final class Follower {
 
     private final Source source;
     private final GraphId id;
+    private final long mostBytes;
     private Source.Feed feed;
     private Run run;
     private volatile Optional<Damage> damage = Optional.empty();
     private volatile long movedNanos = System.nanoTime();
 
-    public Follower(Source source, GraphId id) {
+    /** @param mostBytes of the heap that the graph may take */
+    public Follower(Source source, GraphId id, long mostBytes) {
+        this.mostBytes = mostBytes;
         this.source = source;
         this.id = id;
         this.feed = source.follow(id);
-        this.run = new Run(id);
+        this.run = new Run(id, source.measured());
     }
 
-    /** Returns when all is read that there was at the call. */
+    /**
+     * Returns when all is read that there was at the call.
+     *
+     * @throws SettingsException if the graph is too large
+     */
     public void readOn() {
         movedNanos = System.nanoTime();
         for (int beginnings = 1; ; beginnings++) {
@@ -46,15 +55,20 @@ public final class Follower {
 
     private synchronized void beginAnew() {
         feed = source.follow(id);
-        run = new Run(id);
+        run = new Run(id, source.measured());
     }
 
     /** Behind a deletion the id is another graph's. */
     private synchronized void add(StoredEvent<GraphEvent> stored) {
         if (stored.event() instanceof GraphEvent.GraphPruned) {
-            run = new Run(id);
+            run = new Run(id, source.measured());
         }
         run.add(stored);
+        if (run.bytes() > mostBytes) {
+            beginAnew();
+            throw new SettingsException("graph " + id + " needs more than the " + Figures.bytes(mostBytes)
+                    + " that this console may take; run \"akkord console\" with a larger -Xmx in AKKORD_JAVA_OPTS");
+        }
         movedNanos = System.nanoTime();
     }
 
@@ -77,6 +91,10 @@ public final class Follower {
     /** Since reading last began or gave an event. */
     long silentNanos() {
         return System.nanoTime() - movedNanos;
+    }
+
+    synchronized long bytes() {
+        return run.bytes();
     }
 
     synchronized boolean isEmpty() {

@@ -17,7 +17,7 @@ public final class Followers {
 
     private static final int KEPT = 4;
     private static final Duration FRESH = Duration.ofMillis(500);
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration PATIENCE = Duration.ofMillis(300);
     private static final Duration SILENCE = Duration.ofSeconds(5);
 
     /** @param isBehind whether events are still being read */
@@ -26,9 +26,12 @@ public final class Followers {
     private record Reading(Follower follower, CompletableFuture<Void> done, long beganNanos) {}
 
     private final Source source;
+    private final long mostBytes;
     private final Map<GraphId, Reading> readings = new LinkedHashMap<>(KEPT, 0.75f, true);
 
-    public Followers(Source source) {
+    /** @param mostBytes of the heap for all of them; those that were looked at least lately go first */
+    public Followers(Source source, long mostBytes) {
+        this.mostBytes = mostBytes;
         this.source = source;
     }
 
@@ -58,19 +61,19 @@ public final class Followers {
         if (last != null && (!last.done().isDone() || System.nanoTime() - last.beganNanos() < FRESH.toNanos())) {
             return last;
         }
-        Follower follower = last == null ? new Follower(source, graph) : last.follower();
+        Follower follower = last == null ? new Follower(source, graph, mostBytes) : last.follower();
         Reading next = new Reading(
-                follower, CompletableFuture.runAsync(follower::readOn, Followers::aside), System.nanoTime());
+                follower, CompletableFuture.runAsync(follower::readOn, ConsoleThreads::start), System.nanoTime());
         readings.put(graph, next);
-        if (readings.size() > KEPT) {
+        while (readings.size() > KEPT || (readings.size() > 1 && bytes() > mostBytes)) {
             readings.remove(readings.keySet().iterator().next());
         }
         return next;
     }
 
-    private static void aside(Runnable reading) {
-        Thread thread = new Thread(reading, "akkord-console-reader");
-        thread.setDaemon(true);
-        thread.start();
+    private long bytes() {
+        return readings.values().stream()
+                .mapToLong(reading -> reading.follower().bytes())
+                .sum();
     }
 }

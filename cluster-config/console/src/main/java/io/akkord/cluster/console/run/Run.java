@@ -1,28 +1,54 @@
 package io.akkord.cluster.console.run;
 
+import io.akkord.actors.measure.Measurement;
 import io.akkord.api.GraphId;
 import io.akkord.core.explain.EventSink;
 import io.akkord.core.history.RunHistory;
+import io.akkord.core.history.Stages;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.replay.StoredEvent;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.ServiceLoader;
 
 /** What was read of one life of a graph: all its events, and its history. One thread at a time. */
 public final class Run {
 
+    private static final int BYTES_A_TASK = 300;
+    private static final int BYTES_AN_EVENT = 300;
+
+    private static final List<Stages> STAGES = ServiceLoader.load(Stages.class, Run.class.getClassLoader()).stream()
+            .map(ServiceLoader.Provider::get)
+            .toList();
+
     private final GraphId id;
+    private final Measured measured;
     private final RunHistory history;
     private final List<StoredEvent<GraphEvent>> events = new ArrayList<>();
+    private long eventBytes;
 
-    Run(GraphId id) {
+    Run(GraphId id, Measured measured) {
         this.id = id;
-        this.history = new RunHistory(id);
+        this.measured = measured;
+        this.history = new RunHistory(id, operation -> STAGES.stream()
+                .flatMap(known -> known.describe(operation).stream())
+                .findFirst());
+    }
+
+    /** Of the heap, about. An event is there as it was stored, and decoded. */
+    long bytes() {
+        return eventBytes + (long) BYTES_A_TASK * history.graph().taskCount();
+    }
+
+    /** Of all nodes and graphs, as far as they are read. */
+    public List<Measurement> measurements() {
+        return measured.known();
     }
 
     void add(StoredEvent<GraphEvent> stored) {
         history.accept(stored.number(), stored.wallMillis(), stored.event());
         events.add(stored);
+        eventBytes += BYTES_AN_EVENT + 2L * stored.size();
     }
 
     /** Whether there is nothing but the record of a deletion. */

@@ -1,21 +1,48 @@
 package io.akkord.cluster.console.run;
 
+import io.akkord.actors.client.ClusterAdmin;
+import io.akkord.actors.client.ClusterSession;
 import io.akkord.api.GraphId;
+import io.akkord.api.Session;
+import io.akkord.api.SettingsException;
 import io.akkord.cluster.cli.command.JournalOptions;
-import io.akkord.cluster.cli.graph.Answers;
 import io.akkord.cluster.cli.graph.ListCommand;
 import io.akkord.cluster.cli.node.NodesCommand;
 import io.akkord.cluster.cli.output.Json;
-import io.akkord.cluster.node.ClusterAccess;
+import io.akkord.cluster.node.OwningSession;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.replay.HistoryVerifier;
 import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.persistence.store.HistoryChangedException;
 import io.akkord.persistence.store.JournalStore;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** A cluster, asked as any client asks it. Its coordinators hand over records, and analyse nothing. */
-public record RunningCluster(ClusterAccess access) implements Source {
+public final class RunningCluster implements Source {
+
+    private final Supplier<ClusterSession> session;
+    private final GraphList graphs = new GraphList();
+    private final Measured measured = new Measured((file, offset) -> admin().measurements(file, offset));
+
+    /** @param session asked at every call */
+    public RunningCluster(Supplier<ClusterSession> session) {
+        this.session = session;
+    }
+
+    /** @throws SettingsException if the session has no cluster, not even one in this process */
+    public static RunningCluster of(Session session) {
+        Session inner = session instanceof OwningSession owning ? owning.inner() : session;
+        if (inner instanceof ClusterSession cluster) {
+            return new RunningCluster(() -> cluster);
+        }
+        throw new SettingsException(
+                "this session keeps no journal that a console could show; use Akkord.local() or Akkord.connect()");
+    }
+
+    private ClusterAdmin admin() {
+        return session.get().admin();
+    }
 
     @Override
     public boolean isLive() {
@@ -24,21 +51,29 @@ public record RunningCluster(ClusterAccess access) implements Source {
 
     @Override
     public List<Json> graphs() {
-        return access.admin().describe(Answers.of(access.graphs())).stream()
-                .map(ListCommand::json)
-                .toList();
+        return graphs.now(session.get()).stream().map(ListCommand::json).toList();
     }
 
     @Override
     public List<Json> nodes() {
-        return access.admin().nodes().stream().map(NodesCommand::json).toList();
+        return admin().nodes().stream().map(NodesCommand::json).toList();
+    }
+
+    @Override
+    public long version(GraphId graph) {
+        return admin().journal().highestSequenceNumber(JournalOptions.historyOf(graph.value()));
+    }
+
+    @Override
+    public Measured measured() {
+        return measured;
     }
 
     /** What does not fit the chain that was read may be another history, as after a restore: only from its first event on is it damaged. */
     @Override
     public Feed follow(GraphId graph) {
         String history = JournalOptions.historyOf(graph.value());
-        JournalStore store = access.admin().journal();
+        JournalStore store = admin().journal();
         HistoryVerifier<GraphEvent> verifier = new HistoryVerifier<>(history, GraphEventSchema.INSTANCE, null);
         return each -> {
             long known = verifier.head().number();
@@ -54,7 +89,7 @@ public record RunningCluster(ClusterAccess access) implements Source {
         };
     }
 
-    /** The access is its opener's. */
+    /** The session is its opener's. */
     @Override
     public void close() {}
 }

@@ -34,6 +34,11 @@ public interface Source extends AutoCloseable {
 
     Feed follow(GraphId graph);
 
+    /** Changes when a feed of the graph has something new; it reads no event. */
+    long version(GraphId graph);
+
+    Measured measured();
+
     @Override
     void close();
 }

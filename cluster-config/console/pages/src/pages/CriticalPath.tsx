@@ -1,45 +1,7 @@
-/** The two pages of what "akkord explain GRAPH" tells. */
-
 import { bytes, count, duration, percent } from "../format";
 import { Await, Figures, Notes, Table, TaskLink } from "../parts";
 import { useAnswer } from "../useAnswer";
 import { analysed, type View } from "../view";
-
-export function Workers(view: View) {
-  const asked = useAnswer("profile", analysed(view));
-  return (
-    <Await asked={asked}>
-      {(profile) => (
-        <>
-          <Figures
-            figures={{
-              "slots ran": duration(profile.runMicros),
-              "slots idle": duration(profile.idleMicros),
-              "moved, about": bytes(profile.movedBytes),
-            }}
-          />
-          <Table
-            title="What each did for this graph"
-            rows={profile.workers}
-            columns={[
-              ["node", (worker) => worker.node],
-              ["worker", (worker) => worker.worker],
-              [">slots", (worker) => worker.slots || ""],
-              [">tasks", (worker) => count(worker.tasks)],
-              [">ran", (worker) => duration(worker.runMicros)],
-              [
-                ">idle",
-                (worker) => (worker.slots ? percent(worker.idleMicros, worker.idleMicros + worker.runMicros) : ""),
-              ],
-              [">received", (worker) => bytes(worker.receivedBytes)],
-            ]}
-          />
-          <Notes notes={profile.notes} />
-        </>
-      )}
-    </Await>
-  );
-}
 
 export function CriticalPath(view: View) {
   const asked = useAnswer("profile", analysed(view));

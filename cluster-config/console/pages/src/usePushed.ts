@@ -1,0 +1,28 @@
+import { useEffect, useState } from "preact/hooks";
+import type { Pushed } from "./answers";
+import { isReport, listen, type Parameters, Trouble } from "./source";
+import type { Asked } from "./useAnswer";
+
+/** The latest answer that the server has pushed. A page that nobody sees does not listen: a browser has few connections. */
+export function usePushed<Q extends keyof Pushed>(question: Q, parameters: Parameters = {}): Asked<Pushed[Q]> {
+  const [state, setState] = useState<{ answer?: Pushed[Q]; trouble?: Trouble }>({});
+  const isSeen = useVisibility();
+  useEffect(() => {
+    if (isSeen && !isReport) {
+      return listen(question, parameters, (news) =>
+        setState((last) => (news instanceof Trouble ? { answer: last.answer, trouble: news } : { answer: news })),
+      );
+    }
+  }, [question, JSON.stringify(parameters), isSeen]);
+  return { ...state, isStale: state.answer === undefined && state.trouble === undefined };
+}
+
+function useVisibility(): boolean {
+  const [isSeen, setSeen] = useState(!document.hidden);
+  useEffect(() => {
+    const listener = () => setSeen(!document.hidden);
+    document.addEventListener("visibilitychange", listener);
+    return () => document.removeEventListener("visibilitychange", listener);
+  }, []);
+  return isSeen;
+}

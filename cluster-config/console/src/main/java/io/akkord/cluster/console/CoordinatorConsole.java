@@ -1,0 +1,21 @@
+package io.akkord.cluster.console;
+
+import io.akkord.api.ClusterUnavailableException;
+import io.akkord.cluster.console.page.Site;
+import io.akkord.cluster.console.run.RunningCluster;
+import io.akkord.cluster.http.ConsoleRoutes;
+import io.akkord.cluster.monitor.Vitals;
+import java.util.Optional;
+
+/** The console on the HTTP port of a coordinator, which it asks as a client does. */
+public final class CoordinatorConsole implements ConsoleRoutes.Provider {
+
+    @Override
+    public ConsoleRoutes open(Vitals vitals) {
+        RunningCluster cluster = new RunningCluster(() -> vitals.life()
+                .orElseThrow(() -> new ClusterUnavailableException("this coordinator is in no cluster now"))
+                .runtime()
+                .session());
+        return new Site(cluster, Optional.empty(), Site.bytesOfGuest());
+    }
+}

@@ -1,0 +1,33 @@
+package io.akkord.cluster.sql;
+
+import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.history.Stages;
+import io.akkord.execution.allow.AllowList;
+import io.akkord.execution.allow.NotAllowedException;
+import io.akkord.execution.value.ValueCodec;
+import io.akkord.execution.value.type.UndecodableException;
+import io.akkord.table.stage.StageTask;
+import java.util.List;
+import java.util.Optional;
+
+/** Tells the console what the stages of a query do. It loads no class of the program's. */
+public final class TableStages implements Stages {
+
+    private final ValueCodec codec =
+            new ValueCodec(AllowList.of(List.of("io.akkord.table.**")), TableStages.class.getClassLoader());
+
+    @Override
+    public Optional<String> describe(OperationSpec operation) {
+        if (!operation.className().equals(StageTask.class.getName())) {
+            return Optional.empty();
+        }
+        try {
+            return codec.decode(operation.captured()) instanceof StageTask<?> task
+                    ? Optional.of(
+                            "-- " + task.stage().summary() + "\n" + task.stage().select())
+                    : Optional.empty();
+        } catch (UndecodableException | NotAllowedException e) {
+            return Optional.of("-- not shown, as it names classes of the program; explain() of the table shows it");
+        }
+    }
+}
