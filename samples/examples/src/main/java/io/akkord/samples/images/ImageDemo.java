@@ -7,6 +7,7 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
 import io.akkord.cluster.cli.output.Terminal;
+import io.akkord.cluster.console.ConsoleServer;
 import io.akkord.cluster.process.NodeProcess;
 import io.akkord.cluster.process.ProcessCluster;
 import io.akkord.cluster.process.ProcessCluster.Plan;
@@ -65,9 +66,11 @@ final class ImageDemo {
         terminal.say("akkord  1 coordinator and 1 worker in this JVM (pid "
                 + ProcessHandle.current().pid() + ")   journal: " + directory.path());
         try (Session akkord = Akkord.local(directory.path());
+                ConsoleServer console = ConsoleServer.of(akkord, out);
                 Progress progress = progress()) {
             long started = System.nanoTime();
             GraphHandle<List<Processed<Saved>>> handle = submit(akkord);
+            announce(console, progress);
             progress.show(handle);
             List<Processed<Saved>> saved = progress.result(handle);
             return new Outcome(saved, secondsSince(started), 0, List.of(), List.of());
@@ -80,16 +83,22 @@ final class ImageDemo {
         Plan plan = Plan.of(directory.path(), WORKERS).withAllow(Place.ALLOWED);
         try (ProcessCluster cluster = ProcessCluster.start(plan);
                 Session akkord = cluster.connect();
+                ConsoleServer console = ConsoleServer.of(akkord, out);
                 Progress progress = progress()) {
             List<Long> before = pids(cluster);
             terminal.say("started coordinator " + cluster.coordinator().pid() + " and workers " + before);
             long started = System.nanoTime();
             GraphHandle<List<Processed<Saved>>> handle = submit(akkord);
+            announce(console, progress);
             awaitMiddle(progress, handle);
             long killed = strike(kill, cluster, progress);
             List<Processed<Saved>> saved = progress.result(handle);
             return new Outcome(saved, secondsSince(started), killed, before, pids(cluster));
         }
+    }
+
+    private void announce(ConsoleServer console, Progress progress) {
+        progress.say("console " + console.address() + "#graph=" + directory.name());
     }
 
     private Progress progress() {
