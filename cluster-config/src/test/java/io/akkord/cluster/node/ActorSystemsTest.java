@@ -56,18 +56,23 @@ class ActorSystemsTest {
 
     @Test
     void aSystemThatDoesNotEndLetsItsSuccessorHaveThePort() throws InterruptedException {
+        CountDownLatch begun = new CountDownLatch(1);
         CountDownLatch end = new CountDownLatch(1);
         ActorSystem<Void> system = ActorSystem.create(
-                Behaviors.setup(context -> Behaviors.receive(Void.class)
-                        .onSignal(PostStop.class, stopped -> {
-                            end.await();
-                            return Behaviors.same();
-                        })
-                        .build()),
+                Behaviors.setup(context -> {
+                    begun.countDown();
+                    return Behaviors.receive(Void.class)
+                            .onSignal(PostStop.class, stopped -> {
+                                end.await();
+                                return Behaviors.same();
+                            })
+                            .build();
+                }),
                 "stuck",
                 REMOTE);
         int port = ActorSystems.address(system).port();
         try {
+            begun.await();
             ActorSystems.abandon(system, 1);
             while (!isFree(port)) {
                 Thread.onSpinWait();
