@@ -102,6 +102,7 @@
     <tpch.version>1.2</tpch.version>
     <guava.version>33.4.8-jre</guava.version>
     <commons-compress.version>1.28.0</commons-compress.version>
+    <kafka.version>4.4.0</kafka.version>
     <avro.version>1.12.1</avro.version>
     <aircompressor.version>2.0.3</aircompressor.version>
     <!-- Set by the profiles of platforms below. -->
@@ -255,6 +256,11 @@
         <groupId>org.iq80.leveldb</groupId>
         <artifactId>leveldb</artifactId>
         <version>${leveldb.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.kafka</groupId>
+        <artifactId>kafka-clients</artifactId>
+        <version>${kafka.version}</version>
       </dependency>
       <dependency>
         <groupId>org.iq80.snappy</groupId>

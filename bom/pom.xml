@@ -105,6 +105,11 @@
       </dependency>
       <dependency>
         <groupId>io.akkord</groupId>
+        <artifactId>akkord-stream</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.akkord</groupId>
         <artifactId>akkord-table</artifactId>
         <version>${project.version}</version>
       </dependency>

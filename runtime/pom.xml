@@ -25,6 +25,7 @@
     <module>array</module>
     <module>image</module>
     <module>bag</module>
+    <module>stream</module>
     <module>table</module>
     <module>learn</module>
     <module>learn-network</module>

@@ -4,8 +4,9 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
-/** For runtimes: the graphs that stand for published results, scattered values and schedules. */
+/** For runtimes: the graphs that stand for published results, scattered values, schedules and streams. */
 public final class StandingGraphs {
 
     /** The name of their one output, and of the signal that brings a scattered value. */
@@ -13,6 +14,8 @@ public final class StandingGraphs {
 
     private static final String PUBLISHED = "published.";
     private static final String SCATTERED = "scattered.";
+    private static final String STREAM = "stream.";
+    private static final Pattern ROUND = Pattern.compile(Pattern.quote(STREAM) + "[^.]+\\.\\d{10}");
     private static final int LONGEST_SCHEDULE = 80;
 
     private StandingGraphs() {}
@@ -32,6 +35,16 @@ public final class StandingGraphs {
 
     public static boolean isScattered(String graph) {
         return graph.startsWith(SCATTERED);
+    }
+
+    /** With which the graphs of a stream begin; ten digits follow. */
+    public static String ofStream(String name) {
+        return STREAM + name + ".";
+    }
+
+    /** Whether it stays after its end until it is deleted. */
+    public static boolean stays(String graph) {
+        return isPublished(graph) || ROUND.matcher(graph).matches();
     }
 
     static GraphId scatteredBy(Task<?> task) {

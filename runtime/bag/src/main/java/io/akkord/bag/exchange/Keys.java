@@ -1,5 +1,6 @@
 package io.akkord.bag.exchange;
 
+import io.akkord.api.StableHash;
 import io.akkord.bag.flow.StageScope;
 import io.akkord.bag.run.RunEntry;
 import java.lang.reflect.Array;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * differ in their order, and arrays of equal content in their class or the bits of a NaN, so a key that holds one is put into a
  * canonical form first. A class with an {@code equals} that cannot be known is refused.
  */
-final class Keys {
+public final class Keys {
     private static final Set<Class<?>> SCALARS = Set.of(
             String.class,
             Boolean.class,
@@ -82,6 +83,26 @@ final class Keys {
         return key instanceof Long || isPlain(key, widens)
                 ? new RunEntry(given, RunEntry.NOTHING, value)
                 : new RunEntry(canonical(key, widens, scope), given, value);
+    }
+
+    /**
+     * For keys that are compared by {@code equals}: the same for equal ones, in every JVM.
+     *
+     * @throws IllegalArgumentException if that is no way to compare them
+     */
+    public static long hash(@Nullable Object key) {
+        if (key != null && key.getClass().isArray()) {
+            throw new IllegalArgumentException(
+                    "an array cannot be a key here, or a part of one, as it equals only itself; use a list or a string");
+        }
+        if (key == null || isScalar(key.getClass())) {
+            return StableHash.of(key);
+        }
+        long hash = 0;
+        for (Object component : components(key)) {
+            hash = isUnordered(key) ? hash + hash(component) : StableHash.mix(hash + hash(component));
+        }
+        return hash;
     }
 
     private static boolean isPlain(@Nullable Object key, boolean widens) {

@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Which graphs that have ended are kept. Those that have not are never touched, nor are published results; a scattered
+ * Which graphs that have ended are kept. Those that have not are never touched, nor are published results and the rounds of streams; a scattered
  * value, which ends anew when it is used, stays for a week.
  *
  * @param keepGraphs how many ended graphs are kept, the latest ones
@@ -46,7 +46,7 @@ public record RetentionPolicy(int keepGraphs, long keepMillis) {
     }
 
     private static boolean counts(String graph) {
-        return !StandingGraphs.isPublished(graph) && !StandingGraphs.isScattered(graph);
+        return !StandingGraphs.stays(graph) && !StandingGraphs.isScattered(graph);
     }
 
     private long keepMillis(String graph) {

@@ -22,7 +22,7 @@ import java.util.Set;
  * </ul>
  *
  * <p>Public methods of the JDK's numbers, of {@code Math} and of {@code String} are always allowed, such as {@code
- * Integer::sum}. {@code io.akkord.table.**} includes bags, and {@code io.akkord.bag.**} those classes of the
+ * Integer::sum}. {@code io.akkord.table.**} and {@code io.akkord.stream.**} include bags, and {@code io.akkord.bag.**} those classes of the
  * storage that travel, all of which obey {@code akkord.files.allow}. So does {@code io.akkord.learn.**}, which includes
  * tables, but of arrays and images only values and arithmetic: their other operations reach any local file.
  *
@@ -46,6 +46,7 @@ public final class AllowList {
                             "io.akkord.array.tile.*",
                             "io.akkord.image.feature.Feature"),
             "io.akkord.table.**", List.of("io.akkord.bag.**"),
+            "io.akkord.stream.**", List.of("io.akkord.bag.**"),
             "io.akkord.bag.**",
                     List.of(
                             "io.akkord.storage.StoredFile",

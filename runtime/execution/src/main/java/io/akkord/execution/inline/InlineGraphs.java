@@ -72,7 +72,7 @@ final class InlineGraphs {
             all.putIfAbsent(graph.id(), graph);
             idle.remove(graph.id());
         } else if (graph.equals(all.get(graph.id()))
-                && !StandingGraphs.isPublished(name)
+                && !StandingGraphs.stays(name)
                 && !StandingGraphs.isScattered(name)) {
             idle.add(graph.id());
         }

@@ -1,0 +1,50 @@
+package io.akkord.stream;
+
+import io.akkord.api.Operation1;
+import io.akkord.api.Session;
+import io.akkord.bag.file.RecordType;
+import io.akkord.stream.connect.Source;
+import io.akkord.stream.plan.Branch;
+import io.akkord.stream.plan.Decoders;
+import io.akkord.stream.plan.Head;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Makes streams in a session, and finds those that run. Nothing runs before {@link RecordStream#start}. */
+public final class Streams {
+
+    private final Session session;
+
+    private Streams(Session session) {
+        this.session = session;
+    }
+
+    public static Streams in(Session session) {
+        return new Streams(session);
+    }
+
+    /** Records in UTF-8, whose time is that at which they are read. */
+    public RecordStream<String> text(Source source) {
+        return of(new Head.Read(source, new Decoders.Text(), Optional.empty()));
+    }
+
+    /** Records in JSON, as bags read them. */
+    public <T> RecordStream<T> json(Source source, Class<T> type, Operation1<? super T, Instant> time) {
+        return of(new Head.Read(source, new Decoders.Json(RecordType.of(type)), Optional.of(Untyped.of(time))));
+    }
+
+    /** Records of any form. */
+    public <T> RecordStream<T> read(Source source, Operation1<byte[], T> decoder, Operation1<? super T, Instant> time) {
+        return of(new Head.Read(source, new Decoders.Own(Untyped.of(decoder)), Optional.of(Untyped.of(time))));
+    }
+
+    private <T> RecordStream<T> of(Head head) {
+        return new RecordStream<>(session, List.of(new Branch(head, List.of())));
+    }
+
+    /** A stream that any program has started. */
+    public StreamHandle attach(String name) {
+        return new StreamHandle(session, name);
+    }
+}

@@ -1,0 +1,39 @@
+package io.akkord.stream.batch;
+
+import io.akkord.api.Operation4;
+import io.akkord.api.Parts;
+import io.akkord.stream.keyed.Cell;
+import io.akkord.stream.keyed.KeyedState;
+import io.akkord.stream.keyed.Operator;
+import io.akkord.stream.value.SetAside;
+import java.util.List;
+import java.util.Map;
+
+/** Takes one lane of an operator over a batch. */
+public record Keying(Operator operator, Outlet outlet)
+        implements Operation4<KeyedState, List<KeyedState>, Progress, List<Map<?, ?>>, Parts<Object>> {
+
+    @Override
+    public Parts<Object> apply(KeyedState state, List<KeyedState> sent, Progress progress, List<Map<?, ?>> tables)
+            throws Exception {
+        Passage passage = new Passage(outlet, tables);
+        long watermark = progress.hasEnded() ? Long.MAX_VALUE : progress.watermark();
+        return passage.result(state.after(sent, watermark, operator.open(), key -> new OfKey(key, passage)));
+    }
+
+    private record OfKey(Object key, Passage passage) implements Operator.Output {
+        @Override
+        public void emit(long time, Object record) throws Exception {
+            passage.pass(time, Cell.own(record), origin(record));
+        }
+
+        @Override
+        public void failed(Object record, Exception failure) {
+            passage.poison(origin(record), failure);
+        }
+
+        private Passage.Origin origin(Object record) {
+            return (kind, reason) -> new SetAside(kind, "key " + key, -1, Passage.text(record), reason);
+        }
+    }
+}

@@ -1,0 +1,25 @@
+package io.akkord.stream.batch;
+
+import io.akkord.api.Operation1;
+import io.akkord.api.Portable;
+import io.akkord.stream.keyed.Operator;
+import io.akkord.stream.plan.Step;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Where the records of a branch go: by key to the lanes of an operator, or to the sink.
+ *
+ * @param keepsAside whether what does not count is kept, or only counted
+ */
+public record Outlet(
+        List<Step> steps, List<String> tables, Optional<ByKey> byKey, boolean skipsPoison, boolean keepsAside) {
+
+    /** As {@link Head.Input}. */
+    public record ByKey(
+            Operator operator,
+            int side,
+            Portable<Operation1<Object, Object>> key,
+            Portable<Operation1<Object, Object>> value,
+            int lanes) {}
+}

@@ -1,0 +1,71 @@
+package io.akkord.stream.batch;
+
+import io.akkord.api.Operation3;
+import io.akkord.stream.connect.Range;
+import io.akkord.stream.connect.Source;
+import io.akkord.stream.value.StreamException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Asks the sources what is new. Its last two arguments only hold it back: until it is due, and while the sink is behind. */
+public record Planning(List<Source> sources, boolean ends) implements Operation3<Progress, Object, Tally, Batch> {
+
+    @Override
+    public Batch apply(Progress progress, Object due, Tally written) throws IOException {
+        List<Batch.Slice> slices = new ArrayList<>();
+        Set<String> missing = new HashSet<>();
+        boolean isAll = true;
+        for (int source = 0; source < sources.size() && !progress.hasEnded(); source++) {
+            Map<String, Progress.Split> known = splitsOf(source, progress);
+            Map<String, Range> last = new TreeMap<>();
+            known.forEach((name, split) -> last.put(name, split.last().range()));
+            for (Range range : sources.get(source).survey(last, ends)) {
+                Progress.Split split = known.remove(range.split());
+                isAll &= range.to() == range.end();
+                if (split == null || isNews(range, split)) {
+                    slices.add(new Batch.Slice(
+                            source,
+                            range,
+                            split == null ? Progress.NO_TIME : split.last().latest()));
+                }
+            }
+            known.values().stream()
+                    .filter(split -> split.missingMillis() == 0)
+                    .forEach(split -> missing.add(split.last().key()));
+        }
+        return new Batch(
+                progress.batches(),
+                System.currentTimeMillis(),
+                progress.watermark(),
+                slices,
+                missing.stream().sorted().toList(),
+                progress.hasEnded() || (ends && isAll));
+    }
+
+    /** In its place for a batch that was planned before, and held back in the same way. */
+    public static Batch again(Batch batch, Progress progress, Tally written) {
+        if (batch.number() != progress.batches()) {
+            throw new StreamException("batch " + progress.batches() + " is next, but only " + batch.number()
+                    + " is known: a graph of the stream was deleted. Delete the stream, and start it anew");
+        }
+        return batch;
+    }
+
+    private static Map<String, Progress.Split> splitsOf(int source, Progress progress) {
+        return progress.splits().values().stream()
+                .filter(split -> split.last().source() == source)
+                .collect(Collectors.toMap(split -> split.last().range().split(), split -> split));
+    }
+
+    private static boolean isNews(Range range, Progress.Split split) {
+        Range last = split.last().range();
+        return split.missingMillis() > 0
+                || !range.equals(new Range(last.split(), last.to(), last.to(), last.end(), last.memo()));
+    }
+}

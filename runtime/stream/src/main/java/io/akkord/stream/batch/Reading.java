@@ -1,0 +1,113 @@
+package io.akkord.stream.batch;
+
+import io.akkord.api.Operation1;
+import io.akkord.api.Operation3;
+import io.akkord.api.Parts;
+import io.akkord.api.Portable;
+import io.akkord.bag.flow.RecordFunction;
+import io.akkord.stream.plan.Head;
+import io.akkord.stream.plan.Rules;
+import io.akkord.stream.value.SetAside;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads one lane's share of a batch. A record is late if its split had one before it whose time is more than the lateness ahead of its own: so
+ * that does not depend on how batches are cut. Only a split that is new, or was idle, can also be behind the watermark.
+ *
+ * @param number of the source
+ */
+public record Reading(Head.Read head, int number, Rules rules, boolean refusesLate, Outlet outlet)
+        implements Operation3<Batch, Integer, List<Map<?, ?>>, Parts<Object>> {
+
+    private static final long EARLIEST = Instant.parse("0001-01-01T00:00:00Z").toEpochMilli();
+
+    @Override
+    public Parts<Object> apply(Batch batch, Integer lane, List<Map<?, ?>> tables) throws Exception {
+        List<Batch.Slice> slices = batch.slices().stream()
+                .filter(slice -> slice.source() == number
+                        && slice.range().to() > slice.range().from())
+                .toList();
+        Reader reader = new Reader(batch, new Passage(outlet, tables));
+        Map<String, Long> latest = new TreeMap<>();
+        for (int at = lane; at < slices.size(); at += rules.lanes()) {
+            latest.put(slices.get(at).key(), reader.read(slices.get(at)));
+        }
+        return reader.passage.result(new Progress.Seen(reader.records, latest));
+    }
+
+    private final class Reader {
+        final Batch batch;
+        final Passage passage;
+        final RecordFunction<byte[], Object> decoder = head.decoder().open();
+        final Optional<Operation1<Object, Instant>> clock = head.time().map(Portable::get);
+        long records;
+        long latest;
+
+        Reader(Batch batch, Passage passage) {
+            this.batch = batch;
+            this.passage = passage;
+        }
+
+        /** Gives the latest time of the split. */
+        long read(Batch.Slice slice) throws Exception {
+            latest = slice.latest();
+            String split = head.source().describe(slice.range());
+            head.source()
+                    .read(
+                            slice.range(),
+                            (offset, bytes) -> take(
+                                    bytes,
+                                    (kind, reason) -> new SetAside(
+                                            kind,
+                                            split,
+                                            offset,
+                                            bytes == null
+                                                    ? ""
+                                                    : Passage.text(new String(bytes, StandardCharsets.UTF_8)),
+                                            reason)));
+            return latest;
+        }
+
+        void take(byte @Nullable [] bytes, Passage.Origin origin) throws Exception {
+            records++;
+            Object record;
+            long time;
+            try {
+                record = Objects.requireNonNull(
+                        decoder.apply(Objects.requireNonNull(bytes, "it has no value")), "it is null");
+                time = timeOf(record);
+            } catch (Exception e) {
+                passage.poison(origin, e);
+                return;
+            }
+            long earliest = Math.max(latest - rules.latenessMillis(), batch.watermark());
+            if (refusesLate && time < earliest) {
+                passage.late(origin, earliest - time);
+            } else {
+                latest = Math.max(latest, time);
+                passage.pass(time, record, origin);
+            }
+        }
+
+        /** One record of a clock that has jumped would make all that follow late. */
+        long timeOf(Object record) throws Exception {
+            if (clock.isEmpty()) {
+                return Math.max(batch.millis(), latest);
+            }
+            Instant time = Objects.requireNonNull(clock.get().apply(record), "its time is null");
+            if (time.toEpochMilli() < EARLIEST || time.toEpochMilli() > batch.millis() + rules.aheadMillis()) {
+                throw new IllegalArgumentException(
+                        "its time is " + time + ", and it was read at " + Instant.ofEpochMilli(batch.millis())
+                                + "; if times may be so far ahead, use StreamOptions.withAhead");
+            }
+            return time.toEpochMilli();
+        }
+    }
+}

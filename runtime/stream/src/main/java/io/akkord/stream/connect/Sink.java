@@ -1,0 +1,34 @@
+package io.akkord.stream.connect;
+
+import io.akkord.api.Operation2;
+import io.akkord.api.Portable;
+import io.akkord.api.TaskCodec;
+import java.util.List;
+import java.util.Objects;
+
+/** Where records go. After an {@link IOException} it is asked again. */
+public interface Sink<T> {
+
+    /**
+     * Writes all or nothing, and nothing if that batch was written before. The batches before it are written; but a try of a frozen worker
+     * may come at any later time.
+     *
+     * @param records at least one; they are not to be changed
+     */
+    void write(BatchId batch, List<? extends T> records) throws Exception;
+
+    /** Calls a function with each batch at least once, and with its token, by which the outside can make that once. */
+    static <T> Sink<T> calling(Operation2<String, List<T>, ?> effect) {
+        return new Calling<>(Portable.of(effect));
+    }
+
+    /** See {@link #calling}. */
+    record Calling<T>(Portable<Operation2<String, List<T>, ?>> effect) implements Sink<T> {
+        @Override
+        @SuppressWarnings("unchecked") // a copy has the type of its original
+        public void write(BatchId batch, List<? extends T> records) throws Exception {
+            effect.get().apply(batch.token(), (List<T>)
+                    Objects.requireNonNull(TaskCodec.current().copy(records)));
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package io.akkord.stream.file;
+
+import io.akkord.bag.file.JsonText;
+import io.akkord.storage.Storage;
+import io.akkord.stream.connect.BatchId;
+import io.akkord.stream.connect.Sink;
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.List;
+
+/** A sink that writes each batch as a file of JSON Lines, which is there whole or not at all. */
+public record JsonFiles(String folder) implements Sink<Object> {
+
+    /** @param folder a path or URL that the workers may write */
+    public static JsonFiles in(String folder) {
+        return new JsonFiles(Storage.absolute(folder));
+    }
+
+    @Override
+    public void write(BatchId batch, List<?> records) throws IOException {
+        Storage.guarded().createIfAbsent(Storage.resolve(folder, batch.token() + ".jsonl"), file -> {
+            try (OutputStream out = new BufferedOutputStream(file)) {
+                for (Object record : records) {
+                    out.write(JsonText.of(record));
+                    out.write('\n');
+                }
+            }
+        });
+    }
+}

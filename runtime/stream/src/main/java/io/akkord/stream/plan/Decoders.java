@@ -1,0 +1,50 @@
+package io.akkord.stream.plan;
+
+import io.akkord.api.Operation1;
+import io.akkord.api.Portable;
+import io.akkord.bag.file.JsonText;
+import io.akkord.bag.file.RecordType;
+import io.akkord.bag.flow.RecordFunction;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+
+/** From bytes to records. */
+public final class Decoders {
+
+    private Decoders() {}
+
+    public sealed interface Decoder {
+        RecordFunction<byte[], Object> open();
+    }
+
+    public record Text() implements Decoder {
+        @Override
+        public RecordFunction<byte[], Object> open() {
+            return bytes -> {
+                try {
+                    return StandardCharsets.UTF_8
+                            .newDecoder()
+                            .decode(ByteBuffer.wrap(bytes))
+                            .toString();
+                } catch (CharacterCodingException e) {
+                    throw new IllegalArgumentException("it is no text in UTF-8; read it with a decoder of your own", e);
+                }
+            };
+        }
+    }
+
+    public record Json(RecordType<?> type) implements Decoder {
+        @Override
+        public RecordFunction<byte[], Object> open() {
+            return bytes -> JsonText.parse(type, bytes);
+        }
+    }
+
+    public record Own(Portable<Operation1<byte[], Object>> function) implements Decoder {
+        @Override
+        public RecordFunction<byte[], Object> open() {
+            return function.get()::apply;
+        }
+    }
+}

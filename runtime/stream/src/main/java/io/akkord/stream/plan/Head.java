@@ -1,0 +1,26 @@
+package io.akkord.stream.plan;
+
+import io.akkord.api.Operation1;
+import io.akkord.api.Portable;
+import io.akkord.stream.connect.Source;
+import io.akkord.stream.keyed.Operator;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+
+/** Where the records of a branch come from. */
+public sealed interface Head {
+
+    /** @param time of a record; without it, the time at which its batch was planned */
+    record Read(Source source, Decoders.Decoder decoder, Optional<Portable<Operation1<Object, Instant>>> time)
+            implements Head {}
+
+    record Keyed(List<Input> inputs, Operator operator) implements Head {}
+
+    /** @param side 1 for the right one of a join, else 0 */
+    record Input(
+            Branch branch,
+            int side,
+            Portable<Operation1<Object, Object>> key,
+            Portable<Operation1<Object, Object>> value) {}
+}

@@ -1,0 +1,251 @@
+package io.akkord.stream.round;
+
+import io.akkord.api.Graph;
+import io.akkord.api.Parts;
+import io.akkord.api.RetryPolicy;
+import io.akkord.api.Session;
+import io.akkord.api.Task;
+import io.akkord.stream.batch.Batch;
+import io.akkord.stream.batch.Keying;
+import io.akkord.stream.batch.Outlet;
+import io.akkord.stream.batch.Planning;
+import io.akkord.stream.batch.Progress;
+import io.akkord.stream.batch.Reading;
+import io.akkord.stream.batch.StageResult;
+import io.akkord.stream.batch.Tally;
+import io.akkord.stream.batch.Writing;
+import io.akkord.stream.keyed.KeyedState;
+import io.akkord.stream.plan.Branch;
+import io.akkord.stream.plan.Head;
+import io.akkord.stream.plan.Program;
+import io.akkord.stream.plan.Rules;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The tasks of a round. Its outputs are what the next one begins with. */
+final class RoundGraph {
+
+    static final String ORIGIN = "origin";
+    static final String PLAN = "plan-";
+    static final String WRITE = "write-";
+    static final String PROGRESS = "progress";
+    static final String TALLY = "tally";
+
+    /** What a round lasts, and so what is read again when it fails, unless its batches are further apart. */
+    private static final long ROUND_MILLIS = 10_000;
+
+    private static final int MOST_STEPS = 100;
+    private static final int STEPS_IN_A_HURRY = 10;
+
+    /** For hours: the journal says of a task that has given up why, and the stream can be started again. */
+    private static final RetryPolicy PATIENTLY = RetryPolicy.tries(1_000);
+
+    private static final RetryPolicy OUTSIDE = PATIENTLY.on(IOException.class).except(AccessDeniedException.class);
+
+    private final Session session;
+    private final Round round;
+    private final Rules rules;
+    private final List<Stage> stages = new ArrayList<>();
+    private final List<Stage> last;
+    private int sources;
+
+    private RoundGraph(Session session, Round round) {
+        this.session = session;
+        this.round = round;
+        this.rules = round.program().rules();
+        this.last = round.program().branches().stream()
+                .map(branch -> stage(branch, Optional.empty()))
+                .toList();
+    }
+
+    static Graph of(Session session, Round round, Unfinished unfinished) {
+        return new RoundGraph(session, round).build(unfinished);
+    }
+
+    /** The tasks of a branch, batch after batch. */
+    private abstract class Stage {
+        final Task<List<Map<?, ?>>> tables;
+        List<Task<Parts<Object>>> lanes = List.of();
+
+        Stage(Branch branch) {
+            this.tables = Task.gather(
+                    branch.tables().stream().map(session::<Map<?, ?>>published).toList());
+        }
+
+        <T> Stream<Task<T>> parts(int index) {
+            return lanes.stream().map(lane -> part(lane, index));
+        }
+    }
+
+    private final class Readers extends Stage {
+        final Reading reading;
+
+        Readers(Branch branch, Reading reading) {
+            super(branch);
+            this.reading = reading;
+        }
+
+        void step(Task<Batch> batch) {
+            lanes = IntStream.range(0, rules.lanes())
+                    .mapToObj(lane -> Task.combine(reading, batch, Task.literal(lane), tables)
+                            .withRetry(OUTSIDE))
+                    .toList();
+        }
+    }
+
+    private final class Keepers extends Stage {
+        final Keying keying;
+        final List<Stage> inputs;
+        final String output = "state-" + stages.size() + "-";
+        List<Task<KeyedState>> states = IntStream.range(0, rules.lanes())
+                .mapToObj(lane -> inherited(output + lane, KeyedState.class, () -> Task.literal(KeyedState.EMPTY)))
+                .toList();
+
+        Keepers(Branch branch, Keying keying, List<Stage> inputs) {
+            super(branch);
+            this.keying = keying;
+            this.inputs = inputs;
+        }
+
+        void step(Task<Progress> progress) {
+            lanes = IntStream.range(0, rules.lanes())
+                    .mapToObj(lane -> Task.combine(
+                            keying,
+                            states.get(lane),
+                            RoundGraph.<KeyedState>gather(inputs, StageResult.RECORDS + lane),
+                            progress,
+                            tables))
+                    .toList();
+            states = this.<KeyedState>parts(StageResult.OWN).toList();
+        }
+    }
+
+    /** Adds it behind those that feed it; sources come in the order of {@link Program#sources}. */
+    private Stage stage(Branch branch, Optional<Outlet.ByKey> next) {
+        Outlet outlet = new Outlet(
+                branch.steps(),
+                branch.tables(),
+                next,
+                rules.skipsPoison(),
+                rules.aside().isPresent());
+        Stage stage;
+        if (branch.head() instanceof Head.Keyed keyed) {
+            List<Stage> inputs = keyed.inputs().stream()
+                    .map(input -> stage(
+                            input.branch(),
+                            Optional.of(new Outlet.ByKey(
+                                    keyed.operator(), input.side(), input.key(), input.value(), rules.lanes()))))
+                    .toList();
+            stage = new Keepers(branch, new Keying(keyed.operator(), outlet), inputs);
+        } else {
+            stage = new Readers(
+                    branch,
+                    new Reading(
+                            (Head.Read) branch.head(),
+                            sources++,
+                            rules,
+                            round.program().refusesLate(),
+                            outlet));
+        }
+        stages.add(stage);
+        return stage;
+    }
+
+    private Graph build(Unfinished unfinished) {
+        Program program = round.program();
+        Planning planning = new Planning(program.sources(), rules.ends());
+        Progress.Advance advance = new Progress.Advance(rules.latenessMillis(), rules.idleMillis());
+        Writing writing = new Writing(
+                round.stream() + "-" + round.life(), program.sink(), rules.aside(), unfinished.firstUnwritten());
+        Task<Progress> progress = inherited(
+                PROGRESS, Progress.class, () -> recorded(unfinished.origin().orElseThrow(), ORIGIN));
+        Task<Tally> tally = inherited(TALLY, Tally.class, () -> Task.literal(Tally.NONE));
+        Task<Tally> tallyBefore = tally;
+        int steps = Math.max(steps(), unfinished.batches().size());
+        for (int step = 0; step < steps; step++) {
+            Task<Batch> batch = step < unfinished.batches().size()
+                    ? Task.combine(
+                            Planning::again, Task.literal(unfinished.batches().get(step)), progress, tallyBefore)
+                    : Task.combine(planning, progress, due(step), tallyBefore);
+            Task<Batch> planned =
+                    batch.withRetry(OUTSIDE).impure().checkpointed().withKey(PLAN + step);
+            only(Readers.class).forEach(readers -> readers.step(planned));
+            Task<Progress> advanced = Task.combine(
+                    advance, progress, planned, RoundGraph.<Progress.Seen>gather(only(Readers.class), StageResult.OWN));
+            only(Keepers.class).forEach(keepers -> keepers.step(advanced));
+            Task<Writing.Delivery> delivery = Task.combine(
+                    Writing::gather,
+                    planned,
+                    RoundGraph.<List<Object>>gather(last, StageResult.RECORDS),
+                    RoundGraph.<Writing.Aside>gather(stages, StageResult.ASIDE));
+            progress = advanced;
+            tallyBefore = tally;
+            tally = Task.combine(writing, delivery, tally)
+                    .withRetry(OUTSIDE)
+                    .effect()
+                    .withKey(WRITE + step);
+        }
+        return outputs(progress, tally, due(steps));
+    }
+
+    private Graph outputs(Task<Progress> progress, Task<Tally> tally, Task<Object> due) {
+        Map<String, Task<?>> outputs = new LinkedHashMap<>();
+        outputs.put(PROGRESS, progress);
+        outputs.put(TALLY, tally);
+        for (Keepers keepers : only(Keepers.class)) {
+            IntStream.range(0, rules.lanes())
+                    .forEach(lane -> outputs.put(keepers.output + lane, keepers.states.get(lane)));
+        }
+        outputs.put(
+                "next",
+                Task.combine(round, progress, tally, due).withRetry(PATIENTLY).effect());
+        return new Graph(outputs);
+    }
+
+    private int steps() {
+        return round.hurries()
+                ? STEPS_IN_A_HURRY
+                : (int) Math.max(1, Math.min(MOST_STEPS, ROUND_MILLIS / rules.everyMillis()));
+    }
+
+    private Task<Object> due(int step) {
+        return loosely(
+                round.hurries() || step == 0
+                        ? Task.literal(step)
+                        : Task.after(Duration.ofMillis(step * rules.everyMillis())));
+    }
+
+    private <T> Task<T> inherited(String output, Class<T> type, Supplier<Task<T>> first) {
+        return round.base() == 0 ? first.get() : Task.of(Series.id(round.stream(), round.base()), output, type);
+    }
+
+    private static <T> Task<T> recorded(T value, String key) {
+        return Task.literal(value).checkpointed().withKey(key);
+    }
+
+    private <S extends Stage> List<S> only(Class<S> kind) {
+        return stages.stream().filter(kind::isInstance).map(kind::cast).toList();
+    }
+
+    private static <T> Task<List<T>> gather(List<? extends Stage> from, int part) {
+        return Task.gather(from.stream().flatMap(stage -> stage.<T>parts(part)).toList());
+    }
+
+    private static <T> Task<T> part(Task<Parts<Object>> whole, int index) {
+        return loosely(Task.part(whole, index));
+    }
+
+    @SuppressWarnings("unchecked") // StageResult says which type a part has
+    private static <T> Task<T> loosely(Task<?> task) {
+        return (Task<T>) task;
+    }
+}
