@@ -26,6 +26,7 @@ class CollectionsTest {
     private static final String IMAGE = "io.akkord.image..";
     private static final String STORAGE = "io.akkord.storage..";
     private static final String BAG = "io.akkord.bag..";
+    private static final String STREAM = "io.akkord.stream..";
     private static final String TABLE = "io.akkord.table..";
     private static final String LEARN = "io.akkord.learn..";
 
@@ -34,6 +35,7 @@ class CollectionsTest {
             ARRAY, new String[] {API, STORAGE, ARRAY},
             IMAGE, new String[] {API, STORAGE, ARRAY, IMAGE},
             BAG, new String[] {API, STORAGE, BAG},
+            STREAM, new String[] {API, STORAGE, BAG, STREAM},
             TABLE, new String[] {API, STORAGE, ARRAY, BAG, TABLE},
             LEARN, new String[] {API, STORAGE, ARRAY, IMAGE, BAG, TABLE, LEARN});
 

@@ -35,6 +35,7 @@ class GuidesTest {
                     "sharing",
                     "tables",
                     "bags",
+                    "streams",
                     "learning",
                     "models",
                     "evaluation",
