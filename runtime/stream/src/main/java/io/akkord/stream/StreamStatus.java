@@ -7,7 +7,7 @@ import java.util.Optional;
  * A stream now, with the figures of its last completed round: of up to 10 s ago, or one batch.
  *
  * @param lag what is there and not read: records of topics, bytes of files
- * @param watermark all windows that end by it are written
+ * @param watermark the windows that end by it are written, or are in the next batch
  * @param message why it does not run, or what it waits for
  */
 public record StreamStatus(

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.bag.Bags;
+import io.akkord.stream.connect.Sink;
 import io.akkord.stream.file.Folder;
 import io.akkord.stream.file.JsonFiles;
 import io.akkord.stream.value.SetAside;
 import io.akkord.stream.value.Window;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -67,13 +69,13 @@ public class PoisonTest extends StreamFixture {
     }
 
     @Test
-    void aStreamThatFailedNamesTheRecordAndGoesOnWithMendedCodeAsIfNothingHadHappened() throws IOException {
+    void aStreamThatFailedNamesTheRecordAndGoesOnWithOtherCodeAndLatenessAsIfNothingHadHappened() throws IOException {
         Folder folder = thousandClicks();
         Kept sink = Kept.fresh();
         StreamHandle stream = clicks(folder)
                 .keyBy(Click::user)
                 .reduce(SECONDS, PoisonTest::picky, Long::sum)
-                .start("s", sink, TO_THE_END);
+                .start("s", sink, TO_THE_END.withLateness(Duration.ofSeconds(2)));
 
         assertThatThrownBy(stream::await).hasMessageContainingAll("0.jsonl, offset", "unlucky", "skippingPoison");
         assertThat(stream.status().state()).isEqualTo(StreamStatus.State.FAILED);
@@ -83,6 +85,15 @@ public class PoisonTest extends StreamFixture {
                 clicks(folder.withBatchBytes(5000)).keyBy(Click::user).reduce(SECONDS, Click::cents, Long::sum);
         assertThat(mended.start("s", sink, TO_THE_END).await().read()).isEqualTo(1000);
         assertThat(sink.records()).hasSize(10).isEqualTo(all(mended, TO_THE_END));
+    }
+
+    @Test
+    void aFileThatGoesBeforeItIsReadToItsEndIsNamed() throws IOException {
+        String file = directory.resolve("in/0.jsonl").toString();
+        Sink<Click> deleting = Sink.calling((token, clicks) -> Files.deleteIfExists(Path.of(file)));
+
+        assertThatThrownBy(clicks(thousandClicks()).start("s", deleting, TO_THE_END)::await)
+                .hasMessageContaining("0.jsonl is gone");
     }
 
     @Test

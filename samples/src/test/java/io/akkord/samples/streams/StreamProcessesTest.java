@@ -1,6 +1,7 @@
 package io.akkord.samples.streams;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.Results;
 import io.akkord.api.Session;
@@ -67,6 +68,10 @@ public class StreamProcessesTest {
                 ProcessCluster cluster = ProcessCluster.start(plan)) {
             topic.add(CLICKS);
             try (Session session = cluster.connect()) {
+                StreamHandle misspelt =
+                        sums(session, Topic.of(kafka.servers(), "klicks")).start("misspelt", JsonFiles.in("none"));
+                assertThatThrownBy(misspelt::await).hasMessageContaining("has no topic klicks");
+                misspelt.delete();
                 start(session, kafka, OPTIONS).awaitRound();
             }
             for (int kill = 0; kill < KILLS; kill++) {

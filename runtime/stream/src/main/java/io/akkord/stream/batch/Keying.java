@@ -9,15 +9,15 @@ import io.akkord.stream.value.SetAside;
 import java.util.List;
 import java.util.Map;
 
-/** Takes one lane of an operator over a batch. */
+/** Takes one lane of an operator over a batch. The watermark is the recorded one, so a window is of the same batch whatever code reads again. */
 public record Keying(Operator operator, Outlet outlet)
-        implements Operation4<KeyedState, List<KeyedState>, Progress, List<Map<?, ?>>, Parts<Object>> {
+        implements Operation4<KeyedState, List<KeyedState>, Batch, List<Map<?, ?>>, Parts<Object>> {
 
     @Override
-    public Parts<Object> apply(KeyedState state, List<KeyedState> sent, Progress progress, List<Map<?, ?>> tables)
+    public Parts<Object> apply(KeyedState state, List<KeyedState> sent, Batch batch, List<Map<?, ?>> tables)
             throws Exception {
         Passage passage = new Passage(outlet, tables);
-        long watermark = progress.hasEnded() ? Long.MAX_VALUE : progress.watermark();
+        long watermark = batch.isLast() ? Long.MAX_VALUE : batch.watermark();
         return passage.result(state.after(sent, watermark, operator.open(), key -> new OfKey(key, passage)));
     }
 

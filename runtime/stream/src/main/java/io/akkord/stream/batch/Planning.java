@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -25,7 +26,7 @@ public record Planning(List<Source> sources, boolean ends) implements Operation3
             Map<String, Progress.Split> known = splitsOf(source, progress);
             Map<String, Range> last = new TreeMap<>();
             known.forEach((name, split) -> last.put(name, split.last().range()));
-            for (Range range : sources.get(source).survey(last, ends)) {
+            for (Range range : survey(sources.get(source), last)) {
                 Progress.Split split = known.remove(range.split());
                 isAll &= range.to() == range.end();
                 if (split == null || isNews(range, split)) {
@@ -46,6 +47,28 @@ public record Planning(List<Source> sources, boolean ends) implements Operation3
                 slices,
                 missing.stream().sorted().toList(),
                 progress.hasEnded() || (ends && isAll));
+    }
+
+    /** A split may be missed in the moment in which it is renamed, but not twice. */
+    private List<Range> survey(Source source, Map<String, Range> last) throws IOException {
+        List<Range> ranges = source.survey(last, ends);
+        if (lost(last, ranges).isEmpty()) {
+            return ranges;
+        }
+        ranges = source.survey(last, ends);
+        Optional<Range> lost = lost(last, ranges);
+        if (lost.isPresent()) {
+            throw new StreamException(source.describe(lost.get()) + " is gone, and was read only to offset "
+                    + lost.get().to() + " of " + lost.get().end() + "; put it back, and start the stream again");
+        }
+        return ranges;
+    }
+
+    private static Optional<Range> lost(Map<String, Range> last, List<Range> now) {
+        Set<String> there = now.stream().map(Range::split).collect(Collectors.toSet());
+        return last.values().stream()
+                .filter(range -> range.to() < range.end() && !there.contains(range.split()))
+                .findFirst();
     }
 
     /** In its place for a batch that was planned before, and held back in the same way. */

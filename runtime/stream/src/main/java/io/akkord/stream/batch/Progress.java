@@ -40,7 +40,7 @@ public record Progress(
     public record Split(Batch.Slice last, long activeMillis, long missingMillis) {
 
         long lag() {
-            return missingMillis > 0 ? 0 : last.range().end() - last.range().to();
+            return last.range().end() - last.range().to();
         }
     }
 
@@ -68,7 +68,9 @@ public record Progress(
                     before.shape,
                     batch.number() + 1,
                     before.read + seen.stream().mapToLong(Seen::records).sum(),
-                    Math.max(before.watermark, reached(splits.values(), batch.millis()) - latenessMillis),
+                    Math.max(
+                            Math.max(before.watermark, batch.watermark()),
+                            reached(splits.values(), batch.millis()) - latenessMillis),
                     batch.isLast(),
                     splits);
         }

@@ -68,7 +68,7 @@ public record Brokers(String servers, Optional<String> settingsFile) {
     }
 
     /** What may pass is an {@link IOException}. */
-    IOException trouble(KafkaException thrown) {
+    IOException trouble(String topic, KafkaException thrown) {
         for (Throwable cause = thrown; cause != null; cause = cause.getCause()) {
             if (cause instanceof AuthenticationException
                     || cause instanceof AuthorizationException
@@ -80,6 +80,6 @@ public record Brokers(String servers, Optional<String> settingsFile) {
                         thrown);
             }
         }
-        return new IOException("Kafka at " + servers + ": " + thrown.getMessage(), thrown);
+        return new IOException("Kafka at " + servers + ", topic " + topic + ": " + thrown.getMessage(), thrown);
     }
 }

@@ -8,18 +8,27 @@ import io.akkord.stream.connect.Sink;
 import io.akkord.stream.connect.Source;
 import io.akkord.stream.value.StreamException;
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.ListOffsetsResult;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 
 /**
  * A topic of Kafka. As a source its records are the values of all partitions, from the oldest on. It joins no group: the journal has the offsets.
@@ -66,44 +75,73 @@ public record Topic(Brokers brokers, String topic, int batchRecords) implements 
         return topic + "-" + range.split();
     }
 
-    private <T, E extends Exception> T ask(Clients.Use<KafkaConsumer<byte[], byte[]>, T, E> question)
-            throws E, IOException {
+    /** Not by a consumer, which would know the partitions of minutes ago. */
+    @Override
+    public List<Range> survey(Map<String, Range> last, boolean isFinal) throws IOException {
         try {
-            return Clients.use(brokers, () -> brokers.consumer(Optional.empty()), question);
+            return Clients.use(
+                    List.of(brokers, Admin.class),
+                    () -> Admin.create(brokers.settings(Map.of())),
+                    admin -> next(admin, last));
+        } catch (UnknownTopicOrPartitionException e) {
+            // A broker that starts says so too, of a topic that it had.
+            if (last.isEmpty()) {
+                throw new StreamException(
+                        "Kafka at " + brokers.servers() + " has no topic " + topic
+                                + "; make it, and start the stream again",
+                        e);
+            }
+            throw brokers.trouble(topic, e);
         } catch (KafkaException e) {
-            throw brokers.trouble(e);
+            throw brokers.trouble(topic, e);
         }
     }
 
-    @Override
-    public List<Range> survey(Map<String, Range> last, boolean isFinal) throws IOException {
-        return this.<List<Range>, IOException>ask(consumer -> {
-            consumer.unsubscribe();
-            List<TopicPartition> partitions = consumer.partitionsFor(topic).stream()
-                    .map(each -> new TopicPartition(topic, each.partition()))
-                    .sorted(Comparator.comparingInt(TopicPartition::partition))
-                    .toList();
-            if (partitions.isEmpty()) {
-                throw new IOException("Kafka at " + brokers.servers() + " has no topic " + topic + "; make it");
+    private static <T> T await(KafkaFuture<T> answer) throws IOException {
+        try {
+            return answer.get();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof KafkaException own ? own : new KafkaException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
+        }
+    }
+
+    private List<Range> next(Admin admin, Map<String, Range> last) throws IOException {
+        List<TopicPartition> partitions = Objects.requireNonNull(
+                        await(admin.describeTopics(List.of(topic)).allTopicNames())
+                                .get(topic))
+                .partitions()
+                .stream()
+                .map(each -> new TopicPartition(topic, each.partition()))
+                .toList();
+        ListOffsetsResult oldest = offsets(
+                admin,
+                partitions.stream()
+                        .filter(each -> !last.containsKey(split(each)))
+                        .toList(),
+                OffsetSpec.earliest());
+        ListOffsetsResult ends = offsets(admin, partitions, OffsetSpec.latest());
+        long share = Math.max(1, batchRecords / partitions.size());
+        List<Range> ranges = new ArrayList<>();
+        for (TopicPartition each : partitions) {
+            Range before = last.get(split(each));
+            long from = before == null ? await(oldest.partitionResult(each)).offset() : before.to();
+            long end = await(ends.partitionResult(each)).offset();
+            if (end < from) {
+                throw new IOException(each + " ends at offset " + end + ", and was read up to " + from
+                        + "; if it was made anew or has lost records, delete the stream and start it anew");
             }
-            Map<TopicPartition, Long> oldest = consumer.beginningOffsets(partitions.stream()
-                    .filter(each -> !last.containsKey(split(each)))
-                    .toList());
-            Map<TopicPartition, Long> ends = consumer.endOffsets(partitions);
-            long share = Math.max(1, batchRecords / partitions.size());
-            List<Range> ranges = new ArrayList<>();
-            for (TopicPartition each : partitions) {
-                Range before = last.get(split(each));
-                long from = before == null ? Objects.requireNonNull(oldest.get(each)) : before.to();
-                long end = Objects.requireNonNull(ends.get(each));
-                if (end < from) {
-                    throw new IOException(each + " ends at offset " + end + ", and was read up to " + from
-                            + "; if it was made anew or has lost records, delete the stream and start it anew");
-                }
-                ranges.add(new Range(split(each), from, Math.min(end, from + share), end, ""));
-            }
-            return ranges;
-        });
+            ranges.add(new Range(split(each), from, Math.min(end, from + share), end, ""));
+        }
+        return ranges;
+    }
+
+    private static ListOffsetsResult offsets(Admin admin, List<TopicPartition> partitions, OffsetSpec which) {
+        return admin.listOffsets(
+                partitions.stream().collect(Collectors.toMap(each -> each, each -> which)),
+                new ListOffsetsOptions(IsolationLevel.READ_COMMITTED));
     }
 
     private static String split(TopicPartition partition) {
@@ -112,26 +150,33 @@ public record Topic(Brokers brokers, String topic, int batchRecords) implements 
 
     @Override
     public void read(Range range, Receiver each) throws Exception {
+        try {
+            Clients.use(brokers, () -> brokers.consumer(Optional.empty()), consumer -> read(consumer, range, each));
+        } catch (KafkaException e) {
+            throw brokers.trouble(topic, e);
+        }
+    }
+
+    /** Gives the consumer's position. */
+    private long read(KafkaConsumer<byte[], byte[]> consumer, Range range, Receiver each) throws Exception {
         TopicPartition partition = new TopicPartition(topic, Integer.parseInt(range.split()));
-        this.<Boolean, Exception>ask(consumer -> {
-            consumer.assign(List.of(partition));
-            consumer.seek(partition, range.from());
-            long position = range.from();
-            for (long moved = System.nanoTime(); position < range.to(); ) {
-                for (ConsumerRecord<byte[], byte[]> record : poll(consumer, range)) {
-                    if (record.offset() < range.to()) {
-                        each.accept(record.offset(), record.value());
-                    }
-                }
-                if (consumer.position(partition) > position) {
-                    position = consumer.position(partition);
-                    moved = System.nanoTime();
-                } else if (System.nanoTime() - moved > Brokers.PATIENCE.toNanos()) {
-                    throw new IOException("Kafka at " + brokers.servers() + " gives nothing of " + partition);
+        consumer.assign(List.of(partition));
+        consumer.seek(partition, range.from());
+        long position = range.from();
+        for (long moved = System.nanoTime(); position < range.to(); ) {
+            for (ConsumerRecord<byte[], byte[]> record : poll(consumer, range)) {
+                if (record.offset() < range.to()) {
+                    each.accept(record.offset(), record.value());
                 }
             }
-            return true;
-        });
+            if (consumer.position(partition) > position) {
+                position = consumer.position(partition);
+                moved = System.nanoTime();
+            } else if (System.nanoTime() - moved > Brokers.PATIENCE.toNanos()) {
+                throw new IOException("Kafka at " + brokers.servers() + " gives nothing of " + partition);
+            }
+        }
+        return position;
     }
 
     private Iterable<ConsumerRecord<byte[], byte[]>> poll(KafkaConsumer<byte[], byte[]> consumer, Range range) {

@@ -46,7 +46,7 @@ public record TopicSink<T>(Brokers brokers, String topic, Portable<Operation1<? 
                     () -> new Transactions(brokers, topic, id),
                     writer -> writer.write(batch.number(), all));
         } catch (KafkaException e) {
-            throw brokers.trouble(e);
+            throw brokers.trouble(topic, e);
         }
     }
 

@@ -116,13 +116,13 @@ final class RoundGraph {
             this.inputs = inputs;
         }
 
-        void step(Task<Progress> progress) {
+        void step(Task<Batch> batch) {
             lanes = IntStream.range(0, rules.lanes())
                     .mapToObj(lane -> Task.combine(
                             keying,
                             states.get(lane),
                             RoundGraph.<KeyedState>gather(inputs, StageResult.RECORDS + lane),
-                            progress,
+                            batch,
                             tables))
                     .toList();
             states = this.<KeyedState>parts(StageResult.OWN).toList();
@@ -179,15 +179,14 @@ final class RoundGraph {
             Task<Batch> planned =
                     batch.withRetry(OUTSIDE).impure().checkpointed().withKey(PLAN + step);
             only(Readers.class).forEach(readers -> readers.step(planned));
-            Task<Progress> advanced = Task.combine(
+            progress = Task.combine(
                     advance, progress, planned, RoundGraph.<Progress.Seen>gather(only(Readers.class), StageResult.OWN));
-            only(Keepers.class).forEach(keepers -> keepers.step(advanced));
+            only(Keepers.class).forEach(keepers -> keepers.step(planned));
             Task<Writing.Delivery> delivery = Task.combine(
                     Writing::gather,
                     planned,
                     RoundGraph.<List<Object>>gather(last, StageResult.RECORDS),
                     RoundGraph.<Writing.Aside>gather(stages, StageResult.ASIDE));
-            progress = advanced;
             tallyBefore = tally;
             tally = Task.combine(writing, delivery, tally)
                     .withRetry(OUTSIDE)
