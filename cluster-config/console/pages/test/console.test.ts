@@ -181,6 +181,8 @@ test("a closed journal has the numbers of the commands, and the slider those of 
 });
 
 test("a click on the timeline leads to the task that ran there, and zooming stands in the address", async () => {
+  await page.goto(`${server.address}#graph=yesterday`);
+  await page.locator('h1 [data-state="COMPLETED"]').waitFor();
   const [answer] = await Promise.all([
     page.waitForResponse((response) => response.url().includes("api/timeline") && response.ok()),
     page.goto(`${server.address}#graph=yesterday&page=timeline`),
