@@ -5,7 +5,6 @@ import io.akkord.stream.value.StreamException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -93,11 +92,10 @@ final class FolderSurvey {
     private boolean isCopy(LogFile file) throws IOException {
         for (Found other : found) {
             String name = other.file().name();
-            if (file.name().startsWith(name + ".") || file.name().startsWith(name + "-")) {
-                int differs = Arrays.mismatch(head(file), head(other.file()));
-                if (differs < 0 || differs == head(file).length) {
-                    return true;
-                }
+            boolean isNamedAfter =
+                    file.name().startsWith(name + ".") || file.name().startsWith(name + "-");
+            if (isNamedAfter && whileWritten(file, () -> file.isBeginOf(other.file()), true)) {
+                return true;
             }
         }
         return false;

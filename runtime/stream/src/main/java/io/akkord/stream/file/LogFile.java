@@ -9,6 +9,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
@@ -66,6 +67,19 @@ record LogFile(Path path, long size, String version) {
     byte[] head() throws IOException {
         try (InputStream in = open()) {
             return in.readNBytes(HEAD_BYTES);
+        }
+    }
+
+    /** Whether the other file has all its content at its begin. */
+    boolean isBeginOf(LogFile other) throws IOException {
+        try (InputStream own = open();
+                InputStream whole = other.open()) {
+            for (byte[] block = own.readNBytes(HEAD_BYTES); block.length > 0; block = own.readNBytes(BLOCK)) {
+                if (!Arrays.equals(block, whole.readNBytes(block.length))) {
+                    return false;
+                }
+            }
+            return true;
         }
     }
 

@@ -109,6 +109,14 @@ class FolderTest {
     }
 
     @Test
+    void aRotatedFileIsNoCopyJustBecauseItHasTheSameLongHeader() throws Exception {
+        String header = "h".repeat(2 * LogFile.HEAD_BYTES);
+        append("a.csv", header + "\none\n");
+        append("a.csv.1", header + "\ntwo\n");
+        assertThat(look()).containsExactly(header, "one", header, "two");
+    }
+
+    @Test
     void whatCannotBeReadIsNamedByItsCause() throws Exception {
         Files.writeString(file("a.log"), "one\n", StandardCharsets.UTF_16);
         assertThatThrownBy(this::look).hasMessageContaining("a.log is in UTF-16");
