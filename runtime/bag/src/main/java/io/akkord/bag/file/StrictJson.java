@@ -88,7 +88,7 @@ final class StrictJson {
 
     private static SimpleModule times() {
         SimpleModule times = new SimpleModule("ISO 8601");
-        add(times, Instant.class, Instant::parse);
+        add(times, Instant.class, Instants::parse);
         add(times, LocalDate.class, LocalDate::parse);
         add(times, LocalTime.class, LocalTime::parse);
         add(times, LocalDateTime.class, LocalDateTime::parse);
