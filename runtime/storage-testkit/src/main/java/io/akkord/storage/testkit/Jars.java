@@ -1,43 +1,77 @@
 package io.akkord.storage.testkit;
 
-import eu.maveniverse.maven.mima.context.Context;
-import eu.maveniverse.maven.mima.context.ContextOverrides;
-import eu.maveniverse.maven.mima.context.Runtimes;
+import java.io.File;
 import java.io.IOException;
-import java.util.Arrays;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
-import org.eclipse.aether.artifact.DefaultArtifact;
-import org.eclipse.aether.collection.CollectRequest;
-import org.eclipse.aether.graph.Dependency;
-import org.eclipse.aether.resolution.DependencyRequest;
-import org.eclipse.aether.resolution.DependencyResolutionException;
-import org.eclipse.aether.util.artifact.JavaScopes;
-import org.eclipse.aether.util.filter.DependencyFilterUtils;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Class paths from Maven's repositories, untouched by the versions that Akkord pins. */
-final class Jars {
+/** Class paths from Maven's repositories, untouched by the versions that Akkord pins. By {@code mvn}, which keeps its resolver out of the launcher. */
+public final class Jars {
+
+    private static final String GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath";
+
+    private static final String POM =
+            """
+        <project>
+          <modelVersion>4.0.0</modelVersion>
+          <groupId>io.akkord</groupId><artifactId>fetched</artifactId><version>1</version>
+          <dependencies>%s</dependencies>
+        </project>""";
+
     private Jars() {}
 
     /** @param artifacts each as {@code group:name:version} */
-    static List<String> of(String... artifacts) throws IOException {
-        List<Dependency> wanted = Arrays.stream(artifacts)
-                .map(artifact -> new Dependency(new DefaultArtifact(artifact), JavaScopes.RUNTIME))
-                .toList();
-        try (Context maven = Runtimes.INSTANCE
-                .getRuntime()
-                .create(ContextOverrides.create().withUserSettings(true).build())) {
-            DependencyRequest request = new DependencyRequest(
-                    new CollectRequest(wanted, List.of(), maven.remoteRepositories()),
-                    DependencyFilterUtils.classpathFilter(JavaScopes.RUNTIME));
-            return maven
-                    .repositorySystem()
-                    .resolveDependencies(maven.repositorySystemSession(), request)
-                    .getArtifactResults()
-                    .stream()
-                    .map(result -> result.getArtifact().getFile().getAbsolutePath())
-                    .toList();
-        } catch (DependencyResolutionException e) {
-            throw new IOException("Maven cannot fetch " + List.of(artifacts), e);
+    public static List<String> of(String... artifacts) throws IOException {
+        Path pom = Files.createTempFile("akkord-jars-", ".xml");
+        Path answer = Files.createTempFile("akkord-jars-", ".txt");
+        try {
+            Files.writeString(
+                    pom,
+                    POM.formatted(Stream.of(artifacts).map(Jars::dependency).collect(Collectors.joining())));
+            Process maven = start(pom, answer, artifacts);
+            String said = new String(maven.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+            if (maven.onExit().join().exitValue() != 0) {
+                throw new IOException("Maven cannot fetch " + List.of(artifacts) + ":\n" + said);
+            }
+            return List.of(Files.readString(answer).strip().split(File.pathSeparator));
+        } finally {
+            Files.delete(pom);
+            Files.delete(answer);
+        }
+    }
+
+    private static String dependency(String artifact) {
+        return artifact.replaceFirst(
+                "(.*):(.*):(.*)",
+                "<dependency><groupId>$1</groupId><artifactId>$2</artifactId><version>$3</version></dependency>");
+    }
+
+    /** In a test, with the local repository of the build. */
+    private static Process start(Path pom, Path answer, String... artifacts) throws IOException {
+        List<String> command = new ArrayList<>(List.of(
+                "mvn",
+                "-B",
+                "-q",
+                "-f",
+                pom.toString(),
+                GOAL,
+                "-DincludeScope=runtime",
+                "-Dmdep.outputFile=" + answer));
+        Optional.ofNullable(System.getProperty("localRepository"))
+                .ifPresent(folder -> command.add("-Dmaven.repo.local=" + folder));
+        ProcessBuilder maven = new ProcessBuilder(command).redirectErrorStream(true);
+        maven.environment().merge("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC", (own, quick) -> own);
+        try {
+            return maven.start();
+        } catch (IOException e) {
+            throw new IOException(
+                    "Maven fetches " + List.of(artifacts) + ", and there is no mvn on the PATH; install it", e);
         }
     }
 }
