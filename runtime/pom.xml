@@ -25,8 +25,8 @@
     <module>array</module>
     <module>image</module>
     <module>bag</module>
-    <module>stream</module>
     <module>table</module>
+    <module>stream</module>
     <module>learn</module>
     <module>learn-network</module>
   </modules>

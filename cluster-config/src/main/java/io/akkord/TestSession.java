@@ -44,8 +44,9 @@ public final class TestSession extends InlineSession {
     }
 
     /** The session's time; {@code akkord::now} is an {@link java.time.InstantSource}. */
+    @Override
     public Instant now() {
-        return Instant.ofEpochMilli(clock.millis());
+        return super.now();
     }
 
     /** Lets time pass. When this returns, all timers and schedules that were due meanwhile have run, each at its time. */

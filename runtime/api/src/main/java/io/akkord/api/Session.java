@@ -232,6 +232,11 @@ public interface Session extends AutoCloseable {
     /** A graph that grows while it runs. With the name of one that is there, the same is to be submitted in the same order. */
     OpenGraph open(GraphOptions options);
 
+    /** The time by this machine's clock, or by that of a session for tests. A task that asks for it is {@linkplain Task#impure impure}. */
+    default Instant now() {
+        return Instant.now();
+    }
+
     /** The locks, variables, queues and events of this session's cluster. */
     default Coordination coordination() {
         throw new UnsupportedOperationException(getClass().getName() + " shares nothing; implement coordination()");

@@ -1,9 +1,12 @@
 package io.akkord.api;
 
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** For runtimes: the graphs that stand for published results, scattered values, schedules and streams. */
@@ -15,7 +18,7 @@ public final class StandingGraphs {
     private static final String PUBLISHED = "published.";
     private static final String SCATTERED = "scattered.";
     private static final String STREAM = "stream.";
-    private static final Pattern ROUND = Pattern.compile(Pattern.quote(STREAM) + "[^.]+\\.\\d{10}");
+    private static final Pattern ROUND = Pattern.compile(Pattern.quote(STREAM) + "([^.]+)\\.\\d{10}");
     private static final int LONGEST_SCHEDULE = 80;
 
     private StandingGraphs() {}
@@ -42,9 +45,35 @@ public final class StandingGraphs {
         return STREAM + name + ".";
     }
 
+    /** The graphs of a stream that are kept, the oldest first. */
+    public static List<GraphStatus> rounds(Session session, String stream) {
+        List<GraphStatus> rounds = listed(session, stream);
+        // The newest may have submitted the next one and completed while they were listed.
+        List<GraphStatus> before = List.of();
+        while (!rounds.equals(before)
+                && rounds.stream()
+                        .skip(Math.max(0, rounds.size() - 1))
+                        .anyMatch(newest -> newest.state() == GraphStatus.State.COMPLETED)) {
+            before = rounds;
+            rounds = listed(session, stream);
+        }
+        return rounds;
+    }
+
+    private static List<GraphStatus> listed(Session session, String stream) {
+        return Results.await(session.graphs(GraphFilter.ALL.withPrefix(ofStream(stream)))).stream()
+                .filter(round -> streamOf(round.id().value()).isPresent())
+                .toList();
+    }
+
+    /** The name of the stream that a graph belongs to. */
+    public static Optional<String> streamOf(String graph) {
+        return Optional.of(ROUND.matcher(graph)).filter(Matcher::matches).map(round -> round.group(1));
+    }
+
     /** Whether it stays after its end until it is deleted. */
     public static boolean stays(String graph) {
-        return isPublished(graph) || ROUND.matcher(graph).matches();
+        return isPublished(graph) || streamOf(graph).isPresent();
     }
 
     static GraphId scatteredBy(Task<?> task) {

@@ -5,6 +5,7 @@ import io.akkord.api.Operation2;
 import io.akkord.bag.flow.Narrow;
 import io.akkord.bag.value.Pair;
 import io.akkord.stream.keyed.IntervalJoin;
+import io.akkord.stream.keyed.Running;
 import io.akkord.stream.keyed.Stateful;
 import io.akkord.stream.keyed.Windowing;
 import io.akkord.stream.plan.Head;
@@ -37,9 +38,20 @@ public final class KeyedStream<K, T> {
     }
 
     /**
+     * Gives for each record its key, with what all records of that key have come to so far.
+     *
+     * @param expiry as for {@link #mapWithState}
+     */
+    public <V> RecordStream<Pair<K, V>> reduce(
+            Duration expiry, Operation1<? super T, ? extends V> value, Operation2<V, V, V> reduce) {
+        return records.through(
+                records.inputs(0, key, value), new Running(Millis.of("the expiry", expiry, 1), Untyped.of(reduce)));
+    }
+
+    /**
      * Calls a function with the state of each record's key, if it has one. The records of a split come in their order.
      *
-     * @param expiry by the time of records, behind the latest one of the key
+     * @param expiry the state is dropped once the watermark has come so far past the key's latest record, and may take a record of a later time before that
      * @param function gives the next state, null for none, and a record, null for none
      */
     public <S, R> RecordStream<R> mapWithState(Duration expiry, Operation2<Optional<S>, T, Pair<S, R>> function) {

@@ -10,6 +10,7 @@ import io.akkord.stream.plan.Head;
 import io.akkord.stream.plan.Program;
 import io.akkord.stream.plan.Step;
 import io.akkord.stream.round.Series;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -53,6 +54,11 @@ public final class RecordStream<T> {
         return new KeyedStream<>(this, key);
     }
 
+    /** The records of each window as a table, with a column for each component. Needs {@code akkord-table}. */
+    public WindowTables toTable(Windows windows, Class<? extends Record> type) {
+        return new WindowTables(session, this, windows, type);
+    }
+
     /** As {@link #start(String, Sink, StreamOptions)}, with the default options. */
     public StreamHandle start(String name, Sink<? super T> sink) {
         return start(name, sink, StreamOptions.DEFAULT);
@@ -67,8 +73,24 @@ public final class RecordStream<T> {
      */
     public StreamHandle start(String name, Sink<? super T> sink, StreamOptions options) {
         StreamHandle handle = new StreamHandle(session, name);
-        new Series(session, name).takeOver(new Program(branches, Untyped.sink(sink), options.rules()));
+        new Series(session, name).takeOver(program(sink, options));
         return handle;
+    }
+
+    /**
+     * As {@link #start(String, Sink, StreamOptions)}, but the stream goes back, also if it has ended. It gives all results from a time on again,
+     * which its sink takes as new; windows that end behind that time are whole. Its counts begin at 0.
+     *
+     * @throws io.akkord.stream.value.StreamException if it has not passed that time, or a source has lost what it needs; it is left as it is
+     */
+    public StreamHandle rewind(String name, Instant time, Sink<? super T> sink, StreamOptions options) {
+        StreamHandle handle = new StreamHandle(session, name);
+        new Series(session, name).rewind(program(sink, options), time);
+        return handle;
+    }
+
+    private Program program(Sink<? super T> sink, StreamOptions options) {
+        return new Program(branches, Untyped.sink(sink), options.rules());
     }
 
     private <R> RecordStream<R> then(Step step) {

@@ -1,12 +1,11 @@
 package io.akkord.stream;
 
+import io.akkord.api.GraphCancelledException;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
-import io.akkord.stream.batch.Progress;
-import io.akkord.stream.batch.Tally;
+import io.akkord.api.StreamFigures;
 import io.akkord.stream.round.Series;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,28 +30,23 @@ public final class StreamHandle {
 
     private StreamStatus status(List<GraphStatus> rounds) {
         GraphStatus last = last(rounds);
-        Optional<Series.Completed> completed = series.completed(rounds);
-        Progress progress = completed.map(Series.Completed::progress).orElseGet(() -> Progress.origin("", ""));
-        Tally tally = completed.map(Series.Completed::tally).orElse(Tally.NONE);
+        StreamFigures figures = StreamFigures.of(series.session(), rounds);
+        StreamStatus.State state =
+                StreamStatus.State.valueOf(figures.stateWith(last).name());
         return new StreamStatus(
-                progress.hasEnded() ? StreamStatus.State.ENDED : state(last),
-                progress.read(),
-                tally.written(),
-                tally.late(),
-                tally.poison(),
-                progress.lag(),
-                Optional.of(progress.watermark())
-                        .filter(time -> time > Progress.NO_TIME)
-                        .map(Instant::ofEpochMilli),
-                last.message());
-    }
-
-    private static StreamStatus.State state(GraphStatus round) {
-        return switch (round.state()) {
-            case CANCELLED -> StreamStatus.State.PAUSED;
-            case FAILED, DAMAGED -> StreamStatus.State.FAILED;
-            default -> StreamStatus.State.RUNNING;
-        };
+                state,
+                figures.read(),
+                figures.written(),
+                figures.late(),
+                figures.poison(),
+                figures.rate(),
+                figures.lag(),
+                figures.watermark(),
+                figures.asOf(),
+                state == StreamStatus.State.FAILED
+                        ? last.message()
+                                .or(() -> Optional.ofNullable(series.lostGraph().getMessage()))
+                        : last.message());
     }
 
     private GraphStatus last(List<GraphStatus> rounds) {
@@ -69,9 +63,16 @@ public final class StreamHandle {
      * @throws GraphCancelledException if it is paused, or was started again meanwhile
      */
     public StreamStatus awaitRound() {
-        series.look(rounds -> status(rounds).state() == StreamStatus.State.ENDED
-                ? Map.of()
-                : series.session().attach(last(rounds).id()).await());
+        series.look(rounds -> switch (status(rounds).state()) {
+            case ENDED -> Map.of();
+            case PAUSED -> throw new GraphCancelledException(
+                    "stream " + series.stream() + " is paused; start it again");
+            case FAILED -> {
+                series.session().attach(last(rounds).id()).await();
+                throw series.lostGraph();
+            }
+            case RUNNING -> series.session().attach(last(rounds).id()).await();
+        });
         return status();
     }
 

@@ -5,6 +5,7 @@ import io.akkord.stream.plan.Rules;
 import io.akkord.stream.value.SetAside;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** How a stream is run. Each method gives a changed copy. */
 public final class StreamOptions {
@@ -25,106 +26,67 @@ public final class StreamOptions {
         if (lanes < 1 || lanes > MOST_LANES) {
             throw new IllegalArgumentException("the number of lanes is " + lanes + "; give 1 to " + MOST_LANES);
         }
-        return new StreamOptions(new Rules(
-                lanes,
-                rules.everyMillis(),
-                rules.latenessMillis(),
-                rules.idleMillis(),
-                rules.aheadMillis(),
-                rules.ends(),
-                rules.skipsPoison(),
-                rules.aside()));
+        return with(draft -> draft.lanes = lanes);
     }
 
     /** A batch begins so often, and sooner while the stream is behind; 200 ms by default. */
     public StreamOptions every(Duration pause) {
-        return new StreamOptions(new Rules(
-                rules.lanes(),
-                Millis.of("the pause", pause, 100),
-                rules.latenessMillis(),
-                rules.idleMillis(),
-                rules.aheadMillis(),
-                rules.ends(),
-                rules.skipsPoison(),
-                rules.aside()));
+        return with(draft -> draft.everyMillis = Millis.of("the pause", pause, 100));
     }
 
     /** A record counts in windows and joins unless its split had one before it that is more than this ahead of it; 0 by default. */
     public StreamOptions withLateness(Duration allowed) {
-        return new StreamOptions(new Rules(
-                rules.lanes(),
-                rules.everyMillis(),
-                Millis.of("the lateness", allowed, 0),
-                rules.idleMillis(),
-                rules.aheadMillis(),
-                rules.ends(),
-                rules.skipsPoison(),
-                rules.aside()));
+        return with(draft -> draft.latenessMillis = Millis.of("the lateness", allowed, 0));
     }
 
     /** No window waits for a split that has had no record for so long, by the clock; 30 s by default. */
     public StreamOptions withIdleness(Duration silence) {
-        return new StreamOptions(new Rules(
-                rules.lanes(),
-                rules.everyMillis(),
-                rules.latenessMillis(),
-                Millis.of("the idleness", silence, 0),
-                rules.aheadMillis(),
-                rules.ends(),
-                rules.skipsPoison(),
-                rules.aside()));
+        return with(draft -> draft.idleMillis = Millis.of("the idleness", silence, 0));
     }
 
     /** A record whose time is further ahead of the clock is poison; an hour by default. */
     public StreamOptions withAhead(Duration most) {
-        return new StreamOptions(new Rules(
-                rules.lanes(),
-                rules.everyMillis(),
-                rules.latenessMillis(),
-                rules.idleMillis(),
-                Millis.of("the time ahead", most, 0),
-                rules.ends(),
-                rules.skipsPoison(),
-                rules.aside()));
+        return with(draft -> draft.aheadMillis = Millis.of("the time ahead", most, 0));
     }
 
     /** It ends once it has read all that is there, and then closes all windows: for the files of yesterday, or to drain a stream. */
     public StreamOptions untilEnd() {
-        return new StreamOptions(new Rules(
-                rules.lanes(),
-                rules.everyMillis(),
-                rules.latenessMillis(),
-                rules.idleMillis(),
-                rules.aheadMillis(),
-                true,
-                rules.skipsPoison(),
-                rules.aside()));
+        return with(draft -> draft.ends = true);
     }
 
     /** A record that cannot be read, or on which a function throws, is counted and left out. By default the stream fails there. */
     public StreamOptions skippingPoison() {
-        return new StreamOptions(new Rules(
-                rules.lanes(),
-                rules.everyMillis(),
-                rules.latenessMillis(),
-                rules.idleMillis(),
-                rules.aheadMillis(),
-                rules.ends(),
-                true,
-                rules.aside()));
+        return with(draft -> draft.skipsPoison = true);
     }
 
     /** Late records go there, and poison that is skipped. By default they are only counted. */
     public StreamOptions settingAside(Sink<? super SetAside> sink) {
+        return with(draft -> draft.aside = Optional.of(sink));
+    }
+
+    private StreamOptions with(Consumer<Draft> change) {
+        Draft draft = new Draft();
+        change.accept(draft);
         return new StreamOptions(new Rules(
-                rules.lanes(),
-                rules.everyMillis(),
-                rules.latenessMillis(),
-                rules.idleMillis(),
-                rules.aheadMillis(),
-                rules.ends(),
-                rules.skipsPoison(),
-                Optional.of(sink)));
+                draft.lanes,
+                draft.everyMillis,
+                draft.latenessMillis,
+                draft.idleMillis,
+                draft.aheadMillis,
+                draft.ends,
+                draft.skipsPoison,
+                draft.aside));
+    }
+
+    private final class Draft {
+        int lanes = rules.lanes();
+        long everyMillis = rules.everyMillis();
+        long latenessMillis = rules.latenessMillis();
+        long idleMillis = rules.idleMillis();
+        long aheadMillis = rules.aheadMillis();
+        boolean ends = rules.ends();
+        boolean skipsPoison = rules.skipsPoison();
+        Optional<Sink<? super SetAside>> aside = rules.aside();
     }
 
     Rules rules() {

@@ -3,10 +3,13 @@ package io.akkord.stream;
 import io.akkord.api.Operation1;
 import io.akkord.api.Session;
 import io.akkord.bag.file.RecordType;
+import io.akkord.bag.flow.Narrow;
+import io.akkord.stream.clock.Ticks;
 import io.akkord.stream.connect.Source;
 import io.akkord.stream.plan.Branch;
 import io.akkord.stream.plan.Decoders;
 import io.akkord.stream.plan.Head;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +40,11 @@ public final class Streams {
     /** Records of any form. */
     public <T> RecordStream<T> read(Source source, Operation1<byte[], T> decoder, Operation1<? super T, Instant> time) {
         return of(new Head.Read(source, new Decoders.Own(Untyped.of(decoder)), Optional.of(Untyped.of(time))));
+    }
+
+    /** A record for each multiple of a length of time from now on, counted from 1970 in UTC. None is left out, also over a pause. */
+    public RecordStream<Instant> ticks(Duration every) {
+        return read(new Ticks(Millis.of("the time between ticks", every, 1)), Ticks::decode, Narrow::itself);
     }
 
     private <T> RecordStream<T> of(Head head) {

@@ -1,7 +1,9 @@
 package io.akkord.stream;
 
 import io.akkord.api.Session;
+import io.akkord.execution.inline.InlineFaults;
 import io.akkord.execution.inline.InlineSession;
+import io.akkord.execution.inline.VirtualClock;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.Sink;
 import io.akkord.stream.connect.Source;
@@ -20,7 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Streams over a folder, in this thread. */
+/** Streams over a folder, in this thread and in virtual time. */
 @Timeout(120)
 public abstract class StreamFixture {
 
@@ -57,7 +59,8 @@ public abstract class StreamFixture {
 
     static final StreamOptions TO_THE_END = StreamOptions.DEFAULT.untilEnd();
 
-    final Session session = new InlineSession();
+    final VirtualClock clock = new VirtualClock(Instant.parse("2020-01-01T00:00:00Z"));
+    final Session session = new InlineSession(getClass().getClassLoader(), clock, new InlineFaults()) {};
     final Streams streams = Streams.in(session);
 
     @TempDir

@@ -46,7 +46,7 @@ public final class AllowList {
                             "io.akkord.array.tile.*",
                             "io.akkord.image.feature.Feature"),
             "io.akkord.table.**", List.of("io.akkord.bag.**"),
-            "io.akkord.stream.**", List.of("io.akkord.bag.**"),
+            "io.akkord.stream.**", List.of("io.akkord.bag.**", "io.akkord.api.StreamFigures"),
             "io.akkord.bag.**",
                     List.of(
                             "io.akkord.storage.StoredFile",

@@ -33,6 +33,7 @@ public final class BodySession implements Session {
         Object run() throws Throwable;
     }
 
+    private final OwnGraph own;
     private final Caller caller;
     private final Supplier<Session> outerSessions;
 
@@ -43,6 +44,7 @@ public final class BodySession implements Session {
      * @param outer gives the session for all that lies outside its graph; asked once at most
      */
     public BodySession(int task, ValueCodec codec, OwnGraph graph, Supplier<Session> outer) {
+        this.own = graph;
         this.caller = new Caller(task, codec, graph);
         this.outerSessions = outer;
     }
@@ -141,6 +143,11 @@ public final class BodySession implements Session {
     @Override
     public <T> Task<T> scatter(T value) {
         return outer().scatter(value);
+    }
+
+    @Override
+    public Instant now() {
+        return own.now();
     }
 
     @Override

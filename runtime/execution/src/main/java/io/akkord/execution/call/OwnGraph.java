@@ -2,12 +2,17 @@ package io.akkord.execution.call;
 
 import io.akkord.api.GraphId;
 import java.time.Duration;
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /** The graph of a body, for the thread of that body. A call that an earlier try has made adds nothing to it. */
 public interface OwnGraph {
 
     GraphId id();
+
+    default Instant now() {
+        return Instant.now();
+    }
 
     /** The value of a call, when it is there; throws as {@link io.akkord.api.Session#compute(io.akkord.api.Task)} does. */
     @Nullable

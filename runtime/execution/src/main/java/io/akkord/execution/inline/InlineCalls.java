@@ -8,6 +8,7 @@ import io.akkord.execution.call.Call;
 import io.akkord.execution.call.OwnGraph;
 import io.akkord.execution.call.Unwinding;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -48,6 +49,11 @@ final class InlineCalls implements OwnGraph {
         this.tasks = tasks;
         this.runner = runner;
         this.calls = tasks.growth.calls();
+    }
+
+    @Override
+    public Instant now() {
+        return world.session.now();
     }
 
     @Override

@@ -203,6 +203,11 @@ public class InlineSession implements Session {
                 .toList());
     }
 
+    @Override
+    public Instant now() {
+        return Instant.ofEpochMilli(graphs.clock.millis());
+    }
+
     /** In memory, shared with no other session, and in real time whatever the clock. */
     @Override
     public Coordination coordination() {

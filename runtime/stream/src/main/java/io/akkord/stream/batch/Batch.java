@@ -15,8 +15,21 @@ import java.util.List;
 public record Batch(
         long number, long millis, long watermark, List<Slice> slices, List<String> missing, boolean isLast) {
 
-    /** @param latest event time of the split so far */
-    public record Slice(int source, Range range, long latest) {
+    /** The windows that end by this time close in it. */
+    long closes() {
+        return isLast ? Long.MAX_VALUE : watermark;
+    }
+
+    /** What a split has had so far: how many records, and the latest event time. */
+    public record Past(long records, long latest) {
+        static final Past NONE = new Past(0, Progress.NO_TIME);
+    }
+
+    public record Slice(int source, Range range, Past past) {
+
+        long latest() {
+            return past.latest();
+        }
 
         /** Among the splits of all sources. */
         String key() {

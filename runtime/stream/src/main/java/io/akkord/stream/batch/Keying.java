@@ -17,8 +17,7 @@ public record Keying(Operator operator, Outlet outlet)
     public Parts<Object> apply(KeyedState state, List<KeyedState> sent, Batch batch, List<Map<?, ?>> tables)
             throws Exception {
         Passage passage = new Passage(outlet, tables);
-        long watermark = batch.isLast() ? Long.MAX_VALUE : batch.watermark();
-        return passage.result(state.after(sent, watermark, operator.open(), key -> new OfKey(key, passage)));
+        return passage.result(state.after(sent, batch.closes(), operator.open(), key -> new OfKey(key, passage)));
     }
 
     private record OfKey(Object key, Passage passage) implements Operator.Output {

@@ -11,9 +11,15 @@ import java.util.Optional;
  * Where the records of a branch go: by key to the lanes of an operator, or to the sink.
  *
  * @param keepsAside whether what does not count is kept, or only counted
+ * @param since the sink gets nothing that is before it
  */
 public record Outlet(
-        List<Step> steps, List<String> tables, Optional<ByKey> byKey, boolean skipsPoison, boolean keepsAside) {
+        List<Step> steps,
+        List<String> tables,
+        Optional<ByKey> byKey,
+        boolean skipsPoison,
+        boolean keepsAside,
+        long since) {
 
     /** As {@link Head.Input}. */
     public record ByKey(

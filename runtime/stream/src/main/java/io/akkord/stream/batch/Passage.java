@@ -86,7 +86,7 @@ final class Passage {
             if (operator.isPresent()) {
                 operator.get()
                         .collect(byKey.computeIfAbsent(each.key(), key -> new ArrayList<>()), side, time, each.value());
-            } else {
+            } else if (time >= outlet.since()) {
                 forSink.add(each.value());
             }
         }
@@ -99,8 +99,11 @@ final class Passage {
         }
     }
 
-    /** A task that is told to end blames no record. */
+    /** A task that is told to end blames no record, nor does a step that knows better. */
     void poison(Origin origin, Exception failure) {
+        if (failure instanceof StreamException own) {
+            throw own;
+        }
         if (failure instanceof InterruptedException || Thread.currentThread().isInterrupted()) {
             throw new StreamException("the task was interrupted", failure);
         }

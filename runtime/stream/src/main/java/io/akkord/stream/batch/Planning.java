@@ -1,6 +1,7 @@
 package io.akkord.stream.batch;
 
 import io.akkord.api.Operation3;
+import io.akkord.api.Session;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
 import io.akkord.stream.value.StreamException;
@@ -33,7 +34,7 @@ public record Planning(List<Source> sources, boolean ends) implements Operation3
                     slices.add(new Batch.Slice(
                             source,
                             range,
-                            split == null ? Progress.NO_TIME : split.last().latest()));
+                            split == null ? Batch.Past.NONE : split.last().past()));
                 }
             }
             known.values().stream()
@@ -42,7 +43,7 @@ public record Planning(List<Source> sources, boolean ends) implements Operation3
         }
         return new Batch(
                 progress.batches(),
-                System.currentTimeMillis(),
+                Session.current().now().toEpochMilli(),
                 progress.watermark(),
                 slices,
                 missing.stream().sorted().toList(),
@@ -51,17 +52,25 @@ public record Planning(List<Source> sources, boolean ends) implements Operation3
 
     /** A split may be missed in the moment in which it is renamed, but not twice. */
     private List<Range> survey(Source source, Map<String, Range> last) throws IOException {
-        List<Range> ranges = source.survey(last, ends);
+        List<Range> ranges = ask(source, last);
         if (lost(last, ranges).isEmpty()) {
             return ranges;
         }
-        ranges = source.survey(last, ends);
+        ranges = ask(source, last);
         Optional<Range> lost = lost(last, ranges);
         if (lost.isPresent()) {
             throw new StreamException(source.describe(lost.get()) + " is gone, and was read only to offset "
                     + lost.get().to() + " of " + lost.get().end() + "; put it back, and start the stream again");
         }
         return ranges;
+    }
+
+    private List<Range> ask(Source source, Map<String, Range> last) throws IOException {
+        try {
+            return source.survey(last, ends);
+        } catch (IOException e) {
+            throw Outage.told(source.name(), e);
+        }
     }
 
     private static Optional<Range> lost(Map<String, Range> last, List<Range> now) {

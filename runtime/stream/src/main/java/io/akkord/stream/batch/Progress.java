@@ -1,29 +1,34 @@
 package io.akkord.stream.batch;
 
 import io.akkord.api.Operation3;
+import io.akkord.api.StreamFigures;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
  * Where a stream stands behind a batch. Times are milliseconds since 1970.
  *
- * @param life tells the stream from earlier ones of its name
- * @param shape of its program
  * @param batches so far, and so the number of the next one
+ * @param millis when the last one was planned
  * @param watermark no record before it counts any more in a window
+ * @param closed all results before it were given
+ * @param forgotten the latest time of a record in the splits that are known no more
  * @param splits by {@link Batch.Slice#key}
  */
 public record Progress(
-        String life,
-        String shape,
+        Life life,
         long batches,
+        long millis,
         long read,
         long watermark,
-        boolean hasEnded,
+        long closed,
+        long forgotten,
         Map<String, Split> splits) {
 
     /** In place of a time that there is not yet. Lateness can be taken from it. */
@@ -33,22 +38,52 @@ public record Progress(
     private static final long MISSED_MILLIS = Duration.ofDays(1).toMillis();
 
     /**
-     * @param last its latest slice, with the event time behind that
+     * @param last its latest slice, with the past behind that
      * @param activeMillis when it last had records, or was first seen
      * @param missingMillis since when it is not there; 0 while it is
      */
-    public record Split(Batch.Slice last, long activeMillis, long missingMillis) {
+    public record Split(Batch.Slice last, Marks marks, long activeMillis, long missingMillis) {
 
         long lag() {
             return last.range().end() - last.range().to();
         }
+
+        private boolean isForgottenAt(long millis) {
+            return missingMillis > 0 && millis - missingMillis > MISSED_MILLIS;
+        }
     }
 
-    /** What a reader has seen: how many records, and the latest event time by split. */
-    public record Seen(long records, Map<String, Long> latest) {}
+    /** What a reader has seen: how many records, and what each split has had with them. */
+    public record Seen(long records, Map<String, Batch.Past> splits) {}
 
-    public static Progress origin(String life, String shape) {
-        return new Progress(life, shape, 0, 0, NO_TIME, false, Map.of());
+    public static Progress origin(Life life, long millis) {
+        return new Progress(life, 0, millis, 0, NO_TIME, NO_TIME, NO_TIME, Map.of());
+    }
+
+    public boolean hasEnded() {
+        return closed == Long.MAX_VALUE;
+    }
+
+    /** Of the round that has led from one to the other. */
+    public static StreamFigures figures(Progress before, Progress after, Tally tally) {
+        return new StreamFigures(
+                after.read,
+                tally.written(),
+                tally.late(),
+                tally.poison(),
+                (after.read - before.read) * 1e3 / Math.max(1, after.millis - before.millis),
+                after.lag(),
+                Optional.of(after.watermark).filter(time -> time > NO_TIME).map(Instant::ofEpochMilli),
+                Optional.of(Instant.ofEpochMilli(after.millis)),
+                after.state());
+    }
+
+    /** No round follows by itself one that has only rewound it. */
+    private StreamFigures.State state() {
+        if (hasEnded()) {
+            return StreamFigures.State.ENDED;
+        }
+        return batches == 0 ? StreamFigures.State.PAUSED : StreamFigures.State.RUNNING;
     }
 
     /** In the units of the sources. */
@@ -63,37 +98,44 @@ public record Progress(
         @Override
         public Progress apply(Progress before, Batch batch, List<Seen> seen) {
             Map<String, Split> splits = splitsAfter(before, batch, seen);
+            long forgotten = splits.values().stream()
+                    .filter(split -> split.isForgottenAt(batch.millis()))
+                    .mapToLong(split -> split.last().latest())
+                    .reduce(before.forgotten, Math::max);
+            splits.values().removeIf(split -> split.isForgottenAt(batch.millis()));
             return new Progress(
                     before.life,
-                    before.shape,
                     batch.number() + 1,
+                    batch.millis(),
                     before.read + seen.stream().mapToLong(Seen::records).sum(),
                     Math.max(
                             Math.max(before.watermark, batch.watermark()),
                             reached(splits.values(), batch.millis()) - latenessMillis),
-                    batch.isLast(),
+                    Math.max(before.closed, batch.closes()),
+                    forgotten,
                     splits);
         }
 
         private static Map<String, Split> splitsAfter(Progress before, Batch batch, List<Seen> seen) {
-            Map<String, Long> latest = new HashMap<>();
-            seen.forEach(each -> latest.putAll(each.latest()));
+            Map<String, Batch.Past> read = new HashMap<>();
+            seen.forEach(each -> read.putAll(each.splits()));
             Map<String, Split> splits = new TreeMap<>(before.splits);
             for (Batch.Slice slice : batch.slices()) {
                 Split known = splits.get(slice.key());
                 boolean isActive = slice.range().to() > slice.range().from();
-                Batch.Slice last = new Batch.Slice(
-                        slice.source(), slice.range(), latest.getOrDefault(slice.key(), slice.latest()));
+                Batch.Slice last =
+                        new Batch.Slice(slice.source(), slice.range(), read.getOrDefault(slice.key(), slice.past()));
+                Marks marks = (known == null ? Marks.NONE : known.marks())
+                        .with(new Marks.Mark(slice.range().from(), slice.past()));
                 splits.put(
                         slice.key(),
-                        new Split(last, known == null || isActive ? batch.millis() : known.activeMillis(), 0));
+                        new Split(last, marks, known == null || isActive ? batch.millis() : known.activeMillis(), 0));
             }
             batch.missing()
                     .forEach(key -> splits.computeIfPresent(
-                            key, (same, split) -> new Split(split.last(), split.activeMillis(), batch.millis())));
-            splits.values()
-                    .removeIf(split ->
-                            split.missingMillis() > 0 && batch.millis() - split.missingMillis() > MISSED_MILLIS);
+                            key,
+                            (same, split) ->
+                                    new Split(split.last(), split.marks(), split.activeMillis(), batch.millis())));
             return splits;
         }
 

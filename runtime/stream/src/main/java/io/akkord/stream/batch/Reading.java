@@ -8,6 +8,7 @@ import io.akkord.bag.flow.RecordFunction;
 import io.akkord.stream.plan.Head;
 import io.akkord.stream.plan.Rules;
 import io.akkord.stream.value.SetAside;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -19,11 +20,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads one lane's share of a batch. A record is late if its split had one before it whose time is more than the lateness ahead of its own: so
- * that does not depend on how batches are cut. Only a split that is new, or was idle, can also be behind the watermark.
+ * that does not depend on how batches are cut. Only a split that is new, or was idle, can also be behind the watermark; and what is before the
+ * time of a rewind is late unless it was read before that.
  *
  * @param number of the source
  */
-public record Reading(Head.Read head, int number, Rules rules, boolean refusesLate, Outlet outlet)
+public record Reading(Head.Read head, int number, Rules rules, Life life, boolean refusesLate, Outlet outlet)
         implements Operation3<Batch, Integer, List<Map<?, ?>>, Parts<Object>> {
 
     private static final long EARLIEST = Instant.parse("0001-01-01T00:00:00Z").toEpochMilli();
@@ -35,11 +37,15 @@ public record Reading(Head.Read head, int number, Rules rules, boolean refusesLa
                         && slice.range().to() > slice.range().from())
                 .toList();
         Reader reader = new Reader(batch, new Passage(outlet, tables));
-        Map<String, Long> latest = new TreeMap<>();
+        Map<String, Batch.Past> splits = new TreeMap<>();
         for (int at = lane; at < slices.size(); at += rules.lanes()) {
-            latest.put(slices.get(at).key(), reader.read(slices.get(at)));
+            try {
+                splits.put(slices.get(at).key(), reader.read(slices.get(at)));
+            } catch (IOException e) {
+                throw Outage.told(head.source().name(), e);
+            }
         }
-        return reader.passage.result(new Progress.Seen(reader.records, latest));
+        return reader.passage.result(new Progress.Seen(reader.records, splits));
     }
 
     private final class Reader {
@@ -55,15 +61,17 @@ public record Reading(Head.Read head, int number, Rules rules, boolean refusesLa
             this.passage = passage;
         }
 
-        /** Gives the latest time of the split. */
-        long read(Batch.Slice slice) throws Exception {
+        Batch.Past read(Batch.Slice slice) throws Exception {
+            long before = records;
             latest = slice.latest();
+            long firstNew = life.firstNew(slice);
             String split = head.source().describe(slice.range());
             head.source()
                     .read(
                             slice.range(),
                             (offset, bytes) -> take(
                                     bytes,
+                                    offset >= firstNew,
                                     (kind, reason) -> new SetAside(
                                             kind,
                                             split,
@@ -72,10 +80,10 @@ public record Reading(Head.Read head, int number, Rules rules, boolean refusesLa
                                                     ? ""
                                                     : Passage.text(new String(bytes, StandardCharsets.UTF_8)),
                                             reason)));
-            return latest;
+            return new Batch.Past(slice.past().records() + records - before, latest);
         }
 
-        void take(byte @Nullable [] bytes, Passage.Origin origin) throws Exception {
+        void take(byte @Nullable [] bytes, boolean isNew, Passage.Origin origin) throws Exception {
             records++;
             Object record;
             long time;
@@ -87,11 +95,13 @@ public record Reading(Head.Read head, int number, Rules rules, boolean refusesLa
                 passage.poison(origin, e);
                 return;
             }
-            long earliest = Math.max(latest - rules.latenessMillis(), batch.watermark());
-            if (refusesLate && time < earliest) {
+            long earliest = Math.max(
+                    refusesLate ? Math.max(latest - rules.latenessMillis(), batch.watermark()) : Progress.NO_TIME,
+                    isNew ? life.since() : Progress.NO_TIME);
+            latest = Math.max(latest, time);
+            if (time < earliest) {
                 passage.late(origin, earliest - time);
             } else {
-                latest = Math.max(latest, time);
                 passage.pass(time, record, origin);
             }
         }

@@ -4,6 +4,7 @@ import io.akkord.api.Operation2;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.Sink;
 import io.akkord.stream.value.SetAside;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,18 +34,28 @@ public record Writing(String series, Sink<Object> sink, Optional<Sink<? super Se
 
     @Override
     public Tally apply(Delivery delivery, Tally before) throws Exception {
-        if (delivery.batch() >= firstUnwritten && !delivery.records().isEmpty()) {
-            sink.write(new BatchId(series, delivery.batch()), delivery.records());
-        }
-        if (delivery.batch() >= firstUnwritten && !delivery.aside().kept().isEmpty()) {
-            aside.orElseThrow()
-                    .write(
-                            new BatchId(series + "-aside", delivery.batch()),
-                            delivery.aside().kept());
+        if (delivery.batch() >= firstUnwritten) {
+            write(sink, new BatchId(series, delivery.batch()), delivery.records());
+            if (aside.isPresent()) {
+                write(
+                        aside.get(),
+                        new BatchId(series + "-aside", delivery.batch()),
+                        delivery.aside().kept());
+            }
         }
         return new Tally(
                 before.written() + delivery.records().size(),
                 before.late() + delivery.aside().late(),
                 before.poison() + delivery.aside().poison());
+    }
+
+    private static <T> void write(Sink<? super T> sink, BatchId batch, List<T> records) throws Exception {
+        try {
+            if (!records.isEmpty()) {
+                sink.write(batch, records);
+            }
+        } catch (IOException e) {
+            throw Outage.told("its sink, with batch " + batch.token(), e);
+        }
     }
 }

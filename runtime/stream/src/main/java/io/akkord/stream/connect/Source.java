@@ -28,6 +28,18 @@ public interface Source {
     /** Gives the same records whenever it is called, or throws. */
     void read(Range range, Receiver each) throws Exception;
 
+    /**
+     * Before a rewind: throws unless a stretch that was read is still there. By default its first offset is read.
+     *
+     * @param range with the split's last memo
+     * @param records that it had
+     */
+    default void requireKept(Range range, long records) throws Exception {
+        read(
+                new Range(range.split(), range.from(), range.from() + 1, range.end(), range.memo()),
+                (offset, bytes) -> {});
+    }
+
     /** A split, for people. */
     default String describe(Range range) {
         return range.split();

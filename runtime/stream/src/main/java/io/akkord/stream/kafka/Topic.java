@@ -3,6 +3,7 @@ package io.akkord.stream.kafka;
 import io.akkord.api.Operation1;
 import io.akkord.api.Portable;
 import io.akkord.storage.Storage;
+import io.akkord.stream.client.Clients;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Sink;
 import io.akkord.stream.connect.Source;

@@ -17,6 +17,11 @@ public record IntervalJoin(long withinMillis) implements Operator {
     }
 
     @Override
+    public long reachMillis() {
+        return withinMillis;
+    }
+
+    @Override
     public Open open() {
         return new Open() {
             @Override

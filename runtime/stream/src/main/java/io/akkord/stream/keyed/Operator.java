@@ -5,6 +5,9 @@ import java.util.List;
 /** What is done by key. */
 public interface Operator {
 
+    /** A reach that goes back to the begin of any stream. Several can be added. */
+    long ENDLESS = 1L << 50;
+
     /** Takes what an operator gives. */
     interface Output {
         void emit(long time, Object record) throws Exception;
@@ -30,6 +33,9 @@ public interface Operator {
 
     /** Whether a record that is behind the watermark would make it wrong. */
     boolean refusesLate();
+
+    /** How long before a result its records can be. */
+    long reachMillis();
 
     Open open();
 }

@@ -6,7 +6,7 @@ import io.akkord.bag.value.Pair;
 import java.util.List;
 import java.util.Optional;
 
-/** Hands each record to a function with the state of its key, which expires so long after its latest record. */
+/** Hands each record to a function with the state of its key, which expires by the watermark alone: another split may still have records for a gap. */
 public record Stateful(long expiryMillis, Portable<Operation2<Optional<Object>, Object, Pair<Object, Object>>> function)
         implements Operator {
 
@@ -21,8 +21,22 @@ public record Stateful(long expiryMillis, Portable<Operation2<Optional<Object>, 
     }
 
     @Override
+    public long reachMillis() {
+        return ENDLESS;
+    }
+
+    @Override
     public Open open() {
         Operation2<Optional<Object>, Object, Pair<Object, Object>> step = function.get();
+        return open(expiryMillis, (key, state, record) -> step.apply(state, record));
+    }
+
+    /** Gives the next state and a record, each null for none. */
+    interface Transition {
+        Pair<Object, Object> apply(Object key, Optional<Object> state, Object record) throws Exception;
+    }
+
+    static Open open(long expiryMillis, Transition step) {
         return new Open() {
             @Override
             public void collect(List<Cell> sent, int side, long time, Object value) {
@@ -31,13 +45,12 @@ public record Stateful(long expiryMillis, Portable<Operation2<Optional<Object>, 
 
             @Override
             public void absorb(Object key, List<Cell> kept, Cell sent, Output out) throws Exception {
-                Optional<Cell> before =
-                        kept.stream().filter(cell -> cell.end() > sent.start()).findFirst();
+                Optional<Cell> before = kept.stream().findFirst();
                 Object state;
                 Object made;
                 try {
                     Pair<Object, Object> next =
-                            step.apply(before.map(cell -> Cell.own(cell.value())), Cell.own(sent.value()));
+                            step.apply(key, before.map(cell -> Cell.own(cell.value())), Cell.own(sent.value()));
                     state = next.first();
                     made = next.second();
                 } catch (Exception e) {

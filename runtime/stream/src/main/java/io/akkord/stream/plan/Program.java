@@ -2,6 +2,7 @@ package io.akkord.stream.plan;
 
 import io.akkord.stream.connect.Sink;
 import io.akkord.stream.connect.Source;
+import io.akkord.stream.keyed.Operator;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,9 +16,19 @@ public record Program(List<Branch> branches, Sink<Object> sink, Rules rules) {
                 .toList();
     }
 
+    /** Whether each record says its time itself, and so has the same when it is read again. */
+    public boolean hasEventTimes() {
+        return heads().noneMatch(
+                        head -> head instanceof Head.Read read && read.time().isEmpty());
+    }
+
     public boolean refusesLate() {
-        return heads().anyMatch(head ->
-                head instanceof Head.Keyed keyed && keyed.operator().refusesLate());
+        return operators().anyMatch(Operator::refusesLate);
+    }
+
+    /** How long before a result its records can be, at most. */
+    public long reachMillis() {
+        return operators().mapToLong(Operator::reachMillis).sum();
     }
 
     /** For people. Offsets and state fit all programs that say the same. */
@@ -25,6 +36,10 @@ public record Program(List<Branch> branches, Sink<Object> sink, Rules rules) {
         boolean hasState = heads().anyMatch(Head.Keyed.class::isInstance);
         return branches.stream().map(Branch::shape).collect(Collectors.joining(", "))
                 + (hasState ? " in " + rules.lanes() + " lanes" : "");
+    }
+
+    private Stream<Operator> operators() {
+        return heads().flatMap(head -> head instanceof Head.Keyed keyed ? Stream.of(keyed.operator()) : Stream.empty());
     }
 
     private Stream<Head> heads() {

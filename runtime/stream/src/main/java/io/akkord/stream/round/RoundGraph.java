@@ -4,6 +4,7 @@ import io.akkord.api.Graph;
 import io.akkord.api.Parts;
 import io.akkord.api.RetryPolicy;
 import io.akkord.api.Session;
+import io.akkord.api.StreamFigures;
 import io.akkord.api.Task;
 import io.akkord.stream.batch.Batch;
 import io.akkord.stream.batch.Keying;
@@ -38,7 +39,7 @@ final class RoundGraph {
     static final String PLAN = "plan-";
     static final String WRITE = "write-";
     static final String PROGRESS = "progress";
-    static final String TALLY = "tally";
+    private static final String TALLY = "tally";
 
     /** What a round lasts, and so what is read again when it fails, unless its batches are further apart. */
     private static final long ROUND_MILLIS = 10_000;
@@ -69,6 +70,13 @@ final class RoundGraph {
 
     static Graph of(Session session, Round round, Unfinished unfinished) {
         return new RoundGraph(session, round).build(unfinished);
+    }
+
+    /** A round of no batches, no state and no successor, with which a later life begins. */
+    static Graph beginning(Session session, String stream, Program program, Progress origin) {
+        Task<Progress> progress = Task.literal(origin);
+        return new Graph(new RoundGraph(session, new Round(stream, origin.life(), 0, 0, false, program))
+                .outputs(progress, progress, Task.literal(Tally.NONE)));
     }
 
     /** The tasks of a branch, batch after batch. */
@@ -136,7 +144,8 @@ final class RoundGraph {
                 branch.tables(),
                 next,
                 rules.skipsPoison(),
-                rules.aside().isPresent());
+                rules.aside().isPresent(),
+                round.life().since());
         Stage stage;
         if (branch.head() instanceof Head.Keyed keyed) {
             List<Stage> inputs = keyed.inputs().stream()
@@ -153,6 +162,7 @@ final class RoundGraph {
                             (Head.Read) branch.head(),
                             sources++,
                             rules,
+                            round.life(),
                             round.program().refusesLate(),
                             outlet));
         }
@@ -165,10 +175,11 @@ final class RoundGraph {
         Planning planning = new Planning(program.sources(), rules.ends());
         Progress.Advance advance = new Progress.Advance(rules.latenessMillis(), rules.idleMillis());
         Writing writing = new Writing(
-                round.stream() + "-" + round.life(), program.sink(), rules.aside(), unfinished.firstUnwritten());
+                round.stream() + "-" + round.life().mark(), program.sink(), rules.aside(), unfinished.firstUnwritten());
         Task<Progress> progress = inherited(
                 PROGRESS, Progress.class, () -> recorded(unfinished.origin().orElseThrow(), ORIGIN));
         Task<Tally> tally = inherited(TALLY, Tally.class, () -> Task.literal(Tally.NONE));
+        Task<Progress> first = progress;
         Task<Tally> tallyBefore = tally;
         int steps = Math.max(steps(), unfinished.batches().size());
         for (int step = 0; step < steps; step++) {
@@ -193,21 +204,25 @@ final class RoundGraph {
                     .effect()
                     .withKey(WRITE + step);
         }
-        return outputs(progress, tally, due(steps));
-    }
-
-    private Graph outputs(Task<Progress> progress, Task<Tally> tally, Task<Object> due) {
-        Map<String, Task<?>> outputs = new LinkedHashMap<>();
-        outputs.put(PROGRESS, progress);
-        outputs.put(TALLY, tally);
-        for (Keepers keepers : only(Keepers.class)) {
-            IntStream.range(0, rules.lanes())
-                    .forEach(lane -> outputs.put(keepers.output + lane, keepers.states.get(lane)));
-        }
+        Map<String, Task<?>> outputs = outputs(first, progress, tally);
+        // A timer also in a hurry: an inline session would run each round on the stack of the one before.
+        Task<Object> due = round.hurries() ? loosely(Task.after(Duration.ofMillis(1))) : due(steps);
         outputs.put(
                 "next",
                 Task.combine(round, progress, tally, due).withRetry(PATIENTLY).effect());
         return new Graph(outputs);
+    }
+
+    private Map<String, Task<?>> outputs(Task<Progress> first, Task<Progress> progress, Task<Tally> tally) {
+        Map<String, Task<?>> outputs = new LinkedHashMap<>();
+        outputs.put(PROGRESS, progress);
+        outputs.put(TALLY, tally);
+        outputs.put(StreamFigures.OUTPUT, Task.combine(Progress::figures, first, progress, tally));
+        for (Keepers keepers : only(Keepers.class)) {
+            IntStream.range(0, rules.lanes())
+                    .forEach(lane -> outputs.put(keepers.output + lane, keepers.states.get(lane)));
+        }
+        return outputs;
     }
 
     private int steps() {

@@ -1,8 +1,6 @@
 package io.akkord.stream.round;
 
 import io.akkord.api.Graph;
-import io.akkord.api.GraphFilter;
-import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphOptions;
@@ -12,12 +10,16 @@ import io.akkord.api.Results;
 import io.akkord.api.Session;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
+import io.akkord.api.TaskFailedException;
+import io.akkord.stream.batch.Life;
 import io.akkord.stream.batch.Progress;
-import io.akkord.stream.batch.Tally;
+import io.akkord.stream.batch.Rewinding;
 import io.akkord.stream.plan.Program;
 import io.akkord.stream.value.StreamException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -26,9 +28,6 @@ import java.util.function.Function;
  * last round that has completed, and in what those behind it have recorded.
  */
 public record Series(Session session, String stream) {
-
-    /** What the last round that has completed gave. */
-    public record Completed(long number, Progress progress, Tally tally) {}
 
     static GraphId id(String stream, long number) {
         return new GraphId(StandingGraphs.ofStream(stream) + String.format(Locale.ROOT, "%010d", number));
@@ -41,9 +40,7 @@ public record Series(Session session, String stream) {
 
     /** Those that are kept, the oldest first. */
     public List<GraphStatus> rounds() {
-        return Results.await(session.graphs(GraphFilter.ALL.withPrefix(StandingGraphs.ofStream(stream)))).stream()
-                .filter(round -> StandingGraphs.stays(round.id().value()))
-                .toList();
+        return StandingGraphs.rounds(session, stream);
     }
 
     private long lastCompleted(List<GraphStatus> rounds) {
@@ -54,15 +51,10 @@ public record Series(Session session, String stream) {
                 .orElse(0);
     }
 
-    /** @throws GraphNotFoundException if the stream has gone on, and deleted it meanwhile */
-    public Optional<Completed> completed(List<GraphStatus> rounds) {
-        long number = lastCompleted(rounds);
-        if (number == 0) {
-            return Optional.empty();
-        }
-        GraphHandle<?> round = session.attach(id(stream, number));
-        return Optional.of(new Completed(number, (Progress) Results.await(round.result(RoundGraph.PROGRESS)), (Tally)
-                Results.await(round.result(RoundGraph.TALLY))));
+    /** That of the last round that has completed. */
+    private Optional<Progress> progress(List<GraphStatus> rounds) {
+        return Optional.of(lastCompleted(rounds)).filter(number -> number > 0).map(number ->
+                (Progress) Results.await(session.attach(id(stream, number)).result(RoundGraph.PROGRESS)));
     }
 
     /** What a look at the rounds gives; another one if they have moved on under it. */
@@ -89,29 +81,76 @@ public record Series(Session session, String stream) {
     }
 
     private boolean tryTakeOver(List<GraphStatus> rounds, Program program) {
-        Optional<Completed> base = completed(rounds);
-        long baseNumber = base.map(Completed::number).orElse(0L);
+        long baseNumber = lastCompleted(rounds);
         Optional<Progress> known =
-                base.map(Completed::progress).or(() -> unfinished(rounds, 0, 0).origin());
+                progress(rounds).or(() -> unfinished(rounds, 0, 0).origin());
         known.ifPresent(progress -> requireFit(progress, program));
         if (known.filter(Progress::hasEnded).isPresent()) {
             return true;
         }
+        if (hasGap(rounds, baseNumber)
+                || (next(rounds) == baseNumber + 1
+                        && known.filter(progress -> progress.batches() > 0).isPresent())) {
+            throw lostGraph();
+        }
         if (cancelOpen(rounds, "the stream is started again")) {
             return false;
         }
-        String life = Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
-        Progress from = known.orElseGet(() -> Progress.origin(life, program.shape()));
+        Progress from = known.orElseGet(
+                () -> Progress.origin(Life.first(program.shape()), session.now().toEpochMilli()));
         Unfinished left = unfinished(rounds, baseNumber, from.batches());
         return submit(
                 new Round(stream, from.life(), next(rounds), baseNumber, true, program),
                 new Unfinished(Optional.of(from), left.batches(), left.firstUnwritten()));
     }
 
+    private boolean hasGap(List<GraphStatus> rounds, long base) {
+        return rounds.stream().filter(round -> numberOf(round) > base).count() < next(rounds) - 1 - base;
+    }
+
+    /** Its batches would be planned anew, under numbers that the sink has seen. */
+    public GraphNotFoundException lostGraph() {
+        return new GraphNotFoundException("a graph of stream " + stream
+                + " was deleted, which knew what it has read last; rewind the stream, or delete it");
+    }
+
+    /** As {@link #takeOver}, but without its state, from an earlier place. One that cannot go back there is left alone. */
+    public void rewind(Program program, Instant time) {
+        if (!program.hasEventTimes()) {
+            throw new StreamException(
+                    "stream " + stream
+                            + " reads text, whose time is that of its reading, and cannot be rewound; use json or read, with the records' own times");
+        }
+        Progress now = look(this::progress)
+                .orElseThrow(() -> new StreamException(
+                        "stream " + stream + " has nothing to rewind: it has completed no round; start it"));
+        requireFit(now, program);
+        Progress origin;
+        try {
+            origin = session.compute(Task.literal(now)
+                    .map(new Rewinding(program.sources(), time.toEpochMilli(), program.reachMillis()))
+                    .impure());
+        } catch (TaskFailedException refused) {
+            throw new StreamException(
+                    "stream " + stream + " is not rewound to " + time + ": "
+                            + Objects.requireNonNullElse(refused.getCause(), refused)
+                                    .getMessage(),
+                    refused);
+        }
+        long number;
+        do {
+            pause();
+            number = next(rounds());
+        } while (!claim(number, RoundGraph.beginning(session, stream, program, origin)));
+        session.attach(id(stream, number)).await();
+        takeOver(program);
+    }
+
     private void requireFit(Progress progress, Program program) {
-        if (!progress.shape().equals(program.shape())) {
-            throw new StreamException("stream " + stream + " has the offsets and state of " + progress.shape()
-                    + ", which do not fit " + program.shape() + "; give this one another name, or delete that one");
+        if (!progress.life().shape().equals(program.shape())) {
+            throw new StreamException("stream " + stream + " has the offsets and state of "
+                    + progress.life().shape() + ", which do not fit " + program.shape()
+                    + "; give this one another name, or delete that one");
         }
     }
 
@@ -131,7 +170,7 @@ public record Series(Session session, String stream) {
             if (cancelOpen(rounds, "the stream is paused")) {
                 continue;
             }
-            if (isFenced || rounds.isEmpty()) {
+            if (isFenced || next(rounds) == lastCompleted(rounds) + 1) {
                 return;
             }
             isFenced = claim(next(rounds), Graph.of(Task.awaiting("nothing", Boolean.class)));

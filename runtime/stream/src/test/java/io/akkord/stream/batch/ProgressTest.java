@@ -12,14 +12,16 @@ class ProgressTest {
 
     private static final long IDLE = 1_000;
 
-    private Progress progress = Progress.origin("life", "shape");
+    private Progress progress = Progress.origin(Life.first("shape"), 0);
 
     private record Read(String split, long records, long lag, long latest) {}
 
     private long watermarkAfter(long millis, Read... reads) {
         List<Batch.Slice> slices = Stream.of(reads)
                 .map(read -> new Batch.Slice(
-                        0, new Range(read.split(), 0, read.records(), read.records() + read.lag(), ""), read.latest()))
+                        0,
+                        new Range(read.split(), 0, read.records(), read.records() + read.lag(), ""),
+                        new Batch.Past(0, read.latest())))
                 .toList();
         progress = new Progress.Advance(10, IDLE)
                 .apply(

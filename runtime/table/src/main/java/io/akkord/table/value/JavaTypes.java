@@ -59,7 +59,7 @@ public final class JavaTypes {
         return raw(type).isArray() ? raw(type).getComponentType() : Object.class;
     }
 
-    static List<RecordComponent> components(Class<?> type) {
+    public static List<RecordComponent> components(Class<?> type) {
         if (!type.isRecord() || COMPONENTS.get(type).isEmpty()) {
             throw new TableException(type.getTypeName()
                     + " is no record with components; rows are made of records, a column for each component");
@@ -67,7 +67,7 @@ public final class JavaTypes {
         return COMPONENTS.get(type);
     }
 
-    static @Nullable Object valueOf(RecordComponent component, Object record) {
+    public static @Nullable Object valueOf(RecordComponent component, Object record) {
         try {
             return component.getAccessor().invoke(record);
         } catch (ReflectiveOperationException | IllegalArgumentException e) {

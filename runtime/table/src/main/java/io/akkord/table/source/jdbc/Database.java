@@ -25,7 +25,7 @@ public record Database(
         T with(Connection connection) throws SQLException, IOException;
     }
 
-    static Database of(String url, GivenOptions options) {
+    public static Database of(String url, GivenOptions options) {
         if (SECRET.matcher(url).find()) {
             throw new TableException(
                     "The JDBC URL has a password in it, which the journal would keep; take it out, and use JdbcOptions.passwordVariable or passwordFile");
@@ -42,26 +42,51 @@ public record Database(
 
     /** In a transaction that changes nothing; only in one does PostgreSQL send its rows little by little. */
     <T> T read(Work<T> work) throws IOException {
-        requireAllowed(TaskEnvironment.current().allowedFiles());
-        Properties login = new Properties();
-        Optional<String> password = password().filter(text -> !text.isEmpty());
-        user.ifPresent(name -> login.setProperty("user", name));
-        password.ifPresent(text -> login.setProperty("password", text));
-        try (Connection connection = DriverManager.getConnection(url, login)) {
-            askForReadOnly(connection);
-            connection.setAutoCommit(false);
+        try (Connection connection = connect(true)) {
             T result = work.with(connection);
             connection.rollback();
             return result;
         } catch (SQLException e) {
-            // Without its cause: a driver may quote what it was given.
-            String said = String.valueOf(e.getMessage()).replace(url, toString());
-            throw new TableException(this + ": "
-                    + password.map(text -> said.replace(text, "***"))
-                            .orElse(said)
-                            .replaceAll("\\s+", " ")
-                    + (said.startsWith("No suitable driver") ? "; put its jar on the class path of the workers" : ""));
+            throw new TableException(describe(e));
         }
+    }
+
+    /** For tasks: a connection that commits nothing by itself. What it throws is to be {@linkplain #describe described}, and not passed on. */
+    public Connection connect(boolean onlyReads) throws SQLException, IOException {
+        requireAllowed(TaskEnvironment.current().allowedFiles());
+        Properties login = new Properties();
+        user.ifPresent(name -> login.setProperty("user", name));
+        givenPassword().ifPresent(text -> login.setProperty("password", text));
+        Connection connection = DriverManager.getConnection(url, login);
+        try {
+            if (onlyReads) {
+                askForReadOnly(connection);
+            }
+            connection.setAutoCommit(false);
+            return connection;
+        } catch (SQLException e) {
+            connection.close();
+            throw e;
+        }
+    }
+
+    /** A driver may quote what it was given: this has no password. */
+    public String describe(SQLException thrown) throws IOException {
+        String said = String.valueOf(thrown.getMessage()).replace(url, toString());
+        return this + ": "
+                + givenPassword()
+                        .map(text -> said.replace(text, "***"))
+                        .orElse(said)
+                        .replaceAll("\\s+", " ")
+                + (lacksDriver(thrown) ? "; put its jar on the class path of the workers" : "");
+    }
+
+    public static boolean lacksDriver(SQLException thrown) {
+        return String.valueOf(thrown.getMessage()).startsWith("No suitable driver");
+    }
+
+    private Optional<String> givenPassword() throws IOException {
+        return password().filter(text -> !text.isEmpty());
     }
 
     /** The whole URL counts, as parameters can name other hosts, files and classes. */

@@ -1,25 +1,24 @@
-package io.akkord.stream.kafka;
+package io.akkord.stream.client;
 
 import io.akkord.api.TaskEnvironment;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
-import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /** The connections of a worker that no task uses at the moment. Safe for use by several threads. */
-final class Clients implements AutoCloseable {
+public final class Clients implements AutoCloseable {
 
     private static final int MOST = 32;
 
     /** Is lent a client. */
-    interface Use<C, T, E extends Exception> {
+    public interface Use<C, T, E extends Exception> {
         T with(C client) throws E, IOException;
     }
 
-    interface Maker<C> {
-        C make() throws IOException;
+    public interface Maker<C, E extends Exception> {
+        C make() throws E, IOException;
     }
 
     private record Idle(Object purpose, AutoCloseable client) {}
@@ -27,8 +26,8 @@ final class Clients implements AutoCloseable {
     private final Deque<Idle> idle = new ArrayDeque<>();
 
     /** A client with which something has gone wrong is not used again. */
-    static <C extends AutoCloseable, T, E extends Exception> T use(Object purpose, Maker<C> maker, Use<C, T, E> use)
-            throws E, IOException {
+    public static <C extends AutoCloseable, T, E extends Exception> T use(
+            Object purpose, Maker<C, E> maker, Use<C, T, E> use) throws E, IOException {
         Clients clients = TaskEnvironment.current().shared(Clients.class, Clients::new);
         @SuppressWarnings("unchecked") // a purpose has one kind of client
         C kept = (C) clients.take(purpose);
@@ -39,7 +38,7 @@ final class Clients implements AutoCloseable {
             surplus = clients.keep(new Idle(purpose, client));
             return result;
         } finally {
-            Utils.closeQuietly(surplus, "a client of Kafka");
+            close(surplus);
         }
     }
 
@@ -56,9 +55,17 @@ final class Clients implements AutoCloseable {
         return idle.size() > MOST ? idle.removeLast().client() : null;
     }
 
+    private static void close(@Nullable AutoCloseable client) {
+        try (client) {
+            // Only closes it.
+        } catch (Exception ignored) {
+            // All that counts was committed before, or has failed with an error of its own.
+        }
+    }
+
     @Override
     public synchronized void close() {
-        idle.forEach(each -> Utils.closeQuietly(each.client(), "a client of Kafka"));
+        idle.forEach(each -> close(each.client()));
         idle.clear();
     }
 }

@@ -1,0 +1,109 @@
+package io.akkord.stream.inbox;
+
+import io.akkord.stream.value.StreamException;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+
+/**
+ * A file of an inbox, named by the offset of its first byte. It is a series of frames: the length of a body, the CRC-32C of that length and
+ * that of the body, and the body, in which each record follows its length. All numbers have four bytes, the highest first.
+ */
+record Segment(Path path, long first) {
+
+    private static final int HEADER = 3 * Integer.BYTES;
+    private static final String ENDING = ".segment";
+
+    /** Takes each whole frame. */
+    interface Frames<E extends Exception> {
+        void take(long offsetOfBody, ByteBuffer body) throws E;
+    }
+
+    static Segment in(Path folder, long first) {
+        return new Segment(folder.resolve(String.format(Locale.ROOT, "%020d", first) + ENDING), first);
+    }
+
+    /** The oldest first. */
+    static List<Segment> allIn(Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.map(file -> String.valueOf(file.getFileName()))
+                    .filter(name -> name.matches("\\d{20}\\" + ENDING))
+                    .sorted()
+                    .map(name -> in(folder, Long.parseLong(name.replace(ENDING, ""))))
+                    .toList();
+        }
+    }
+
+    static byte[] frame(List<byte[]> records) {
+        int length = records.stream()
+                .mapToInt(record -> Integer.BYTES + record.length)
+                .reduce(0, Math::addExact);
+        byte[] bytes = new byte[HEADER + length];
+        ByteBuffer frame = ByteBuffer.wrap(bytes).putInt(length).position(HEADER);
+        records.forEach(record -> frame.putInt(record.length).put(record));
+        frame.putInt(Integer.BYTES, checksum(frame.slice(0, Integer.BYTES)))
+                .putInt(2 * Integer.BYTES, checksum(frame.slice(HEADER, length)));
+        return bytes;
+    }
+
+    private static int checksum(ByteBuffer bytes) {
+        CRC32C sum = new CRC32C();
+        sum.update(bytes.duplicate());
+        return (int) sum.getValue();
+    }
+
+    /**
+     * Goes through the frames that begin from one offset up to another, and gives the offset behind them. It stops at one that is not
+     * written to its end.
+     *
+     * @throws StreamException if one is damaged
+     */
+    <E extends Exception> long walk(long from, long limit, Frames<E> each) throws IOException, E {
+        try (InputStream in = new BufferedInputStream(Files.newInputStream(path))) {
+            in.skipNBytes(from - first);
+            long at = from;
+            while (at < limit) {
+                ByteBuffer header = ByteBuffer.wrap(in.readNBytes(HEADER));
+                if (header.limit() < HEADER) {
+                    break;
+                }
+                boolean hasLength = header.getInt(Integer.BYTES) == checksum(header.slice(0, Integer.BYTES));
+                ByteBuffer body = ByteBuffer.wrap(in.readNBytes(hasLength ? header.getInt(0) : 0));
+                if (hasLength && body.limit() < header.getInt(0)) {
+                    break;
+                }
+                if (!hasLength || header.getInt(2 * Integer.BYTES) != checksum(body)) {
+                    requireTorn(at, hasLength ? body : header, in);
+                    break;
+                }
+                each.take(at + HEADER, body);
+                at += HEADER + body.limit();
+            }
+            return at;
+        }
+    }
+
+    /** A machine that loses its power may leave zeros in place of the last bytes. */
+    private void requireTorn(long offset, ByteBuffer wrong, InputStream rest) throws IOException {
+        int next = wrong.hasRemaining() ? wrong.get(wrong.limit() - 1) : 0;
+        while (next == 0) {
+            next = rest.read();
+            if (next < 0) {
+                return;
+            }
+        }
+        throw new StreamException(path + " is damaged at byte " + (offset - first) + "; put a sound copy in its place");
+    }
+
+    /** The offset behind its whole frames. */
+    long end(long from, long limit) throws IOException {
+        return walk(from, limit, (offset, body) -> {});
+    }
+}

@@ -1,0 +1,24 @@
+package io.akkord.stream.batch;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+class MarksTest {
+
+    @Test
+    void aYearNeedsFewMarksAndNoneIsMuchFurtherBackThanItHasToBe() {
+        long seconds = Duration.ofDays(365).toSeconds();
+        Marks marks = Marks.NONE.with(new Marks.Mark(0, Batch.Past.NONE));
+        for (long second = 1; second <= seconds; second += 60) {
+            marks = marks.with(new Marks.Mark(second, new Batch.Past(second, second * 1_000)));
+        }
+
+        assertThat(marks.marks()).hasSizeLessThan(64);
+        for (long ago = 600; ago < seconds / 3; ago *= 2) {
+            assertThat(seconds - marks.before((seconds - ago) * 1_000).offset()).isBetween(ago, 2 * ago);
+        }
+        assertThat(marks.before(0).offset()).isZero();
+    }
+}
