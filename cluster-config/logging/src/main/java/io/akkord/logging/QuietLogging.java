@@ -31,8 +31,11 @@ public final class QuietLogging extends ContextAwareBase implements Configurator
     private static final String PATTERN = "%d{HH:mm:ss.SSS} %-5level %logger{1}: %msg%n%ex{short}";
     private static final String FULL_PATTERN = "%d{HH:mm:ss.SSS} %-5level [%thread] %logger: %msg%n%ex";
 
-    private static final List<String> CONNECTIONS =
-            List.of("akka.stream.Materializer", "akka.remote.artery.Association");
+    private static final List<String> CONNECTIONS = List.of(
+            "akka.stream.Materializer",
+            "akka.remote.artery.Association",
+            "org.apache.kafka.clients.NetworkClient",
+            "org.apache.kafka.clients.producer.internals.Sender");
 
     /** Most programs end without a word, and making the pattern takes longer than all the rest of logging. */
     private static final class FirstMessage extends AppenderBase<ILoggingEvent> {
@@ -74,7 +77,8 @@ public final class QuietLogging extends ContextAwareBase implements Configurator
         Logger root = context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME);
         root.setLevel(level);
         root.addAppender(appender);
-        // A connection whose other end is gone is no news here: membership says what it means.
+        // A connection whose other end is gone is no news here: membership, or the task that waits for it, says what it
+        // means.
         if (level.isGreaterOrEqual(Level.WARN)) {
             CONNECTIONS.forEach(name -> context.getLogger(name).setLevel(Level.ERROR));
         }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "list",
         description =
-                "Show the graphs that the cluster knows: what each does or waits for, since when, and whose it is.")
+                "Show the graphs that the cluster knows: what each does or waits for, since when, and whose it is; of streams also rate, lag and watermark.")
 public final class ListCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -46,11 +46,13 @@ public final class ListCommand implements Callable<Integer> {
                     ? Results.await(access.session().graphs(filter.search()))
                     : Answers.of(access.graphs());
             long now = System.currentTimeMillis();
+            List<GraphSummary> graphs = describe(access, found).stream()
+                    .filter(graph -> filter.accepts(graph, now))
+                    .sorted(Comparator.comparing(graph -> graph.status().id()))
+                    .toList();
             print(
-                    describe(access, found).stream()
-                            .filter(graph -> filter.accepts(graph, now))
-                            .sorted(Comparator.comparing(graph -> graph.status().id()))
-                            .toList(),
+                    graphs,
+                    StreamLine.among(graphs.stream().map(GraphSummary::status).toList(), access),
                     now);
             return ExitCode.OK;
         }
@@ -69,10 +71,16 @@ public final class ListCommand implements Callable<Integer> {
         }
     }
 
-    private void print(List<GraphSummary> graphs, long nowMillis) {
+    private void print(List<GraphSummary> graphs, List<StreamLine> streams, long nowMillis) {
         Terminal terminal = context.terminal();
         if (cluster.json()) {
-            graphs.forEach(graph -> terminal.data(json(graph)));
+            for (GraphSummary graph : graphs) {
+                Json json = json(graph);
+                streams.stream()
+                        .filter(stream -> stream.graph().equals(graph.status().id()))
+                        .forEach(stream -> json.put("stream", stream.json()));
+                terminal.data(json);
+            }
         } else if (graphs.isEmpty()) {
             terminal.say(
                     filter.isGiven()
@@ -80,6 +88,9 @@ public final class ListCommand implements Callable<Integer> {
                             : "The cluster knows no graphs. Next: akkord submit JAR --main CLASS");
         } else {
             terminal.data(table(graphs, nowMillis));
+            if (!streams.isEmpty()) {
+                terminal.data(System.lineSeparator() + StreamLine.table(streams));
+            }
             graphs.stream()
                     .filter(graph -> graph.condition().needsAttention())
                     .map(GraphSummary::status)

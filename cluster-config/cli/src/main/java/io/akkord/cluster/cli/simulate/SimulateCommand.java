@@ -26,7 +26,8 @@ public final class SimulateCommand implements Runnable {
                 .add("mutants", () -> new SimulateMutantsCommand(context))
                 .add("run", () -> new SimulateRunCommand(context))
                 .add("quality", () -> new SimulateQualityCommand(context))
-                .add("from-journal", () -> new SimulateFromJournalCommand(context));
+                .add("from-journal", () -> new SimulateFromJournalCommand(context))
+                .addContributions("simulate");
     }
 
     @Override
