@@ -103,6 +103,7 @@
     <guava.version>33.4.8-jre</guava.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <kafka.version>4.4.0</kafka.version>
+    <snappy-java.version>1.1.10.12</snappy-java.version>
     <avro.version>1.12.1</avro.version>
     <aircompressor.version>2.0.3</aircompressor.version>
     <!-- Set by the profiles of platforms below. -->
@@ -261,6 +262,12 @@
         <groupId>org.apache.kafka</groupId>
         <artifactId>kafka-clients</artifactId>
         <version>${kafka.version}</version>
+      </dependency>
+      <!-- Kafka's client names one with known holes. -->
+      <dependency>
+        <groupId>org.xerial.snappy</groupId>
+        <artifactId>snappy-java</artifactId>
+        <version>${snappy-java.version}</version>
       </dependency>
       <dependency>
         <groupId>org.iq80.snappy</groupId>

@@ -73,21 +73,6 @@
       <classifier>${opendal.platform}</classifier>
       <scope>runtime</scope>
     </dependency>
-    <dependency>
-      <groupId>io.akkord</groupId>
-      <artifactId>akkord-storage-testkit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.akkord</groupId>
-      <artifactId>akkord-stream</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>kafka-clients</artifactId>
-      <scope>test</scope>
-    </dependency>
     <!-- Tests read class files with it; at run time a library of Akka's needs it. -->
     <dependency>
       <groupId>org.ow2.asm</groupId>

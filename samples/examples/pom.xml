@@ -51,6 +51,25 @@
     </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
+      <artifactId>akkord-stream</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-clients</artifactId>
+    </dependency>
+    <!-- For its broker of Kafka. -->
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-storage-testkit</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>org.apache.opendal</groupId>
+          <artifactId>opendal</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
       <artifactId>akkord-learn</artifactId>
     </dependency>
     <dependency>

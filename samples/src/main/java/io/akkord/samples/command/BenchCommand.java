@@ -20,6 +20,7 @@ import io.akkord.samples.bench.compare.CompareCommand;
 import io.akkord.samples.bench.guard.GuardCommand;
 import io.akkord.samples.bench.learn.LearnBenchCommand;
 import io.akkord.samples.bench.learn.StepBenchCommand;
+import io.akkord.samples.bench.stream.StreamBenchCommand;
 import io.akkord.samples.bench.table.TableBenchCommand;
 import io.akkord.samples.bench.taskbench.TaskBenchCommand;
 import picocli.CommandLine.Command;
@@ -41,6 +42,7 @@ final class BenchCommand implements Runnable {
                 .add("array", () -> new ArrayBenchCommand(terminal))
                 .add("tables", () -> new TableBenchCommand(terminal))
                 .add("bag", () -> new BagBenchCommand(terminal))
+                .add("stream", () -> new StreamBenchCommand(terminal))
                 .add("network", () -> new StepBenchCommand(terminal))
                 .add("learn", () -> new LearnBenchCommand(terminal))
                 .add("tree", () -> new TreeCommand(terminal))

@@ -35,7 +35,7 @@ class CollectionsTest {
             ARRAY, new String[] {API, STORAGE, ARRAY},
             IMAGE, new String[] {API, STORAGE, ARRAY, IMAGE},
             BAG, new String[] {API, STORAGE, BAG},
-            STREAM, new String[] {API, STORAGE, BAG, STREAM},
+            STREAM, new String[] {API, STORAGE, BAG, TABLE, STREAM},
             TABLE, new String[] {API, STORAGE, ARRAY, BAG, TABLE},
             LEARN, new String[] {API, STORAGE, ARRAY, IMAGE, BAG, TABLE, LEARN});
 

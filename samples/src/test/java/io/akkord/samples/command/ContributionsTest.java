@@ -32,6 +32,7 @@ class ContributionsTest {
                         "search",
                         "nested",
                         "limit",
+                        "clicks",
                         "drill",
                         "failover",
                         "upgrade",

@@ -36,6 +36,7 @@ class GuidesTest {
                     "tables",
                     "bags",
                     "streams",
+                    "stream-connectors",
                     "learning",
                     "models",
                     "evaluation",

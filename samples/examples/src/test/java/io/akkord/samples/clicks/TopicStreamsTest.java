@@ -1,0 +1,96 @@
+package io.akkord.samples.clicks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.akkord.TestSession;
+import io.akkord.stream.RecordStream;
+import io.akkord.stream.StreamHandle;
+import io.akkord.stream.StreamOptions;
+import io.akkord.stream.StreamStatus;
+import io.akkord.stream.connect.Sink;
+import io.akkord.stream.file.JsonFiles;
+import io.akkord.stream.kafka.Topic;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.common.TopicPartition;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Topics of a real broker that are not as they should be. */
+@Timeout(300)
+public class TopicStreamsTest {
+
+    private static final StreamOptions TO_THE_END = StreamOptions.DEFAULT.untilEnd();
+
+    private static Kafka kafka;
+
+    private final TestSession akkord = TestSession.start();
+
+    @BeforeAll
+    static void start() throws IOException {
+        kafka = Kafka.start();
+    }
+
+    @AfterAll
+    static void stop() {
+        kafka.close();
+    }
+
+    @AfterEach
+    void close() {
+        akkord.close();
+    }
+
+    @Test
+    void aTopicThatIsMissingIsNamed() {
+        StreamHandle stream =
+                Clicks.of(akkord, Topic.of(kafka.servers(), "klicks")).start("misspelt", JsonFiles.in("none"));
+
+        assertThatThrownBy(stream::await).hasMessageContaining("has no topic klicks");
+    }
+
+    @Test
+    void anEmptyTopicGivesNothingAndNoWatermark() throws Exception {
+        StreamStatus end = Clicks.sums(akkord, kafka.create("empty", 3), Duration.ofSeconds(1))
+                .start("empty", JsonFiles.in("none"), TO_THE_END)
+                .await();
+
+        assertThat(end)
+                .extracting(StreamStatus::read, StreamStatus::written, StreamStatus::watermark)
+                .containsExactly(0L, 0L, Optional.empty());
+    }
+
+    @Test
+    void aStreamGoesBackAsFarAsItsTopicIsKept() throws Exception {
+        RecordStream<Click> clicks = Clicks.of(akkord, kafka.create("in", 1).withBatchRecords(2));
+        List<String> all = LongStream.range(0, 10)
+                .mapToObj(minute -> new Click("ada", Instant.ofEpochSecond(60 * minute), minute).json())
+                .toList();
+        all.forEach(click -> kafka.send("in", 0, "", click));
+        kafka.flush();
+        Sink<Click> out = kafka.create("out", 1).json(Click::user);
+        clicks.start("copy", out, TO_THE_END).await();
+        kafka.admin()
+                .deleteRecords(Map.of(new TopicPartition("in", 0), RecordsToDelete.beforeOffset(4)))
+                .all()
+                .get();
+
+        assertThatThrownBy(() -> clicks.rewind("copy", Instant.ofEpochSecond(60), out, TO_THE_END))
+                .hasMessageContaining("Kafka has deleted records of in-0");
+        clicks.rewind("copy", Instant.ofEpochSecond(540), out, TO_THE_END).await();
+
+        assertThat(kafka.values("out"))
+                .isEqualTo(Stream.concat(all.stream(), all.stream().skip(9)).toList());
+    }
+}
