@@ -2,9 +2,11 @@ package io.akkord.storage.testkit;
 
 import java.io.File;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,7 +29,17 @@ public final class Jars {
     private Jars() {}
 
     /** @param artifacts each as {@code group:name:version} */
-    public static List<String> of(String... artifacts) throws IOException {
+    public static synchronized List<String> of(String... artifacts) throws IOException {
+        // Two Mavens that download one file at the same time may spoil it.
+        Path turn = Path.of(
+                System.getProperty("java.io.tmpdir"), "akkord-jars-" + System.getProperty("user.name") + ".lock");
+        try (FileChannel lock = FileChannel.open(turn, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            lock.lock();
+            return fetch(artifacts);
+        }
+    }
+
+    private static List<String> fetch(String... artifacts) throws IOException {
         Path pom = Files.createTempFile("akkord-jars-", ".xml");
         Path answer = Files.createTempFile("akkord-jars-", ".txt");
         try {
