@@ -123,7 +123,7 @@ public record Series(Session session, String stream) {
         }
         Progress now = look(this::progress)
                 .orElseThrow(() -> new StreamException(
-                        "stream " + stream + " has nothing to rewind: it has completed no round; start it"));
+                        "stream " + stream + " has nothing to rewind, as no round has completed; delete it"));
         requireFit(now, program);
         Progress origin;
         try {
