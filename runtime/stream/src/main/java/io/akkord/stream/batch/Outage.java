@@ -10,7 +10,9 @@ final class Outage {
     private Outage() {}
 
     static IOException told(String what, IOException failure) {
-        LOG.log(System.Logger.Level.WARNING, "A stream waits for {0}: {1}", what, failure);
+        if (!Thread.currentThread().isInterrupted()) {
+            LOG.log(System.Logger.Level.WARNING, "A stream waits for {0}: {1}", what, failure);
+        }
         return failure;
     }
 }
