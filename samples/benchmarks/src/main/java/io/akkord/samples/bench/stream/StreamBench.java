@@ -100,8 +100,9 @@ final class StreamBench {
     private List<Long> feed(String source, Watch watch, Duration length) throws IOException {
         ClickMaker maker = new ClickMaker(Instant.now(), PER_SECOND, USERS);
         List<Long> millis = new ArrayList<>();
-        while (maker.count() < length.toMillis() * PER_SECOND / 1_000 || millis.isEmpty()) {
-            while (maker.isDue()) {
+        long count = length.toMillis() * PER_SECOND / 1_000;
+        while (maker.count() < count || millis.isEmpty()) {
+            while (maker.count() < count && maker.isDue()) {
                 Click click = maker.next();
                 send(source, new Click(click.user(), Instant.ofEpochMilli(System.currentTimeMillis()), click.cents()));
             }

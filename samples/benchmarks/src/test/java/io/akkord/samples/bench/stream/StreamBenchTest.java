@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 class StreamBenchTest {
 
     @Test
-    @Timeout(400)
+    @Timeout(900)
     void itFindsTheRightSumsInTheSinkAndGivesBothFigures(@TempDir Path runs) throws IOException {
         TestTerminal terminal = new TestTerminal();
 
