@@ -58,8 +58,13 @@ public final class Clients implements AutoCloseable {
     private static void close(@Nullable AutoCloseable client) {
         try (client) {
             // Only closes it.
-        } catch (Exception ignored) {
+        } catch (Exception e) {
             // All that counts was committed before, or has failed with an error of its own.
+            System.getLogger(Clients.class.getName())
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "A connection of a stream did not close: {0}",
+                            e.getClass().getName());
         }
     }
 
