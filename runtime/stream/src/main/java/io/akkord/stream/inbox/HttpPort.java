@@ -68,7 +68,7 @@ final class HttpPort implements Closeable {
             return;
         }
         try {
-            keeper.append(isOneRecord ? List.of(body) : linesOf(body));
+            keeper.append(isOneRecord && body.length > 0 ? List.of(body) : linesOf(body));
         } catch (IOException e) {
             refuse(exchange, HttpURLConnection.HTTP_UNAVAILABLE, "the records may not be kept: " + e.getMessage());
             return;

@@ -119,6 +119,7 @@ public class InboxTest {
                     .isEqualTo(204);
             assertThat(post(port, "{\n}", "Content-Type", "application/json; charset=utf-8"))
                     .isEqualTo(204);
+            assertThat(post(port, "", "Content-Type", "application/json")).isEqualTo(204);
             assertThat(post(port, "c", "Origin", "https://example.org")).isEqualTo(403);
             assertThat(post(port, "d", "Content-Encoding", "gzip")).isEqualTo(415);
             assertThat(post(port, "e".repeat(Lines.MOST_BYTES + 1), "Content-Type", "text/plain"))
