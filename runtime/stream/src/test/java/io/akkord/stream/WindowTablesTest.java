@@ -46,6 +46,14 @@ public class WindowTablesTest extends StreamFixture {
     }
 
     @Test
+    void parquetRefusesATimeThatItWouldCut() throws IOException {
+        StreamHandle stream = clicks(folder("fine", List.of(List.of(new Click("ada", Instant.ofEpochSecond(0, 1), 1)))))
+                .start("fine", ParquetFiles.in(directory.resolve("out").toString(), Click.class), TO_THE_END);
+
+        assertThatThrownBy(stream::await).hasMessageContaining("00.000000001");
+    }
+
+    @Test
     void aWindowIsNeverSkippedAsPoison() throws IOException {
         RecordStream<Long> numbers = minutes().sql("SELECT \"user\"::BIGINT FROM records", Long.class);
 
