@@ -21,6 +21,7 @@ import io.akkord.actors.gateway.OldProtocolResponder;
 import io.akkord.actors.guard.Guard;
 import io.akkord.actors.guard.LocalAccessCheck;
 import io.akkord.actors.membership.Addresses;
+import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.membership.DataCentres;
 import io.akkord.actors.membership.LatestWorkers;
 import io.akkord.actors.membership.LeaseKeeper;
@@ -80,6 +81,7 @@ public final class NodeRuntime implements AutoCloseable {
     private final @Nullable TransferServer ownTransferServer;
     private final LatestWorkers workers = new LatestWorkers();
     private final AbandonedGraphs leftovers;
+    private final ClusterVersions versions;
     private final GatewaySession session;
     private final ActorRef<CatalogueCommand> catalogue;
     private Runnable stopWorker = () -> {};
@@ -99,6 +101,9 @@ public final class NodeRuntime implements AutoCloseable {
         if (roles.contains(NodeSettings.COORDINATOR) && settings.storage().backend() == JournalBackend.LEVELDB) {
             LevelDbJournal.start(system);
         }
+        before.ifPresent(earlier -> ClusterVersions.get(system).follow(earlier.versions));
+        this.versions = ClusterVersions.get(system);
+        versions.announce();
         this.ownTransferServer =
                 host.isEmpty() && roles.contains(NodeSettings.COORDINATOR) ? serveCheckpoints(settings) : null;
         ActorRef<DirectoryCommand> directory = startDirectory();
@@ -240,7 +245,8 @@ public final class NodeRuntime implements AutoCloseable {
     }
 
     private Set<String> rolesAndLabels() {
-        Stream<String> labels = settings.worker().labels().stream();
+        Stream<String> labels =
+                Stream.concat(settings.worker().labels().stream(), Stream.of(ClusterVersions.SUPPORTS_NEWEST));
         return Set.copyOf(Stream.concat(roles.stream(), labels).toList());
     }
 

@@ -85,6 +85,8 @@ public final class AdminEndpoint {
         LiveJournal journal = new LiveJournal(system, node.settings().storage().backend());
         if (command instanceof AdminCommand.GetNodes) {
             return new NodeSurvey(system).nodes(node.directory());
+        } else if (command instanceof AdminCommand.RaiseVersion) {
+            return new NodeSurvey(system).raiseVersion(node.directory());
         } else if (command instanceof AdminCommand.GetCoordinators) {
             return new NodeSurvey(system).coordinators();
         } else if (command instanceof AdminCommand.GetWorkload get) {

@@ -9,6 +9,7 @@ import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.AdminLookup;
+import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.membership.Members;
 import io.akkord.actors.membership.VersionAnnouncement;
 import io.akkord.actors.membership.WorkerDirectory;
@@ -61,11 +62,22 @@ record NodeSurvey(ActorSystem<?> system) {
     }
 
     CompletionStage<AdminReply> nodes(ActorRef<DirectoryCommand> directory) {
-        return AskPattern.<DirectoryCommand, List<NodeReport.Lease>>ask(
-                        directory, WorkerDirectory.GetLeases::new, PATIENCE, system.scheduler())
+        return leases(directory)
                 .thenCompose(leases -> all(
                         known(leases).stream().map(node -> ask(node.address()).thenApply(node::with))))
                 .thenApply(AdminReply.Nodes::new);
+    }
+
+    private CompletionStage<List<NodeReport.Lease>> leases(ActorRef<DirectoryCommand> directory) {
+        return AskPattern.ask(directory, WorkerDirectory.GetLeases::new, PATIENCE, system.scheduler());
+    }
+
+    CompletionStage<AdminReply> raiseVersion(ActorRef<DirectoryCommand> directory) {
+        return leases(directory)
+                .thenCompose(leases -> ClusterVersions.get(system)
+                        .raiseIfSupported(
+                                known(leases).stream().map(Known::address).toList()))
+                .thenApply(AdminReply.Obstacles::new);
     }
 
     /** Members, and workers that are registered although this node does not know them as members. */

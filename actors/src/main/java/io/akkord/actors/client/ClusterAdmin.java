@@ -28,6 +28,13 @@ public interface ClusterAdmin {
      */
     AdminReply.Workload workload(Duration target);
 
+    /**
+     * Raises the cluster's version to the newest that this build knows. After that no node of an older release can join.
+     *
+     * @throws io.akkord.api.ClusterVersionException if a node is of an older release or does not answer; nothing has changed then
+     */
+    void raiseVersion();
+
     /** More about these graphs, as they are now; without those that were deleted meanwhile. */
     List<GraphSummary> describe(List<GraphStatus> graphs);
 

@@ -139,6 +139,15 @@ final class ClusterGraphHandle<T> implements GraphHandle<T>, OutputNames {
     }
 
     @Override
+    public CompletionStage<GraphStatus> resolveDivergence(Resolution resolution, String by) {
+        long request = GraphNames.unique();
+        return UserFuture.of(gateway.ask(
+                        id.value(),
+                        client -> new GraphCommand.ResolveDivergence(request, resolution, bounded(by), client))
+                .thenApply(this::accepted));
+    }
+
+    @Override
     public CompletionStage<GraphStatus> cancel(String reason) {
         return UserFuture.of(gateway.ask(id.value(), client -> new GraphCommand.CancelGraph(bounded(reason), client))
                 .thenApply(this::accepted));

@@ -1,11 +1,14 @@
 package io.akkord.actors.client;
 
+import io.akkord.actors.membership.Addresses;
+import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GatewayCommand;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.AkkordException;
+import io.akkord.api.ClusterVersionException;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
@@ -40,6 +43,24 @@ final class GatewayAdmin implements ClusterAdmin {
     @Override
     public List<NodeReport> nodes() {
         return channel.ask(AdminReply.Nodes.class, AdminCommand.GetNodes::new).nodes();
+    }
+
+    @Override
+    public void raiseVersion() {
+        // An older coordinator could not read the question.
+        List<String> obstacles = gateway.coordinators().stream()
+                .filter(node -> !Results.await(
+                        ClusterVersions.isSupportedBy(gateway.system(), node).exceptionally(silent -> true)))
+                .map(node -> Addresses.of(node) + " runs an older release")
+                .toList();
+        if (obstacles.isEmpty()) {
+            obstacles = channel.ask(AdminReply.Obstacles.class, AdminCommand.RaiseVersion::new)
+                    .nodes();
+        }
+        if (!obstacles.isEmpty()) {
+            throw new ClusterVersionException("the cluster's version is not raised, because "
+                    + String.join(", and ", obstacles) + "; restart every node with this release first");
+        }
     }
 
     @Override

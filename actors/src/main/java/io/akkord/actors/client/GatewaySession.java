@@ -23,6 +23,7 @@ import io.akkord.api.Results;
 import io.akkord.api.Schedule;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.core.await.OutsideValues;
 import io.akkord.core.await.ScheduleState;
 import io.akkord.core.explain.Explanation;
 import io.akkord.core.graph.GraphSegment;
@@ -56,6 +57,8 @@ public final class GatewaySession implements ClusterSession {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
 
+    private static final Duration FOR_EVER = Duration.ofDays(36_500);
+
     /** A long journal takes a while to read. */
     private static final Duration EXPLAIN_TRY = Duration.ofSeconds(30);
 
@@ -66,6 +69,14 @@ public final class GatewaySession implements ClusterSession {
     private static final int MOST_EARLY = 4;
 
     private final GatewayClient gateway;
+
+    /** Asks for tasks: a workflow waits for a coordinator, however long that is away. */
+    private final GatewayClient patient;
+
+    /** Holds the locks and places of this process. */
+    private final GatewayClient coordinating;
+
+    private final KnownVersion version;
     private final TransferClient transfer;
     private final ValueCodec codec;
     private final OperationEncoder encoder;
@@ -77,11 +88,22 @@ public final class GatewaySession implements ClusterSession {
     private final GraphNames names = new GraphNames();
     private final PendingCalls calls = new PendingCalls();
 
-    private GatewaySession(GatewayClient gateway, TransferClient transfer, ValueCodec codec, BooleanSupplier isInTask) {
-        this.gateway = gateway;
+    /** The clients of a session; a node's own session shares them with those of its tasks. */
+    private record Clients(
+            GatewayClient asking, GatewayClient patient, GatewayClient coordinating, KnownVersion version) {
+        Clients(GatewayClient own, GatewayClient patient) {
+            this(own, patient, own, new KnownVersion(own));
+        }
+    }
+
+    private GatewaySession(Clients clients, TransferClient transfer, ValueCodec codec, BooleanSupplier isInTask) {
+        this.gateway = clients.asking();
+        this.patient = clients.patient();
+        this.coordinating = clients.coordinating();
+        this.version = clients.version();
         this.transfer = transfer;
         this.codec = codec;
-        this.encoder = new OperationEncoder(codec);
+        this.encoder = new OperationEncoder(codec, ProgramCode.NONE, version);
         this.encoders = () -> encoder;
         this.fetcher = new ResultFetcher(gateway, transfer, codec, ProgramClasses.ofThisThread());
         this.submitter = new Submitter(gateway);
@@ -89,9 +111,9 @@ public final class GatewaySession implements ClusterSession {
         this.isInTask = isInTask;
     }
 
-    private GatewaySession(GatewayClient gateway, Handshake handshake, BooleanSupplier isInTask) {
+    private GatewaySession(Clients clients, Handshake handshake, BooleanSupplier isInTask) {
         this(
-                gateway,
+                clients,
                 TransferChannel.client(handshake),
                 new ValueCodec(AllowList.everything(), ProgramClasses.ofThisThread()),
                 isInTask);
@@ -104,7 +126,10 @@ public final class GatewaySession implements ClusterSession {
      */
     public static GatewaySession inside(
             ActorSystem<?> system, ActorRef<GatewayCommand> gateway, Handshake handshake, BooleanSupplier isInTask) {
-        return new GatewaySession(new GatewayClient(system, List.of(gateway), PATIENCE), handshake, isInTask);
+        Clients clients = new Clients(
+                new GatewayClient(system, List.of(gateway), PATIENCE),
+                new GatewayClient(system, List.of(gateway), FOR_EVER));
+        return new GatewaySession(clients, handshake, isInTask);
     }
 
     /**
@@ -119,26 +144,28 @@ public final class GatewaySession implements ClusterSession {
         List<ActorRef<GatewayCommand>> gateways = new ArrayList<>();
         paths.forEach(path -> gateways.add(resolver.resolveActorRef(path)));
         DirectConnections.get(system).listen(handshake);
-        GatewaySession session =
-                new GatewaySession(new GatewayClient(system, gateways, PATIENCE, pass), handshake, () -> false);
+        GatewayClient client = new GatewayClient(system, gateways, PATIENCE, pass);
+        GatewaySession session = new GatewaySession(new Clients(client, client), handshake, () -> false);
         session.gateway.endWithSystem();
         if (pass.isPresent()) {
             ProgramCode owned = ProgramCode.NONE.from(session.provenance(GatewaySession.class));
-            session.encoders = () -> new OperationEncoder(session.codec, owned);
+            session.encoders = () -> new OperationEncoder(session.codec, owned, session.version);
         }
         return session;
     }
 
     /** For a task of this node, in its thread: values and graphs have the classes of its own graph. Not to be closed. */
     public Session forTask(ValueCodec codec, ProgramCode program) {
-        GatewaySession session = new GatewaySession(gateway, transfer, codec, () -> false);
-        session.encoders = () -> new OperationEncoder(codec, program);
+        GatewaySession session =
+                new GatewaySession(new Clients(patient, patient, coordinating, version), transfer, codec, () -> false);
+        session.encoders = () -> new OperationEncoder(codec, program, version);
         return session;
     }
 
     /** The node has another actor system, and a gateway there: everything that was begun goes on by that one. */
     public void moveTo(ActorSystem<?> system, ActorRef<GatewayCommand> other) {
         gateway.moveTo(system, List.of(other));
+        patient.moveTo(system, List.of(other));
     }
 
     /** A task of this node would keep the slot that a graph of its own may need: it gets one only for what its graph refuses. */
@@ -275,7 +302,12 @@ public final class GatewaySession implements ClusterSession {
 
     @Override
     public void signal(GraphId graph, String name, Object value) {
-        requests.signal(graph, name, value, encoder);
+        requests.signal(graph, GraphNames.unique(), name, value, encoder);
+    }
+
+    @Override
+    public void signal(GraphId graph, String name, Object value, String idempotencyKey) {
+        requests.signal(graph, OutsideValues.signalId(name, idempotencyKey), name, value, encoder);
     }
 
     @Override
@@ -332,7 +364,7 @@ public final class GatewaySession implements ClusterSession {
 
     @Override
     public Coordination coordination() {
-        return gateway.coordination().coordination(codec);
+        return coordinating.coordination().coordination(codec);
     }
 
     /** For the permits of this node's worker: it goes on when the session is closed. */
@@ -363,6 +395,7 @@ public final class GatewaySession implements ClusterSession {
     @Override
     public void close() {
         gateway.close();
+        patient.close();
         transfer.close();
     }
 }

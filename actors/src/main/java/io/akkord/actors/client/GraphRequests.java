@@ -24,9 +24,9 @@ record GraphRequests(Session session, GatewayClient gateway, Submitter submitter
     /** Whoever scatters an equal value sends the same signal. */
     private static final long SCATTERING = 0;
 
-    void signal(GraphId graph, String name, Object value, ValueEncoder encoder) {
+    void signal(GraphId graph, long id, String name, Object value, ValueEncoder encoder) {
         submitter.beginning(graph.value()).ifPresent(Results::await);
-        send(graph, GraphNames.unique(), name, value, OutsideValues.signal(name, value, encoder));
+        send(graph, id, name, value, OutsideValues.signal(name, value, encoder));
     }
 
     <T> Task<T> scatter(T value, ValueEncoder encoder) {

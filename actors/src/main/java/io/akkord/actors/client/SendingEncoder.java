@@ -64,7 +64,8 @@ final class SendingEncoder implements ValueEncoder {
         }
         sources.add(operation.getClass());
         if (spec.fingerprint() != 0) {
-            classes.add(new ProgramCode.ClassVersion(spec.className(), spec.fingerprint()));
+            classes.add(
+                    new ProgramCode.ClassVersion(spec.className(), OperationEncoder.classFingerprint(operation, spec)));
         }
         return spec;
     }
@@ -76,6 +77,12 @@ final class SendingEncoder implements ValueEncoder {
             shell.addValue(encoded);
         }
         return encoded;
+    }
+
+    /** Operations of the shell have no fingerprint, although they are the user's. */
+    @Override
+    public boolean marksMerged(OperationSpec operation) {
+        return encoder.marksMerged(ShellCode.has(operation.className()) ? operation.withFingerprint(1) : operation);
     }
 
     @Override

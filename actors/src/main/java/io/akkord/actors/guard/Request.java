@@ -37,6 +37,7 @@ record Request(Action action, String target, Optional<ActorRef<?>> asker) {
             Map.entry(GraphCommand.CancelGraph.class, Action.CANCEL),
             Map.entry(GraphCommand.CancelTask.class, Action.CANCEL_TASK),
             Map.entry(GraphCommand.RetryTask.class, Action.RETRY_TASK),
+            Map.entry(GraphCommand.ResolveDivergence.class, Action.RESOLVE_DIVERGENCE),
             Map.entry(GraphCommand.AcceptChanged.class, Action.ACCEPT_CODE));
 
     private Request(Action action, String target, ActorRef<?> asker) {
@@ -74,6 +75,9 @@ record Request(Action action, String target, Optional<ActorRef<?>> asker) {
     }
 
     static Request of(AdminCommand command) {
+        if (command instanceof AdminCommand.RaiseVersion) {
+            return new Request(Action.UPGRADE, "the cluster", command.replyTo());
+        }
         return command instanceof AdminCommand.ReadEvents read
                 ? new Request(Action.READ_JOURNAL, read.history(), read.replyTo())
                 : new Request(Action.VIEW, "", command.replyTo());

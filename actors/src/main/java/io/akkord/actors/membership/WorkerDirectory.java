@@ -16,6 +16,7 @@ import io.akkord.core.liveness.WorkerDeath;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.execution.executing.ExecutingFiles;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -66,6 +67,7 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
     private final StuckRegister stuck = new StuckRegister();
     private final LeaveRequests leaveRequests = new LeaveRequests();
     private final Set<ActorRef<Workers>> subscribers = new LinkedHashSet<>();
+    private final Set<String> refused = new HashSet<>();
     private final LatestWorkers latest;
     private long version;
 
@@ -148,7 +150,20 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
         if (register.coordinatorUid() != uid) {
             return this;
         }
-        WorkerInfo registered = leases.register(register.worker(), nanoTime.getAsLong());
+        WorkerInfo worker = register.worker();
+        if (!worker.roles().contains(ClusterVersions.SUPPORTS_NEWEST)
+                && ClusterVersions.get(getContext().getSystem()).refusesOlderWorkers()) {
+            if (refused.add(worker.workerId())) {
+                getContext()
+                        .getLog()
+                        .warn(
+                                "worker {} is refused: the cluster's version is too new for its release; upgrade it",
+                                worker.node());
+            }
+            return this;
+        }
+        WorkerInfo registered =
+                leases.register(worker.withoutRole(ClusterVersions.SUPPORTS_NEWEST), nanoTime.getAsLong());
         deaths.seen(registered.workerId());
         register.replyTo().tell(new LeaseReply.Registered(coordinator, registered.registration()));
         getContext().getLog().info("worker {} registered, {} slots", registered.node(), registered.slots());

@@ -50,6 +50,9 @@ public sealed interface AdminCommand {
     /** Answer: {@link AdminReply.Measurements}, behind the place that the last one gave; 0 and 0 at first. */
     record ReadMeasurements(long file, long offset, ActorRef<AdminReply> replyTo) implements AdminCommand {}
 
+    /** To a coordinator that supports the newest version: raise it, if all nodes do. Answer: {@link AdminReply.Obstacles}. */
+    record RaiseVersion(ActorRef<AdminReply> replyTo) implements AdminCommand {}
+
     /** As {@link GatewayCommand.Signed}. */
     record Signed(
             Pass pass,
@@ -57,6 +60,7 @@ public sealed interface AdminCommand {
                     @JsonSubTypes({
                         @JsonSubTypes.Type(value = GetLoad.class, name = "GetLoad"),
                         @JsonSubTypes.Type(value = GetWorkload.class, name = "GetWorkload"),
+                        @JsonSubTypes.Type(value = RaiseVersion.class, name = "RaiseVersion"),
                         @JsonSubTypes.Type(value = GetNodes.class, name = "GetNodes"),
                         @JsonSubTypes.Type(value = GetCoordinators.class, name = "GetCoordinators"),
                         @JsonSubTypes.Type(value = ListHistories.class, name = "ListHistories"),

@@ -36,6 +36,9 @@ public sealed interface AdminReply {
     /** Whole lines, and the place behind them; none if there are no more. */
     record Measurements(String lines, long file, long offset) implements AdminReply {}
 
+    /** @param nodes why the version was not raised; empty if it is the newest now */
+    record Obstacles(List<String> nodes) implements AdminReply {}
+
     /** The asker may not know. */
     record Refused(String message) implements AdminReply {}
 

@@ -3,6 +3,7 @@ package io.akkord.actors.protocol;
 import akka.actor.typed.ActorRef;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphOptions;
 import java.util.List;
 
@@ -16,6 +17,7 @@ import java.util.List;
     @JsonSubTypes.Type(value = GraphCommand.SealGraph.class, name = "SealGraph"),
     @JsonSubTypes.Type(value = GraphCommand.CancelGraph.class, name = "CancelGraph"),
     @JsonSubTypes.Type(value = GraphCommand.AcceptChanged.class, name = "AcceptChanged"),
+    @JsonSubTypes.Type(value = GraphCommand.ResolveDivergence.class, name = "ResolveDivergence"),
     @JsonSubTypes.Type(value = GraphCommand.GetStatus.class, name = "GetStatus"),
     @JsonSubTypes.Type(value = GraphCommand.DescribeGraph.class, name = "DescribeGraph"),
     @JsonSubTypes.Type(value = GraphCommand.GetOutputs.class, name = "GetOutputs"),
@@ -87,6 +89,14 @@ public sealed interface GraphCommand {
 
     /** From a client: the workers' code is accepted where it has changed. Answer as for {@link SubmitGraph}. */
     record AcceptChanged(String by, ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
+
+    /**
+     * From a client: a decision about a replay that has stopped. Answer as for {@link SubmitGraph}.
+     *
+     * @param request by which it is known if it is sent again, so that it does not decide the next divergence too
+     */
+    record ResolveDivergence(long request, GraphHandle.Resolution resolution, String by, ActorRef<ClientReply> replyTo)
+            implements GraphCommand, OfClient {}
 
     /** From a client. Answer: {@link ClientReply.Status}. */
     record GetStatus(ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}

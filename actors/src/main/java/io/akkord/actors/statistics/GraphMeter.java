@@ -48,7 +48,7 @@ public final class GraphMeter {
             count(AttemptEnd.COMPLETED, completed.completions());
         } else if (event instanceof GraphEvent.ResultsRecomputed recomputed) {
             count(AttemptEnd.RECOMPUTED, recomputed.completions());
-        } else if (event instanceof GraphEvent.TaskFailed) {
+        } else if (event instanceof GraphEvent.TaskFailed || event instanceof GraphEvent.RetryScheduled) {
             statistics.count(AttemptEnd.FAILED, 1);
         } else if (event instanceof GraphEvent.WorkerLost lost) {
             statistics.count(AttemptEnd.LOST, lost.tasks().length);

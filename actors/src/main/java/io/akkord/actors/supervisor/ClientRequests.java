@@ -11,7 +11,9 @@ import io.akkord.core.space.SpaceLevel;
 import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.SubmissionReply;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Takes what clients ask for. What changes the graph is answered once it is recorded, the rest at once. */
@@ -30,6 +32,9 @@ final class ClientRequests {
     private final DirectConnections lines;
     private final Clients clients = new Clients(AwakeClock.nanoTime());
     private final List<Runnable> afterRecord = new ArrayList<>();
+
+    /** The refusals of the decisions about replays, by their requests. */
+    private final Map<Long, Optional<String>> resolutions = new HashMap<>();
 
     ClientRequests(
             GraphId id,
@@ -172,6 +177,12 @@ final class ClientRequests {
         } else if (command instanceof GraphCommand.AcceptChanged accept) {
             Optional<String> refusal = scheduler.acceptChangedCode(accept.by(), System.currentTimeMillis());
             answer(refusal, accept.replyTo());
+        } else if (command instanceof GraphCommand.ResolveDivergence resolve) {
+            answer(
+                    resolutions.computeIfAbsent(resolve.request(), isNew -> scheduler
+                            .divergences()
+                            .resolve(resolve.resolution(), resolve.by(), System.currentTimeMillis())),
+                    resolve.replyTo());
         } else {
             return false;
         }

@@ -16,6 +16,9 @@ public sealed interface SupervisorMessage extends GraphCommand.Local {
     /** A tenth of a second has passed. */
     record Tick() implements SupervisorMessage {}
 
+    /** A timer, a time limit or a retry is due. */
+    record Due() implements SupervisorMessage {}
+
     /** Nothing is to be done, and nobody has asked for a while. */
     record Expire() implements SupervisorMessage {}
 

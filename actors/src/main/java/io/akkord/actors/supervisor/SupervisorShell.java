@@ -9,6 +9,7 @@ import io.akkord.actors.inline.InlineResults;
 import io.akkord.actors.link.Payload;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.AwakeClock;
+import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.node.SpaceGauge;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.CatalogueReply;
@@ -63,6 +64,7 @@ final class SupervisorShell {
     private final ExternalRequests errands;
     private final Dormancy dormancy;
     private final GraphReports reports;
+    private final ClusterVersions versions;
     private boolean outlived;
     private boolean decideAsked;
     private boolean decidePostponed;
@@ -80,6 +82,8 @@ final class SupervisorShell {
         this.environment = environment;
         this.id = id;
         this.scheduler = new GraphScheduler(state, environment.scheduling());
+        this.versions = ClusterVersions.get(context.getSystem());
+        scheduler.raiseVersion(versions.version());
         this.meter = new GraphMeter(context.getSystem(), state.view(), scheduler, environment.scheduling());
         this.links = new WorkerLinks(context, id.value(), scheduler::epoch);
         this.space = id.isTransient() ? SpaceGauge.unlimited() : environment.space();
@@ -215,7 +219,7 @@ final class SupervisorShell {
                     frame.acknowledged());
         } else if (message instanceof SupervisorMessage.Tick) {
             onTick();
-        } else if (message instanceof SupervisorMessage.WorkersChanged) {
+        } else if (message instanceof SupervisorMessage.WorkersChanged || message instanceof SupervisorMessage.Due) {
             askDecide();
         } else if (message instanceof SupervisorMessage.CatalogueAnswered answered) {
             entry.answered(answered.reply());
@@ -314,6 +318,7 @@ final class SupervisorShell {
 
     /** Decides on everything that has arrived. */
     Decision decide() {
+        scheduler.raiseVersion(versions.version());
         workers.tell();
         Duration quiet = environment.lingering().untilPassivation();
         if (entry.isEntered() && requests.nanosSinceSeen() > quiet.toNanos() && errands.isQuietFor(quiet)) {
@@ -324,6 +329,14 @@ final class SupervisorShell {
         }
         entry.usage().beforeDecision();
         return scheduler.decide(AwakeClock.nanoTime(), System.currentTimeMillis());
+    }
+
+    /** A short pause between tries must not last until the next tick. */
+    private void ringIfDueSoon() {
+        long millis = scheduler.waits().nextDueMillis() - System.currentTimeMillis();
+        if (millis < TICK.toMillis() && !dormancy.hasPassivated()) {
+            timers.startSingleTimer(new SupervisorMessage.Due(), Duration.ofMillis(Math.max(1, millis)));
+        }
     }
 
     /** Whether anything of a graph is there. */
@@ -368,6 +381,7 @@ final class SupervisorShell {
         cutting.recorded(decision.events());
         meter.recorded(decision.events());
         entry.usage().afterDecision();
+        ringIfDueSoon();
         boolean news = !decision.events().isEmpty();
         boolean ended = news && scheduler.isEnded();
         if (ended) {

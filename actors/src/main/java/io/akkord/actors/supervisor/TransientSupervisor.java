@@ -89,7 +89,9 @@ public final class TransientSupervisor extends AbstractBehavior<GraphCommand> {
                 }
             }
         }
-        return event instanceof GraphEvent.ResultTaken || event instanceof GraphEvent.SignalReceived;
+        return event instanceof GraphEvent.ResultTaken
+                || event instanceof GraphEvent.SignalReceived
+                || event instanceof GraphEvent.TypedSignalReceived;
     }
 
     private Behavior<GraphCommand> onCommand(GraphCommand command) {

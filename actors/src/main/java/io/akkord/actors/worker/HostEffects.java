@@ -129,6 +129,11 @@ final class HostEffects implements WorkerPort {
         return host.openBodies(graph, operations.get(0).program()).define(first, operations);
     }
 
+    @Override
+    public void useVersion(String graph, int version) {
+        host.bodies(graph).ifPresent(bodies -> bodies.useVersion(version));
+    }
+
     /** Has a task actor carry a run that a slot has; from any thread. */
     void carry(BodyRun run) {
         shell().carry(run);

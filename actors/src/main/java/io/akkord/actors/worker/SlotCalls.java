@@ -3,6 +3,7 @@ package io.akkord.actors.worker;
 import io.akkord.api.AkkordException;
 import io.akkord.api.EffectToken;
 import io.akkord.api.GraphRejectedException;
+import io.akkord.api.RetryPolicy;
 import io.akkord.api.Session;
 import io.akkord.api.TaskCancelledException;
 import io.akkord.api.TaskFailedException;
@@ -12,12 +13,14 @@ import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.worker.state.BodyWait;
 import io.akkord.core.worker.state.TaskRow;
+import io.akkord.execution.call.BodySession;
 import io.akkord.execution.call.CallingBody;
 import io.akkord.execution.executing.ExecutingFile;
 import io.akkord.execution.log.LogFields;
 import io.akkord.execution.log.LoggedTry;
 import io.akkord.execution.result.ResultSnapshot;
 import io.akkord.execution.task.Failures;
+import io.akkord.execution.task.TaskBodies;
 import io.akkord.execution.task.TaskBody;
 import io.akkord.execution.value.ValueCodec;
 import java.util.Objects;
@@ -40,9 +43,11 @@ final class SlotCalls implements CallingBody.Worker {
         this.run = run;
     }
 
-    Session session() {
+    BodySession session() {
         if (present == null) {
-            present = new CallingBody(run.row(), host.codec(run.row().graphId()), host.parked(), this);
+            TaskBodies bodies = host.bodies(run.row().graphId())
+                    .orElseThrow(() -> new CancellationException("the graph of this task has ended"));
+            present = new CallingBody(run.row(), bodies.code(), host.parked(), this);
         }
         return present.session(run::leaveSlot);
     }
@@ -75,7 +80,7 @@ final class SlotCalls implements CallingBody.Worker {
         present = null;
         if (waited != null) {
             CallingBody calling = (CallingBody) waited.body;
-            calling.answered(waited.called.call(), answer(task, Objects.requireNonNull(waited.answer)));
+            calling.answered(waited.call, answer(task, Objects.requireNonNull(waited.answer)));
             Thread own = calling.thread();
             if (own != null) {
                 return resume(calling, own);
@@ -88,9 +93,9 @@ final class SlotCalls implements CallingBody.Worker {
     private @Nullable Object begin(TaskRow task, TaskBody body, @Nullable Object[] inputs) throws Throwable {
         Object value;
         try {
-            value = LogFields.WANTED
-                    ? LoggedTry.run(task, () -> runPermitted(task, body, inputs))
-                    : runPermitted(task, body, inputs);
+            value = task.earlier == null || task.earlier.calls().isEmpty()
+                    ? runLogged(task, body, inputs)
+                    : replay(task, body, inputs);
         } catch (Throwable thrown) {
             if (present == null) {
                 throw thrown;
@@ -98,6 +103,36 @@ final class SlotCalls implements CallingBody.Worker {
             return present.ended(null, thrown);
         }
         return present == null ? value : present.ended(value, null);
+    }
+
+    /**
+     * Runs a body whose earlier tries have made calls. Its session is made first, because the body may go on in a thread that is
+     * no slot any more, and may never ask for it.
+     */
+    private @Nullable Object replay(TaskRow task, TaskBody body, @Nullable Object[] inputs) throws Throwable {
+        BodySession session = session();
+        Object value;
+        try {
+            value = runLogged(task, body, inputs);
+        } catch (Exception | LinkageError | AssertionError thrown) {
+            if (failsForGood(task, thrown) && !task.options().effect() && !(thrown instanceof InterruptedException)) {
+                session.requireMayEnd("throws " + thrown.getClass().getName());
+            }
+            throw thrown;
+        }
+        session.requireMayEnd("returns");
+        return value;
+    }
+
+    private static boolean failsForGood(TaskRow task, Throwable thrown) {
+        RetryPolicy policy = task.options().retry();
+        return task.failures() + 1 >= policy.maxTries() || !policy.covers(thrown.getClass());
+    }
+
+    private static @Nullable Object runLogged(TaskRow task, TaskBody body, @Nullable Object[] inputs) throws Throwable {
+        return LogFields.WANTED
+                ? LoggedTry.run(task, () -> runPermitted(task, body, inputs))
+                : runPermitted(task, body, inputs);
     }
 
     /** The places are given back where the user's function really ends: also in the thread of a body that was given up. */

@@ -8,6 +8,7 @@ import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.message.CallFailure;
 import io.akkord.core.message.Completions;
+import io.akkord.core.message.EarlierCall;
 import io.akkord.core.message.Failure;
 import io.akkord.core.message.ToPeer;
 import io.akkord.core.message.ToSupervisor;
@@ -82,7 +83,13 @@ public final class LinkMessages {
                 new ToWorker.RemainingWork(1L << 40),
                 new ToWorker.Recorded(ints(1, 2, 3)),
                 new ToWorker.CloseGraph(),
-                ToWorker.Answer.of(new CallId(7, Long.MIN_VALUE, -3, 2), CallFailure.refusal("taken")));
+                ToWorker.Answer.of(new CallId(7, Long.MIN_VALUE, -3, 2), CallFailure.refusal("taken")),
+                new ToWorker.UseVersion(3),
+                new ToWorker.EarlierTries(
+                        7,
+                        2,
+                        List.of(new EarlierCall(CallId.numbered(7, 1, 0), new byte[] {4}, new long[] {-3})),
+                        ToWorker.ReplayCheck.ONCE));
     }
 
     public static List<ToSupervisor> toSupervisor() {
@@ -114,7 +121,11 @@ public final class LinkMessages {
                 new ToSupervisor.HeldBack(new int[] {4, 7}, new int[] {1, 2}),
                 new ToSupervisor.Called(new CallId(7, Long.MIN_VALUE, -3, 2), 3, new byte[] {4, 0, -1}),
                 new ToSupervisor.Submitted(new ToSupervisor.Called(new CallId(7, 1, 2, 0), 3, new byte[] {4})),
-                new ToSupervisor.Withdrawn(new ToSupervisor.Called(new CallId(7, 1, 2, 0), 3, new byte[] {4})));
+                new ToSupervisor.Withdrawn(new ToSupervisor.Called(new CallId(7, 1, 2, 0), 3, new byte[] {4})),
+                new ToSupervisor.Limited(new ToSupervisor.Called(CallId.numbered(7, 3, 0), 3, new byte[] {4}), 15_000),
+                new ToSupervisor.Diverged(CallId.numbered(7, 3, 1), 3, List.of(CallId.numbered(7, 1, 0)), "returns", 0),
+                new ToSupervisor.RetryWanted(
+                        new ToSupervisor.Failed(7, 3, 1, Failure.of("java.io.IOException", "away"))));
     }
 
     public static List<ToPeer> toPeer() {

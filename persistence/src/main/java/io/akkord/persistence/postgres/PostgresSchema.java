@@ -1,7 +1,9 @@
 package io.akkord.persistence.postgres;
 
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.JournalVersionException;
+import io.akkord.persistence.store.StoredVersion;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -13,10 +15,10 @@ import java.sql.Statement;
 import java.util.UUID;
 
 /** The tables of the journal: made once by a command, and checked before every start. */
-public final class PostgresSchema {
+public final class PostgresSchema implements StoredVersion {
 
-    /** Version of the tables that this program reads and writes. */
-    static final int VERSION = 1;
+    /** The version that new tables have. It is the {@link ClusterVersion}, but the oldest one is stored as 1. */
+    static final int VERSION = ClusterVersion.NEWEST;
 
     /** The oldest server that the tables and questions are meant for: version 12. */
     private static final int OLDEST_SERVER = 120_000;
@@ -99,7 +101,34 @@ public final class PostgresSchema {
         }
     }
 
-    private void requireVersion(Statement statement) throws SQLException {
+    @Override
+    public int read() {
+        try (Connection connection = access.connect("akkord version");
+                Statement statement = connection.createStatement()) {
+            return Math.max(ClusterVersion.OLDEST, requireVersion(statement));
+        } catch (SQLException e) {
+            throw PostgresProblems.explain(access, e);
+        }
+    }
+
+    /** From then on older builds refuse to start on this journal. */
+    @Override
+    public void raise() {
+        try (Connection connection = access.connect("akkord upgrade");
+                Statement statement = connection.createStatement()) {
+            statement.execute(
+                    "INSERT INTO " + table("journal_schema") + " VALUES (" + VERSION + ") ON CONFLICT DO NOTHING");
+        } catch (SQLException e) {
+            throw PostgresProblems.explain(access, e);
+        }
+    }
+
+    @Override
+    public boolean isShared() {
+        return true;
+    }
+
+    private int requireVersion(Statement statement) throws SQLException {
         int version;
         try (ResultSet rows = statement.executeQuery("SELECT max(version) FROM " + table("journal_schema"))) {
             version = rows.next() ? rows.getInt(1) : 0;
@@ -109,9 +138,10 @@ public final class PostgresSchema {
                     + " cannot be used: its tables have version " + version + ", and this program knows " + VERSION
                     + "; start an Akkord at least as new as the one that made them");
         }
-        if (version < VERSION) {
+        if (version < 1) {
             throw unusable(PostgresProblems.missingSchema(access));
         }
+        return version;
     }
 
     /** Does what a coordinator does, and takes it back: rights can be missing in many places. */

@@ -28,6 +28,7 @@ public final class GraphEventSchema {
         TaskFactsV1.addTo(table);
         FutureFactsV1.addTo(table);
         WaitFactsV1.addTo(table);
+        ReplayFactsV1.addTo(table);
         WorkerFactsV1.addTo(table);
         DeathFactsV1.addTo(table);
         return table;

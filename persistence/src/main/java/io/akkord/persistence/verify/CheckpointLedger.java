@@ -27,6 +27,8 @@ public final class CheckpointLedger {
             }
         } else if (event instanceof GraphEvent.SignalReceived signal) {
             note(signal.value());
+        } else if (event instanceof GraphEvent.TypedSignalReceived typed) {
+            note(typed.signal().value());
         } else if (event instanceof GraphEvent.ResultTaken taken) {
             note(taken.value());
         } else if (event instanceof GraphEvent.GraphCompleted) {

@@ -69,6 +69,16 @@ public final class SampleEvents {
                 new GraphEvent.SignalReceived(
                         Long.MIN_VALUE, "approved", Given.of(new byte[] {1, -1}), 1_767_225_600_789L),
                 new GraphEvent.SignalTaken(9),
+                new GraphEvent.TypedSignalReceived(
+                        new GraphEvent.SignalReceived(
+                                -5, "paid", Given.inStore(Given.FIRST_STORED, 3), 1_767_225_600_788L),
+                        List.of("java.lang.Long", "java.lang.Number")),
+                new GraphEvent.SignalReturned(9),
+                new GraphEvent.CallLimited(3, 1_767_225_615_000L),
+                new GraphEvent.CallSuspended(3, true),
+                new GraphEvent.CallAbandoned(4, "ada@büro", 1_767_225_600_991L),
+                new GraphEvent.CallEquated(5, Long.MIN_VALUE + 1, "ada@büro", 1_767_225_600_992L),
+                new GraphEvent.RetryScheduled(9, 2, 1, 3, failure(), 1_767_312_000_000L),
                 new GraphEvent.GraphPassivated(Long.MAX_VALUE, "task a waits"),
                 new GraphEvent.ResultTaken(4, Given.inStore(Given.FIRST_STORED + 1, -7)),
                 new GraphEvent.ScheduleSet(

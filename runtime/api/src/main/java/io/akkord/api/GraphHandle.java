@@ -1,6 +1,7 @@
 package io.akkord.api;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
@@ -55,6 +56,24 @@ public interface GraphHandle<T> {
      * @param by who accepts it; the journal keeps it
      */
     CompletionStage<GraphStatus> acceptChanged(String by);
+
+    /** What an operator says about a replay that has left out a call with an effect. */
+    enum Resolution {
+        /** The new call is the recorded one, so it gets the recorded answer and does not run. */
+        SAME_CALL,
+        /** The replay may go on without the recorded call. Its effect is not undone, and the new call runs. */
+        ABANDON_CALL
+    }
+
+    /**
+     * Resumes a task whose {@linkplain Session#current() replay} has diverged; the status names both calls. Completes when the
+     * journal holds the decision, and fails with {@link GraphRejectedException} if no replay has stopped.
+     *
+     * @param by who decides; the journal keeps it
+     */
+    default CompletionStage<GraphStatus> resolveDivergence(Resolution resolution, String by) {
+        return CompletableFuture.failedStage(new GraphRejectedException("no replay of graph " + id() + " has stopped"));
+    }
 
     /** Asks for the end of the graph; running tasks are interrupted. Completes when the journal holds it. */
     CompletionStage<GraphStatus> cancel(String reason);

@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -22,10 +24,14 @@ import java.util.function.Function;
 public interface Session extends AutoCloseable {
 
     /**
-     * The session of the task that this thread runs. What it {@linkplain #compute(Task) computes} becomes part of that task's graph,
-     * and the task lends its slot while it waits. A try that asks for what an earlier one asked for gets the same value or failure,
-     * and nothing runs twice. What it submits without a name joins that graph too, and stays when the task ends. Its handles wait, and
-     * lend the slot, as soon as they are asked for a result: the stage is done when it is returned. It is for this thread, and opens no graph.
+     * The session of the task that this thread runs. What it {@linkplain #compute(Task) computes} becomes part of that task's
+     * graph, and the task lends its slot while it waits. What it submits without a name joins that graph too, and stays when the
+     * task ends. Its handles wait as soon as they are asked for a result, so the stage is done when it is returned. The session
+     * belongs to this thread, and it opens no graph.
+     *
+     * <p>A task that runs again after a crash, a deploy or a failure is a <em>replay</em>. It gets the recorded answers of its
+     * calls, times and random numbers, and its signals and child graphs are not repeated. If a replay asks for something else
+     * where an earlier try had an effect, it stops and waits for {@link GraphHandle#resolveDivergence}.
      *
      * @throws IllegalStateException if this thread runs no task
      */
@@ -159,6 +165,20 @@ public interface Session extends AutoCloseable {
         throw new UnsupportedOperationException(getClass().getName() + " does not implement signal");
     }
 
+    /**
+     * As {@link #signal(GraphId, String, Object)}, but the graph takes only the first of all signals with this name and
+     * key. A repetition returns normally, also after the graph has ended. Use the id of a message that may be delivered
+     * twice, such as that of a webhook.
+     */
+    default void signal(GraphId graph, String name, Object value, String idempotencyKey) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement signal with a key");
+    }
+
+    /** As {@link #signal(GraphId, String, Object, String)}. */
+    default void signal(String graph, String name, Object value, String idempotencyKey) {
+        signal(new GraphId(graph), name, value, idempotencyKey);
+    }
+
     /** As {@link #signal(GraphId, String, Object)}. */
     default void signal(String graph, String name, Object value) {
         signal(new GraphId(graph), name, value);
@@ -232,9 +252,23 @@ public interface Session extends AutoCloseable {
     /** A graph that grows while it runs. With the name of one that is there, the same is to be submitted in the same order. */
     OpenGraph open(GraphOptions options);
 
-    /** The time by this machine's clock, or by that of a session for tests. A task that asks for it is {@linkplain Task#impure impure}. */
+    /**
+     * The time by this machine's clock, or by that of a session for tests. A task that asks for it is {@linkplain Task#impure
+     * impure}. A replay of the task gets the recorded times up to its last recorded call.
+     */
     default Instant now() {
         return Instant.now();
+    }
+
+    /** A random UUID. In a task it is recorded like {@link #now()}. */
+    default UUID randomUUID() {
+        return UUID.randomUUID();
+    }
+
+    /** A generator with a random seed, which is not fit for secrets. In a task the seed is recorded like {@link #now()}. */
+    default Random newRandom() {
+        UUID seed = randomUUID();
+        return new Random(seed.getMostSignificantBits() ^ seed.getLeastSignificantBits());
     }
 
     /** The locks, variables, queues and events of this session's cluster. */

@@ -62,6 +62,11 @@ record TypedHandle<T>(GraphHandle<Map<String, Object>> graph, Class<T> type) imp
     }
 
     @Override
+    public CompletionStage<GraphStatus> resolveDivergence(Resolution resolution, String by) {
+        return graph.resolveDivergence(resolution, by);
+    }
+
+    @Override
     public CompletionStage<GraphStatus> cancel(String reason) {
         return graph.cancel(reason);
     }

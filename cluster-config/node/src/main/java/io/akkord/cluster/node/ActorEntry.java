@@ -5,11 +5,13 @@ import io.akkord.actors.NodeRuntime;
 import io.akkord.actors.RemoteSession;
 import io.akkord.actors.client.ClusterSession;
 import io.akkord.actors.membership.Addresses;
+import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.actors.worker.WorkerHost;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.Results;
 import io.akkord.api.Session;
 import io.akkord.cluster.monitor.Measuring;
 import io.akkord.cluster.monitor.NodeStatus;
@@ -17,9 +19,11 @@ import io.akkord.cluster.settings.AccessSettings;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.core.explain.Explanation;
 import io.akkord.execution.handshake.Handshake;
+import io.akkord.persistence.store.StoredVersion;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The only place that calls the actors' entry. */
@@ -27,12 +31,16 @@ final class ActorEntry implements NodeActors {
 
     private final NodeStatus vitals;
 
+    /** Runs on a coordinator's first actor system, before its actors start. */
+    private final Consumer<ActorSystem<?>> versioning;
+
     ActorEntry() {
-        this(new NodeStatus());
+        this(new NodeStatus(), system -> {});
     }
 
-    private ActorEntry(NodeStatus vitals) {
+    private ActorEntry(NodeStatus vitals, Consumer<ActorSystem<?>> versioning) {
         this.vitals = vitals;
+        this.versioning = versioning;
     }
 
     private record HostOf(WorkerHost worker) implements Host {
@@ -147,7 +155,20 @@ final class ActorEntry implements NodeActors {
 
     @Override
     public NodeActors reportingTo(NodeStatus told) {
-        return new ActorEntry(told);
+        return new ActorEntry(told, versioning);
+    }
+
+    @Override
+    public NodeActors keepingVersion(StoredVersion stored, boolean raises) {
+        return new ActorEntry(vitals, system -> {
+            ClusterVersions versions = ClusterVersions.get(system);
+            versions.follow(stored);
+            if (raises && stored.isShared()) {
+                Results.await(versions.raiseIfSupported(List.of()));
+            } else if (raises) {
+                versions.raise();
+            }
+        });
     }
 
     @Override
@@ -159,6 +180,7 @@ final class ActorEntry implements NodeActors {
 
     @Override
     public Running start(ActorSystem<?> system, NodeSettings settings, Optional<Host> host, AbandonedGraphs leftovers) {
+        versioning.accept(system);
         return RunningOf.start(
                 system, settings, vitals, () -> NodeRuntime.start(system, settings, workerOf(host), leftovers));
     }

@@ -94,7 +94,11 @@ public final class AkkordNode implements AutoCloseable {
         LocalPlan local = new LocalPlan(config);
         NodePlan plan = local.node();
         UnfinishedGraphs unfinished = UnfinishedGraphs.of(plan);
-        AkkordNode node = start(plan, ProgramClasses.ofThisThread(), new ActorEntry(), unfinished.leftovers());
+        AkkordNode node = start(
+                plan,
+                ProgramClasses.ofThisThread(),
+                Preflight.withVersion(plan, new ActorEntry(), true),
+                unfinished.leftovers());
         if (local.processes() > 0) {
             node.startProcesses(local);
         }
@@ -124,7 +128,7 @@ public final class AkkordNode implements AutoCloseable {
     }
 
     static AkkordNode start(NodePlan plan, ClassLoader userClasses, NodeActors actors) {
-        return start(plan, userClasses, actors, AbandonedGraphs.thatGoOn());
+        return start(plan, userClasses, Preflight.withVersion(plan, actors, false), AbandonedGraphs.thatGoOn());
     }
 
     private static AkkordNode start(

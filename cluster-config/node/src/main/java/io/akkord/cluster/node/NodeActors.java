@@ -6,6 +6,7 @@ import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.cluster.monitor.NodeStatus;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.execution.handshake.Handshake;
+import io.akkord.persistence.store.StoredVersion;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -62,6 +63,15 @@ interface NodeActors {
 
     /** The same, telling of each host and life that it starts. */
     NodeActors reportingTo(NodeStatus vitals);
+
+    /**
+     * The same for a coordinator whose journal keeps the cluster's version there.
+     *
+     * @param raises whether the node raises the version itself as soon as all nodes support that
+     */
+    default NodeActors keepingVersion(StoredVersion stored, boolean raises) {
+        return this;
+    }
 
     Host host(NodeSettings settings, ClassLoader userClasses);
 

@@ -96,6 +96,11 @@ public final class OwningSession implements Session {
     }
 
     @Override
+    public void signal(GraphId graph, String name, Object value, String idempotencyKey) {
+        session.get().signal(graph, name, value, idempotencyKey);
+    }
+
+    @Override
     public GraphHandle<Void> schedule(String name, Schedule times, Function<Task<Instant>, Task<?>> run) {
         return session.get().schedule(name, times, run);
     }

@@ -19,11 +19,13 @@ import io.akkord.persistence.checkpoint.Bucket;
 import io.akkord.persistence.checkpoint.CheckpointStore;
 import io.akkord.persistence.checkpoint.TransientNotes;
 import io.akkord.persistence.leveldb.LevelDbPreflight;
+import io.akkord.persistence.leveldb.LevelDbVersion;
 import io.akkord.persistence.manage.Housekeeping;
 import io.akkord.persistence.manage.JournalEdit;
 import io.akkord.persistence.postgres.PostgresSchema;
 import io.akkord.persistence.replay.LocalSnapshots;
 import io.akkord.persistence.store.JournalUnavailableException;
+import io.akkord.persistence.store.StoredVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,6 +69,21 @@ final class Preflight {
         if (stores) {
             checkpoints.ifPresent(directory -> make("akkord.storage.checkpoints", directory));
         }
+    }
+
+    /**
+     * The actors of a node, with the version that its journal keeps.
+     *
+     * @param isProgram whether the node is a program's own cluster, which no operator looks after
+     */
+    static NodeActors withVersion(NodePlan plan, NodeActors actors, boolean isProgram) {
+        if (!plan.is(Role.COORDINATOR)) {
+            return actors;
+        }
+        StoredVersion stored = plan.database()
+                .<StoredVersion>map(PostgresSchema::new)
+                .orElseGet(() -> new LevelDbVersion(plan.settings().storage().journal()));
+        return actors.keepingVersion(stored, plan.isAlone() || (isProgram && plan.port() == 0));
     }
 
     /** Fails if nobody could connect to this process, whatever its ports are. */

@@ -16,8 +16,10 @@ public enum Action {
     CANCEL_TASK(Right.SUBMITTER, "cancel a task of"),
     RETRY_TASK(Right.SUBMITTER, "retry a task of"),
     ACCEPT_CODE(Right.SUBMITTER, "accept changed code for"),
+    RESOLVE_DIVERGENCE(Right.SUBMITTER, "resolve a divergence of"),
     DELETE(Right.SUBMITTER, "delete"),
     DRAIN(Right.OPERATOR, "drain"),
+    UPGRADE(Right.OPERATOR, "upgrade"),
     ACT_AS_NODE(Right.OPERATOR, "speak as a node to");
 
     private final Right needs;

@@ -4,9 +4,10 @@ import io.akkord.api.Awaited;
 import io.akkord.api.GraphId;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
+import io.akkord.api.internal.UnicodeText;
 import io.akkord.core.graph.compiler.ValueEncoder;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
+import io.akkord.core.packed.PackedWriter;
+import io.akkord.core.packed.Sha256;
 import java.util.HexFormat;
 
 /** Encodes what a program gives to graphs beside their tasks. Each throws as a submission does for what cannot travel. */
@@ -18,6 +19,19 @@ public final class OutsideValues {
 
     public static byte[] signal(String name, Object value, ValueEncoder encoder) {
         return encode(value, "the signal \"" + Awaited.Signal.requireName(name) + "\"", encoder);
+    }
+
+    /** The id of the signals that have this name and idempotency key. */
+    public static long signalId(String name, String key) {
+        if (key.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the idempotency key is empty; give the id of the message, or no key at all");
+        }
+        UnicodeText.requireWellFormed("the idempotency key", key);
+        return Sha256.prefix(new PackedWriter()
+                .text(Awaited.Signal.requireName(name))
+                .text(key)
+                .toBytes());
     }
 
     public static byte[] scattered(Object value, ValueEncoder encoder) {
@@ -33,11 +47,6 @@ public final class OutsideValues {
 
     /** The graph of a scattered value: the same in every program, so that a named graph which reads it stays the same work. */
     public static GraphId scatteredAs(byte[] encoded) {
-        try {
-            return StandingGraphs.scattered(HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(encoded), 0, HASH_BYTES));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
+        return StandingGraphs.scattered(HexFormat.of().formatHex(Sha256.of(encoded), 0, HASH_BYTES));
     }
 }

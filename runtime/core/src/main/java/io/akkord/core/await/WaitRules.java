@@ -4,8 +4,11 @@ import io.akkord.api.Awaited;
 import io.akkord.api.GraphId;
 import io.akkord.api.StandingGraphs;
 import java.time.Instant;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** What is the same of waiting in every session: when a timer is due, and what people are told. */
 public final class WaitRules {
@@ -66,9 +69,25 @@ public final class WaitRules {
             return Optional.of("the graph has " + untaken
                     + " signals that no task has taken, and keeps no more; check their names, or send this one later");
         }
-        return taker.filter(signal -> !types.contains(signal.type()))
+        return taker.filter(signal -> !fits(types, signal.type()))
                 .map(signal -> "the signal \"" + signal.name() + "\" is a " + types.get(0)
                         + ", and the graph waits for a " + signal.type() + "; send one of that type");
+    }
+
+    /**
+     * Whether a value is of the type that a task waits for. A collection travels by its elements, so any list, set or map of the
+     * JDK stands for the others of its kind.
+     *
+     * @param types names of the value's class and of all that this extends; empty if they are not known, and then all fits
+     */
+    public static boolean fits(List<String> types, String wanted) {
+        boolean isMap = types.contains(Map.class.getName());
+        String kind = isMap ? "Map" : types.contains(Set.class.getName()) ? "Set" : "List";
+        return types.isEmpty()
+                || types.contains(wanted)
+                || ((isMap || types.contains(Collection.class.getName()))
+                        && wanted.startsWith("java.util.")
+                        && wanted.endsWith(kind));
     }
 
     /** What the reader of a result is told where there is no such graph. */

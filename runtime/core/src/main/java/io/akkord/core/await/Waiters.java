@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Decides which waits of one graph are over. It knows who waits now, which is not part of the truth: a new life begins every wait
@@ -93,7 +94,7 @@ public final class Waiters {
         table.dueMillis(task).ifPresent(due -> timers.add(new Timer(due, task)));
         if (awaited instanceof Awaited.Signal signal) {
             bySignal.computeIfAbsent(signal.name(), any -> new TreeSet<>()).add(task);
-            deliver(signal.name());
+            offer(task);
         } else if (isNew && awaited instanceof Awaited.Result result) {
             host.ask(task, result);
         }
@@ -101,27 +102,49 @@ public final class Waiters {
 
     /** Why a signal of these {@linkplain WaitRules#refusal types} is not taken; empty if it is. */
     public Optional<String> refusal(boolean ended, String name, List<String> types) {
-        return WaitRules.refusal(
-                ended, types, taker(name).map(task -> (Awaited.Signal) table.awaited(task)), table.untakenSignals());
+        Optional<Awaited.Signal> taker = takers(name)
+                .map(this::signalOf)
+                .filter(wait -> WaitRules.fits(types, wait.type()))
+                .findFirst()
+                .or(() -> takers(name).map(this::signalOf).findFirst());
+        return WaitRules.refusal(ended, types, taker, table.untakenSignals());
     }
 
-    /** Gives the signals of a name that the table has to those who wait, the task with the smallest number first. */
+    /** Gives the signals of a name that the table has to those who wait for their types, the task with the smallest number first. */
     public void deliver(String name) {
-        while (table.hasSignal(name) && taker(name).isPresent()) {
-            int task = taker(name).orElseThrow();
+        takers(name).takeWhile(any -> table.hasSignal(name)).forEach(this::offer);
+    }
+
+    private void offer(int task) {
+        if (table.hasSignalFor(signalOf(task))) {
             host.takeSignal(task);
             end(task);
         }
     }
 
-    private Optional<Integer> taker(String name) {
-        return Optional.ofNullable(bySignal.computeIfPresent(name, (any, tasks) -> {
-                    while (!tasks.isEmpty() && !waits(tasks.first())) {
-                        tasks.pollFirst();
-                    }
-                    return tasks.isEmpty() ? null : tasks;
-                }))
-                .map(TreeSet::first);
+    private Awaited.Signal signalOf(int task) {
+        return (Awaited.Signal) table.awaited(task);
+    }
+
+    /** The tasks that wait for a signal of this name, found one after the other. */
+    private Stream<Integer> takers(String name) {
+        return Stream.iterate(takerAfter(name, -1), task -> task >= 0, task -> takerAfter(name, task));
+    }
+
+    private int takerAfter(String name, int before) {
+        TreeSet<Integer> tasks = bySignal.get(name);
+        if (tasks == null) {
+            return -1;
+        }
+        Integer next = tasks.higher(before);
+        while (next != null && !waits(next)) {
+            tasks.remove(next);
+            next = tasks.higher(next);
+        }
+        if (tasks.isEmpty()) {
+            bySignal.remove(name);
+        }
+        return next == null ? -1 : next;
     }
 
     /** Ends the waits whose time has come. */

@@ -69,6 +69,11 @@ final class AttemptHistory {
                 end(attempt, End.FAILED, String.valueOf(failed.failure()), number, wallMillis);
             }
             endAll(End.OVERTAKEN, "the task failed", number, wallMillis);
+        } else if (event instanceof GraphEvent.RetryScheduled retry && retry.task() == task) {
+            for (Begun attempt : live(retry.worker())) {
+                attempt.tries = retry.tries();
+                end(attempt, End.FAILED, String.valueOf(retry.failure()), number, wallMillis);
+            }
         } else if (event instanceof GraphEvent.ExecutingDied died && indexOf(died.tasks(), task) >= 0) {
             live(died.worker()).forEach(attempt -> attempt.executing = true);
         } else if (event instanceof GraphEvent.WorkerLost lost) {

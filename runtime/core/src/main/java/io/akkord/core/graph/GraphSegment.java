@@ -2,6 +2,7 @@ package io.akkord.core.graph;
 
 import io.akkord.api.TaskOptions;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -26,6 +27,7 @@ import java.util.List;
  * @param outputs numbers of the requested tasks, in order
  * @param outputNames their names
  * @param inputParts beside {@code inputs}, as in {@link PartColumn}
+ * @param merged ascending numbers of the user's tasks that stand for several equal ones, also those of earlier segments
  */
 public record GraphSegment(
         int firstTask,
@@ -43,7 +45,8 @@ public record GraphSegment(
         List<String> keys,
         int[] outputs,
         List<String> outputNames,
-        int[] inputParts) {
+        int[] inputParts,
+        int[] merged) {
 
     /** Of tasks that read whole results. */
     public GraphSegment(
@@ -78,12 +81,18 @@ public record GraphSegment(
                 keys,
                 outputs,
                 outputNames,
-                PartColumn.NONE);
+                PartColumn.NONE,
+                new int[0]);
     }
 
     /** The parts that the inputs of the i-th task name. */
     public int[] partsOf(int i) {
         return PartColumn.slice(inputParts, inputOffsets[i], inputOffsets[i + 1]);
+    }
+
+    /** The {@link LiteralBlock} of the i-th task. */
+    public byte[] literalsOf(int i) {
+        return Arrays.copyOfRange(literals, literalOffsets[i], literalOffsets[i + 1]);
     }
 
     public int taskCount() {
@@ -115,6 +124,7 @@ public record GraphSegment(
                 keys,
                 outputs,
                 outputNames,
-                inputParts);
+                inputParts,
+                merged);
     }
 }

@@ -102,6 +102,12 @@ public record OperationSpec(
                 kind, className, methodName, signature, methodKind, captured, accepted, lambda, steps, program);
     }
 
+    /** The same lambda under the name that it has in another build of its class. */
+    public OperationSpec withMethodName(String name) {
+        return new OperationSpec(
+                kind, className, name, signature, methodKind, captured, fingerprint, lambda, steps, program);
+    }
+
     public OperationSpec withProgram(ProgramCode code) {
         return new OperationSpec(
                 kind, className, methodName, signature, methodKind, captured, fingerprint, lambda, steps, code);
@@ -121,7 +127,7 @@ public record OperationSpec(
             case GATHER -> "gather";
             case FUSED -> "fused";
             case PART -> "part";
-            case CONSTANT -> "constant";
+            case CONSTANT -> methodName.isEmpty() ? "constant" : methodName;
             case AWAIT -> methodName;
             default -> {
                 String simple =

@@ -46,6 +46,7 @@ public final class SegmentCheck {
         }
         checkKeys();
         checkOutputs();
+        checkMerged(segment);
     }
 
     private void checkColumns() {
@@ -182,6 +183,16 @@ public final class SegmentCheck {
             require(output >= 0 && output < end, "an output is no task: ", output);
         }
         requireUnique(segment.outputNames(), "output name");
+    }
+
+    /** Checks that the tasks which are marked as merged exist. */
+    public static void checkMerged(GraphSegment segment) {
+        for (int task : segment.merged()) {
+            require(
+                    task >= 0 && task < segment.firstTask() + segment.taskCount(),
+                    "a merged task does not exist: ",
+                    task);
+        }
     }
 
     private static void requireUnique(List<String> names, String what) {

@@ -18,9 +18,11 @@ import java.util.zip.CRC32C;
  */
 public final class SegmentCodec {
 
-    private static final int VERSION = 6;
+    private static final int VERSION = 7;
 
     /** A segment is written in the oldest version that knows all that it uses: its digest is still the same. */
+    private static final int WITHOUT_MERGED = 6;
+
     static final int WITHOUT_PARTS = 5;
 
     static final int WITHOUT_PROGRAM_AND_TYPES = 4;
@@ -51,14 +53,20 @@ public final class SegmentCodec {
         if (version > WITHOUT_PARTS) {
             out.ints(segment.inputParts());
         }
+        if (version > WITHOUT_MERGED) {
+            out.ints(segment.merged());
+        }
         return out.toBytes();
     }
 
     private static int versionOf(GraphSegment segment) {
+        if (segment.merged().length > 0) {
+            return VERSION;
+        }
         if (segment.inputParts().length > 0
                 || segment.optionsTable().stream().anyMatch(TableCodec::hasLimits)
                 || segment.operationTable().stream().anyMatch(row -> row.kind() == OperationSpec.Kind.AWAIT)) {
-            return VERSION;
+            return WITHOUT_MERGED;
         }
         if (segment.optionsTable().stream().anyMatch(TableCodec::retriesByType)
                 || segment.operationTable().stream().anyMatch(OperationSpec::namesProgram)) {
@@ -108,7 +116,8 @@ public final class SegmentCodec {
                 readList(in, PackedReader::text),
                 in.ints(),
                 readList(in, PackedReader::text),
-                version > WITHOUT_PARTS ? in.ints() : PartColumn.NONE);
+                version > WITHOUT_PARTS ? in.ints() : PartColumn.NONE,
+                version > WITHOUT_MERGED ? in.ints() : new int[0]);
         if (!in.atEnd()) {
             throw new IllegalArgumentException("the segment goes on after its end");
         }

@@ -68,7 +68,7 @@ public final class SegmentComparison {
         if (!name(known, i).equals(name(given, i))) {
             return "had the key " + name(known, i);
         }
-        if (!Arrays.equals(literals(known, i), literals(given, i))) {
+        if (!Arrays.equals(known.literalsOf(i), given.literalsOf(i))) {
             return "has " + otherArgument(i);
         }
         if (!Arrays.equals(inputs(known, i), inputs(given, i))) {
@@ -91,7 +91,10 @@ public final class SegmentComparison {
     private static boolean isSameFunction(OperationSpec a, OperationSpec b) {
         return a.kind() == b.kind()
                 && a.className().equals(b.className())
-                && a.methodName().equals(b.methodName())
+                && (a.methodName().equals(b.methodName())
+                        || (a.lambda()
+                                && b.lambda()
+                                && CodeFingerprint.haveSameInstructions(a.fingerprint(), b.fingerprint())))
                 && a.signature().equals(b.signature())
                 && Arrays.equals(a.steps(), b.steps());
     }
@@ -106,8 +109,8 @@ public final class SegmentComparison {
     }
 
     private String otherArgument(int i) {
-        List<LiteralBlock.Entry> before = LiteralBlock.decode(literals(known, i));
-        List<LiteralBlock.Entry> now = LiteralBlock.decode(literals(given, i));
+        List<LiteralBlock.Entry> before = LiteralBlock.decode(known.literalsOf(i));
+        List<LiteralBlock.Entry> now = LiteralBlock.decode(given.literalsOf(i));
         for (int place = 0; place < Math.min(before.size(), now.size()); place++) {
             LiteralBlock.Entry entry = now.get(place);
             if (entry.step() == 0 && !Arrays.equals(before.get(place).value(), entry.value())) {
@@ -115,10 +118,6 @@ public final class SegmentComparison {
             }
         }
         return "other arguments";
-    }
-
-    private static byte[] literals(GraphSegment segment, int i) {
-        return Arrays.copyOfRange(segment.literals(), segment.literalOffsets()[i], segment.literalOffsets()[i + 1]);
     }
 
     private static int[] inputs(GraphSegment segment, int i) {

@@ -2,6 +2,7 @@ package io.akkord.core.liveness;
 
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A registered worker.
@@ -30,6 +31,22 @@ public record WorkerInfo(
         String path,
         String transferHost,
         int transferPort) {
+
+    public WorkerInfo withoutRole(String role) {
+        Set<String> others = roles.stream().filter(each -> !each.equals(role)).collect(Collectors.toUnmodifiableSet());
+        return new WorkerInfo(
+                workerId,
+                registration,
+                incarnation,
+                node,
+                others,
+                slots,
+                resources,
+                memoryBytes,
+                path,
+                transferHost,
+                transferPort);
+    }
 
     public WorkerInfo withRegistration(long number) {
         return new WorkerInfo(

@@ -23,7 +23,10 @@ public sealed interface ToSupervisor
                 ToSupervisor.Called,
                 ToSupervisor.Submitted,
                 ToSupervisor.Withdrawn,
-                ToSupervisor.HeldBack {
+                ToSupervisor.HeldBack,
+                ToSupervisor.Limited,
+                ToSupervisor.Diverged,
+                ToSupervisor.RetryWanted {
 
     /**
      * What a worker has of the graph, in answer to {@link ToWorker.OpenGraph}; completions that were not recorded go
@@ -114,4 +117,22 @@ public sealed interface ToSupervisor
 
     /** All tasks that wait for nothing but their limits, told when that changes: they take no credit meanwhile. */
     record HeldBack(int[] tasks, int[] attempts) implements ToSupervisor {}
+
+    /** A call is to be cancelled if it has not ended so long after it was first made with a limit. */
+    record Limited(Called called, long limitMillis) implements ToSupervisor {}
+
+    /**
+     * A replay is about to make a new call, or to end, and has not repeated all earlier calls. It may be said any number of
+     * times. The supervisor either ends the attempt or lets it go on, by an {@link ToWorker.Answer} without a result.
+     *
+     * @param question the id that the answer has
+     * @param skipped the calls that are left out; the first is the one that an earlier try made at this point
+     * @param instead what the replay does, for people, as in "calls Bank.charge"
+     * @param shape a hash of the new call without its arguments; 0 if the replay ends
+     */
+    record Diverged(CallId question, int attempt, List<CallId> skipped, String instead, long shape)
+            implements ToSupervisor {}
+
+    /** A try has failed and the retry policy allows another. The attempt has ended; the supervisor begins the next one. */
+    record RetryWanted(Failed failed) implements ToSupervisor {}
 }

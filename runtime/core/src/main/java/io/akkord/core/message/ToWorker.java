@@ -30,7 +30,9 @@ public sealed interface ToWorker
                 ToWorker.RemainingWork,
                 ToWorker.Recorded,
                 ToWorker.CloseGraph,
-                ToWorker.Answer {
+                ToWorker.Answer,
+                ToWorker.UseVersion,
+                ToWorker.EarlierTries {
 
     /** The input's value is in the journal: ask the supervisor for it. */
     int FROM_JOURNAL = -1;
@@ -145,5 +147,27 @@ public sealed interface ToWorker
         public static Answer of(CallId call, CallFailure failure) {
             return new Answer(call, -1, FROM_JOURNAL, Optional.of(failure));
         }
+    }
+
+    /** The tasks that follow are run by the rules of this {@link io.akkord.core.graph.ClusterVersion}. */
+    record UseVersion(int version) implements ToWorker {}
+
+    /**
+     * What earlier tries of a task have left in the journal. It precedes the task's dispatch, unless there is nothing.
+     *
+     * @param failures how many of them have failed
+     * @param calls in the order in which they were recorded
+     * @param check how the replay is checked against these calls
+     */
+    record EarlierTries(int task, int failures, List<EarlierCall> calls, ReplayCheck check) implements ToWorker {}
+
+    /** When a replay has to tell its supervisor that it has left out earlier calls. */
+    enum ReplayCheck {
+        /** Never, because the task's completion is recorded and it can make no new call. */
+        NEVER,
+        /** Once for each call that it leaves out. */
+        ONCE,
+        /** Before each new call, because an operator's permission to go on holds for one call only. */
+        ALWAYS
     }
 }

@@ -2,6 +2,7 @@ package io.akkord.core.supervisor;
 
 import io.akkord.api.GraphStatus;
 import io.akkord.core.admin.Condition;
+import io.akkord.core.supervisor.calls.Divergences;
 import io.akkord.core.supervisor.dispatch.Dispatcher;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
@@ -18,6 +19,7 @@ record GraphBlockers(
         StallReason stall,
         MissingWorkers missing,
         ChangedCode changedCode,
+        Divergences divergences,
         Dispatcher dispatcher,
         BrokenLinks links,
         WorkerDrain leaving) {
@@ -35,7 +37,7 @@ record GraphBlockers(
         }
         return as(Condition.WAITING, state.passivation().map(GraphEvent.GraphPassivated::waitsFor))
                 .or(() -> as(Condition.WAITS_FOR_WORKERS, stall.reason(missing.waitedFor())))
-                .or(() -> as(Condition.WAITS_FOR_CODE, changedCode.message()))
+                .or(() -> as(Condition.WAITS_FOR_CODE, changedCode.message().or(divergences::message)))
                 .or(() -> as(Condition.WAITS_FOR_WORKERS, dispatcher.lackOfWorkers()))
                 .or(() -> as(Condition.WAITING, dispatcher.waitsFor()))
                 .or(() ->

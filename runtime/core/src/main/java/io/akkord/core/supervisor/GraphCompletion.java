@@ -2,6 +2,7 @@ package io.akkord.core.supervisor;
 
 import io.akkord.api.GraphStatus;
 import io.akkord.core.message.ToWorker;
+import io.akkord.core.supervisor.decision.Instruction;
 import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.decision.TasksByWorker;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -37,6 +38,9 @@ final class GraphCompletion {
                 completed ? GraphStatus.State.COMPLETED : GraphStatus.State.FAILED,
                 completed ? "" : firstFailure(ResultLookup.failed(state)),
                 wallMillis));
+        state.waits()
+                .unreadSignals()
+                .ifPresent(unread -> recorder.instruct(new Instruction.Warn("it has ended, and " + unread)));
     }
 
     private static String firstFailure(TaskResult.Failed first) {

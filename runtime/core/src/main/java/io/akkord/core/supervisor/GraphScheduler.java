@@ -9,6 +9,8 @@ import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.ToSupervisor;
+import io.akkord.core.supervisor.calls.BodyCalls;
+import io.akkord.core.supervisor.calls.Divergences;
 import io.akkord.core.supervisor.decision.Decision;
 import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
@@ -112,15 +114,34 @@ public final class GraphScheduler {
         this.dispatcher = new Dispatcher(
                 state, sessions, recorder, reports, stealing, changedCode, links, List.of(waits, limits), settings);
         this.speculation = new Speculation(state, sessions, dispatcher);
-        this.futures = new FutureChanges(state, recorder, reports);
-        this.calls = new BodyCalls(state, sessions, recorder, dispatcher, reports, futures);
+        this.futures = new FutureChanges(state, recorder, reports, waits);
+        this.calls = new BodyCalls(state, sessions, recorder, dispatcher, reports, futures, waits);
+        dispatcher.pauseWhile(
+                task -> waits.retries().isPausing(task) || calls.divergences().isStopped(task));
         this.inbox = new Inbox(
-                sessions, recorder, reports, adoption, arrivals, stealing, changedCode, leaving, links, calls);
+                sessions,
+                recorder,
+                reports,
+                adoption,
+                arrivals,
+                stealing,
+                changedCode,
+                leaving,
+                links,
+                calls,
+                waits.retries());
         this.submission = new Submission(state, recorder);
         this.missing = new MissingWorkers(state, arrivals, settings);
         this.ending = new GraphCompletion(state, truth.pending(), recorder);
         this.hindrances = new GraphBlockers(
-                state, new StallReason(state, sessions, settings), missing, changedCode, dispatcher, links, leaving);
+                state,
+                new StallReason(state, sessions, settings),
+                missing,
+                changedCode,
+                calls.divergences(),
+                dispatcher,
+                links,
+                leaving);
         this.uninterruptible = new UninterruptibleBodies(state);
         this.compaction = new Compaction(state, recorder);
         this.results = new ResultQueries(state, sessions);
@@ -294,7 +315,7 @@ public final class GraphScheduler {
 
     /** What is to stop or to go is told before anything is dispatched: the same task may go to the same worker again. */
     private void run(long nowNanos, long wallMillis) {
-        inbox.take(nowNanos);
+        inbox.take(nowNanos, wallMillis);
         if (calls.wouldRenumber()) {
             submission.endAsRenumbered(wallMillis);
             return;
@@ -303,6 +324,7 @@ public final class GraphScheduler {
         if (presentChanged) {
             presentChanged = false;
             arrivals.registered(present);
+            calls.divergences().registered(present);
         }
         missing.advance(nowNanos);
         for (int task : truth.pending().drainIrreplaceable()) {
@@ -324,6 +346,16 @@ public final class GraphScheduler {
         }
         ending.settle();
         passivation.advance(wallMillis);
+    }
+
+    /** From now on the facts and messages of this {@link io.akkord.core.graph.ClusterVersion} may be used. */
+    public void raiseVersion(int version) {
+        recorder.raiseVersion(version);
+    }
+
+    /** Takes what operators decide about replays that have stopped. */
+    public Divergences divergences() {
+        return calls.divergences();
     }
 
     /** Cancels and retries single tasks. */

@@ -1,12 +1,14 @@
 package io.akkord.core.supervisor;
 
 import io.akkord.core.message.ToSupervisor;
+import io.akkord.core.supervisor.calls.BodyCalls;
 import io.akkord.core.supervisor.decision.ExecutingTasks;
 import io.akkord.core.supervisor.decision.Instruction;
 import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.decision.WorkerSession;
 import io.akkord.core.supervisor.decision.WorkerSessions;
 import io.akkord.core.supervisor.dispatch.Stealing;
+import io.akkord.core.supervisor.waits.RetryPauses;
 import io.akkord.core.supervisor.workers.Adoption;
 import io.akkord.core.supervisor.workers.BrokenLinks;
 import io.akkord.core.supervisor.workers.ChangedCode;
@@ -31,6 +33,7 @@ final class Inbox {
     private final WorkerDrain leaving;
     private final BrokenLinks links;
     private final BodyCalls calls;
+    private final RetryPauses retries;
     private final List<Report> waiting = new ArrayList<>();
 
     Inbox(
@@ -43,7 +46,9 @@ final class Inbox {
             ChangedCode changedCode,
             WorkerDrain leaving,
             BrokenLinks links,
-            BodyCalls calls) {
+            BodyCalls calls,
+            RetryPauses retries) {
+        this.retries = retries;
         this.links = links;
         this.sessions = sessions;
         this.recorder = recorder;
@@ -65,11 +70,11 @@ final class Inbox {
     }
 
     /** Decides on everything that waits, and answers what was completed. */
-    void take(long nowNanos) {
+    void take(long nowNanos, long wallMillis) {
         for (Report report : waiting) {
             WorkerSession session = sessions.get(report.worker());
             if (session != null) {
-                take(session, report.message(), nowNanos);
+                take(session, report.message(), nowNanos, wallMillis);
             }
         }
         waiting.clear();
@@ -77,7 +82,7 @@ final class Inbox {
         reports.acknowledgeAll();
     }
 
-    private void take(WorkerSession session, ToSupervisor message, long nowNanos) {
+    private void take(WorkerSession session, ToSupervisor message, long nowNanos, long wallMillis) {
         if (message instanceof ToSupervisor.Completed completed) {
             reports.completed(session.worker, completed.completions());
         } else if (message instanceof ToSupervisor.Failed failed) {
@@ -94,11 +99,11 @@ final class Inbox {
             recorder.instruct(new Instruction.Supply(session.worker, wanted.tasks()));
         } else {
             reports.close();
-            takeMoves(session, message);
+            takeMoves(session, message, wallMillis);
         }
     }
 
-    private void takeMoves(WorkerSession session, ToSupervisor message) {
+    private void takeMoves(WorkerSession session, ToSupervisor message, long wallMillis) {
         if (message instanceof ToSupervisor.Inventory inventory) {
             if (!session.adopted) {
                 adoption.inventory(session, inventory);
@@ -112,6 +117,12 @@ final class Inbox {
             calls.submitted(session, submitted.called());
         } else if (message instanceof ToSupervisor.Withdrawn withdrawn) {
             calls.withdrawn(session, withdrawn.called());
+        } else if (message instanceof ToSupervisor.Limited limited) {
+            calls.limited(session, limited, wallMillis);
+        } else if (message instanceof ToSupervisor.Diverged diverged) {
+            calls.diverged(session, diverged);
+        } else if (message instanceof ToSupervisor.RetryWanted retry) {
+            retries.wanted(session.worker, retry.failed(), wallMillis);
         } else if (message instanceof ToSupervisor.Kept kept) {
             leaving.kept(session, kept);
         } else if (message instanceof ToSupervisor.Retracted retracted) {

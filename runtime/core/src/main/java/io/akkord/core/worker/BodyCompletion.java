@@ -1,6 +1,7 @@
 package io.akkord.core.worker;
 
 import io.akkord.api.RetryPolicy;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.message.Failure;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.worker.dataflow.InputFlow;
@@ -12,11 +13,14 @@ import io.akkord.core.worker.state.Outcome;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.core.worker.state.WorkerGraph;
 import io.akkord.core.worker.state.WorkerPort;
+import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** What follows when the body of a task has ended, and when the journal holds how. */
 final class BodyCompletion {
+
+    private static final Duration LONG_PAUSE = Duration.ofSeconds(5);
 
     private final WorkerPort port;
     private final InputFlow inputs;
@@ -62,9 +66,10 @@ final class BodyCompletion {
         row.abandonBody();
         row.waited = null;
         RetryPolicy policy = row.options().retry();
-        if (retriable && row.tries < policy.maxTries()) {
+        boolean retries = retriable && row.failures() < policy.maxTries();
+        if (retries && !mustRecordRetry(row)) {
             row.state = TaskRow.State.BACKING_OFF;
-            port.retryLater(row, policy.backoffAfter(row.tries).toMillis());
+            port.retryLater(row, policy.backoffAfter(row.failures()).toMillis());
             return;
         }
         LocalTask local = Objects.requireNonNull(row.local);
@@ -74,8 +79,17 @@ final class BodyCompletion {
             inputs.askAgain(graph, local);
         }
         graph.tidy(local);
-        port.toSupervisor(graph.id, new ToSupervisor.Failed(row.task, row.attempt, row.tries, failure));
+        ToSupervisor.Failed failed = new ToSupervisor.Failed(row.task, row.attempt, row.tries, failure);
+        port.toSupervisor(graph.id, retries ? new ToSupervisor.RetryWanted(failed) : failed);
         graph.dirty = true;
+    }
+
+    /** Nobody can tell whether a pure task without calls was tried once more, or after a shorter pause. */
+    private static boolean mustRecordRetry(TaskRow row) {
+        return row.version >= ClusterVersion.CHECKED_REPLAY
+                && (row.isImpure()
+                        || row.hasCalled
+                        || row.options().retry().backoffAfter(row.failures()).compareTo(LONG_PAUSE) >= 0);
     }
 
     /**

@@ -37,6 +37,8 @@ final class DispatchReader {
                             ? NO_LITERALS
                             : Arrays.copyOfRange(dispatch.literals(), literalAt, literalEnd));
             row.parts = PartColumn.slice(dispatch.parts(), inputAt, inputEnd);
+            row.version = graph.version;
+            row.earlier = graph.earlierTries.isEmpty() ? null : graph.earlierTries.remove(row.task);
             consumer.accept(row, dispatch.sources(), inputAt);
             inputAt = inputEnd;
             literalAt = literalEnd;

@@ -5,7 +5,7 @@ import io.akkord.core.worker.dataflow.InputSources;
 import io.akkord.core.worker.state.WorkerGraph;
 import io.akkord.core.worker.state.WorkerPort;
 
-/** What a supervisor defines for the tasks that it dispatches: operations, options, other workers. */
+/** What a supervisor defines for the tasks that it dispatches: operations, options, other workers, and earlier tries. */
 final class GraphTables {
 
     private final WorkerPort port;
@@ -29,6 +29,11 @@ final class GraphTables {
         } else if (message instanceof ToWorker.DefineWorkers define) {
             port.knowPeers(define.workers());
             sources.defineWorkers(graph, define.workers());
+        } else if (message instanceof ToWorker.UseVersion use) {
+            graph.version = use.version();
+            port.useVersion(graph.id, use.version());
+        } else if (message instanceof ToWorker.EarlierTries earlier) {
+            graph.earlierTries.put(earlier.task(), earlier);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.akkord.core.worker;
 
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.message.Failure;
 import io.akkord.core.message.ToPeer;
 import io.akkord.core.message.ToSupervisor;
@@ -131,6 +132,8 @@ public final class WorkerCore {
         graphs.put(graph.id, graph);
         graph.number = open.yourNumber();
         graph.life = open.life();
+        graph.version = ClusterVersion.OLDEST;
+        graph.earlierTries.clear();
         graph.ordering = open.ordering();
         graph.ready.weight = open.weight();
         // Addresses come again, and with them the inputs are asked for again: links to others may be new too.

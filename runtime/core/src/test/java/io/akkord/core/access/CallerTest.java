@@ -51,7 +51,7 @@ class CallerTest {
         assertThat(denied(caller("vera")))
                 .doesNotContain(Action.VIEW, Action.READ_JOURNAL)
                 .hasSize(Action.values().length - 2);
-        assertThat(denied(caller("ada"))).containsExactly(Action.DRAIN, Action.ACT_AS_NODE);
+        assertThat(denied(caller("ada"))).containsExactly(Action.DRAIN, Action.UPGRADE, Action.ACT_AS_NODE);
         assertThat(denied(caller("olga"))).isEmpty();
     }
 
@@ -82,6 +82,7 @@ class CallerTest {
                         Action.CANCEL_TASK,
                         Action.RETRY_TASK,
                         Action.ACCEPT_CODE,
+                        Action.RESOLVE_DIVERGENCE,
                         Action.DELETE);
         assertThat(caller("olga").mustOwn(Action.DELETE, "nightly")).isFalse();
         assertThat(caller("ada").mustOwn(Action.SIGNAL, "scattered.ab")).isFalse();

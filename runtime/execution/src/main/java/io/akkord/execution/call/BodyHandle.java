@@ -32,6 +32,11 @@ abstract class BodyHandle<T> implements GraphHandle<T> {
     }
 
     @Override
+    public CompletionStage<GraphStatus> resolveDivergence(Resolution resolution, String by) {
+        return graph().resolveDivergence(resolution, by);
+    }
+
+    @Override
     public CompletionStage<GraphStatus> acceptChanged(String by) {
         return graph().acceptChanged(by);
     }

@@ -1,7 +1,9 @@
 package io.akkord.execution.call;
 
+import io.akkord.api.Awaited;
 import io.akkord.api.Coordination;
 import io.akkord.api.CurrentSession;
+import io.akkord.api.Durability;
 import io.akkord.api.Graph;
 import io.akkord.api.GraphFilter;
 import io.akkord.api.GraphHandle;
@@ -10,15 +12,18 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.OpenGraph;
+import io.akkord.api.Results;
 import io.akkord.api.Schedule;
 import io.akkord.api.Session;
+import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
-import io.akkord.execution.value.ValueCodec;
+import io.akkord.execution.code.GraphCode;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -35,6 +40,7 @@ public final class BodySession implements Session {
 
     private final OwnGraph own;
     private final Caller caller;
+    private final Actions actions;
     private final Supplier<Session> outerSessions;
 
     private @Nullable Session outer;
@@ -43,9 +49,10 @@ public final class BodySession implements Session {
      * @param task number of the body's task
      * @param outer gives the session for all that lies outside its graph; asked once at most
      */
-    public BodySession(int task, ValueCodec codec, OwnGraph graph, Supplier<Session> outer) {
+    public BodySession(int task, GraphCode code, OwnGraph graph, Supplier<Session> outer) {
         this.own = graph;
-        this.caller = new Caller(task, codec, graph);
+        this.caller = new Caller(task, code, graph);
+        this.actions = new Actions(caller, graph);
         this.outerSessions = outer;
     }
 
@@ -59,12 +66,23 @@ public final class BodySession implements Session {
     /** Runs the body with this as its session, where its calls are answered in the same thread. */
     public @Nullable Object run(Code body) throws Throwable {
         try (CurrentSession bound = CurrentSession.bind(() -> this)) {
-            return body.run();
+            Object result = body.run();
+            requireMayEnd("returns");
+            return result;
         } catch (TaskFailedException thrown) {
             throw caller.failure(thrown);
         } finally {
             caller.end();
         }
+    }
+
+    /**
+     * Returns if the body has repeated the binding calls of its earlier tries.
+     *
+     * @param how it ends, as in "returns"
+     */
+    public void requireMayEnd(String how) {
+        caller.replay().ifPresent(replay -> replay.end(how));
     }
 
     Caller caller() {
@@ -100,7 +118,15 @@ public final class BodySession implements Session {
 
     private <T> GraphHandle<T> submit(Graph graph, GraphOptions options, Function<Map<String, Object>, T> shape) {
         if (options.id().isPresent()) {
-            return new OtherGraphHandle<>(caller, outer().submit(graph, options), shape);
+            GraphId id = options.id().get();
+            GraphId child = options.durability() == Durability.NONE && !id.isTransient() ? new GraphId("~" + id) : id;
+            actions.on(child, "submit", () -> outer().submit(graph, options));
+            return new OtherGraphHandle<>(
+                    actions,
+                    child,
+                    this::outer,
+                    () -> List.copyOf(graph.outputs().keySet()),
+                    shape);
         }
         if (!options.equals(GraphOptions.DEFAULT)) {
             throw new GraphRejectedException("what a task submits without a name joins its own graph, and cannot have "
@@ -111,7 +137,9 @@ public final class BodySession implements Session {
 
     @Override
     public GraphHandle<Map<String, Object>> attach(GraphId id) {
-        return new OtherGraphHandle<>(caller, outer().attach(id), outputs -> outputs);
+        OutputNames graph = (OutputNames) outer().attach(id);
+        Supplier<List<String>> names = () -> caller.draw("outputs " + id, () -> Results.await(graph.outputNames()));
+        return new OtherGraphHandle<>(actions, id, this::outer, names, outputs -> outputs);
     }
 
     @Override
@@ -127,17 +155,38 @@ public final class BodySession implements Session {
 
     @Override
     public void delete(GraphId other) {
-        outer().delete(other);
+        actions.on(other, "delete", () -> outer().delete(other));
     }
 
     @Override
     public void signal(GraphId other, String name, Object value) {
-        outer().signal(other, name, value);
+        actions.signal(
+                other,
+                name,
+                value,
+                key -> key.ifPresentOrElse(unique -> outer().signal(other, name, value, unique), () -> outer().signal(
+                                other, name, value)));
     }
 
     @Override
+    public void signal(GraphId other, String name, Object value, String idempotencyKey) {
+        actions.signal(other, name, value, unique -> outer().signal(other, name, value, idempotencyKey));
+    }
+
+    @Override
+    public <T> Task<T> publish(String name, Task<T> task) {
+        Task<T> published = published(name);
+        actions.on(((Awaited.Result) published.awaited().orElseThrow()).graph(), "publish", () -> outer().publish(
+                        name, task));
+        return published;
+    }
+
+    @Override
+    @SuppressWarnings("NullAway") // a schedule has no result
     public GraphHandle<Void> schedule(String name, Schedule times, Function<Task<Instant>, Task<?>> run) {
-        return outer().schedule(name, times, run);
+        GraphId id = new GraphId(name);
+        actions.on(id, "schedule", () -> outer().schedule(name, times, run));
+        return new OtherGraphHandle<>(actions, id, this::outer, () -> List.of(StandingGraphs.VALUE), outputs -> null);
     }
 
     @Override
@@ -147,7 +196,12 @@ public final class BodySession implements Session {
 
     @Override
     public Instant now() {
-        return own.now();
+        return caller.draw("now", own::now);
+    }
+
+    @Override
+    public UUID randomUUID() {
+        return UUID.fromString(caller.draw("random", () -> UUID.randomUUID().toString()));
     }
 
     @Override

@@ -9,21 +9,24 @@ import io.akkord.api.TaskCancelledException;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.WaitTimeoutException;
 import io.akkord.core.graph.CallId;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.graph.growth.Growth;
+import io.akkord.core.packed.Sha256;
+import io.akkord.core.replay.Markers;
+import io.akkord.execution.code.GraphCode;
 import io.akkord.execution.operation.OperationEncoder;
-import io.akkord.execution.value.ValueCodec;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -34,16 +37,23 @@ final class Caller {
 
     private final Thread owner = Thread.currentThread();
     private final int task;
-    private final ValueCodec codec;
+    private final GraphCode code;
     private final OwnGraph graph;
+
+    /** Null where the cluster's version is too old for a checked replay. */
+    private final @Nullable CallHistory history;
+
+    private final @Nullable Replay replay;
     private final Map<CallId, Integer> asked = new HashMap<>();
     private @Nullable TaskFailedException lastFailure;
     private boolean ended;
 
-    Caller(int task, ValueCodec codec, OwnGraph graph) {
+    Caller(int task, GraphCode code, OwnGraph graph) {
         this.task = task;
-        this.codec = codec;
+        this.code = code;
         this.graph = graph;
+        this.history = graph.history(task).orElse(null);
+        this.replay = history == null ? null : new Replay(history, code, graph);
     }
 
     GraphId graph() {
@@ -91,7 +101,17 @@ final class Caller {
         }
     }
 
-    private void requireRunning() {
+    /** Empty if what this thread does is not recorded. Other threads and old clusters act as clients do. */
+    Optional<Replay> replay() {
+        return owner.equals(Thread.currentThread()) && !ended ? Optional.ofNullable(replay) : Optional.empty();
+    }
+
+    /** A value that a replay gets again. */
+    <T> T draw(String kind, Supplier<T> fresh) {
+        return replay().map(recording -> recording.draw(kind, fresh)).orElseGet(fresh);
+    }
+
+    void requireRunning() {
         if (!owner.equals(Thread.currentThread()) || ended) {
             throw new IllegalStateException(
                     "Session.current() is for the thread of its task, while that runs; to have several"
@@ -104,33 +124,50 @@ final class Caller {
 
     private Call call(String output, Task<?> wanted) {
         requireRunning();
-        GraphSegment segment =
-                new GraphCompiler(new OperationEncoder(codec), GraphOptions.DEFAULT).extend(Map.of(output, wanted));
+        GraphSegment segment = compile(output, wanted);
         byte[] tasks = SegmentCodec.encode(segment);
         if (tasks.length > Growth.MOST_BYTES) {
             throw new GraphRejectedException("the tasks take " + tasks.length
                     + " bytes with their literals, and a task can add at most " + Growth.MOST_BYTES
                     + " at once; compute fewer at a time, or pass large values on by flatMap");
         }
-        return new Call(idOf(segment), tasks);
+        return replay == null
+                ? new Call(idByContent(segment), tasks)
+                : replay.match(tasks).orElseGet(() -> newCall(segment, tasks));
+    }
+
+    GraphSegment compile(String output, Task<?> wanted) {
+        return new GraphCompiler(encoder(), GraphOptions.DEFAULT).extend(Map.of(output, wanted));
+    }
+
+    OperationEncoder encoder() {
+        int version = replay == null ? ClusterVersion.OLDEST : ClusterVersion.CHECKED_REPLAY;
+        return new OperationEncoder(code.codec(), ProgramCode.NONE, () -> version);
+    }
+
+    /** A call that no earlier try has made. The values that it may depend on are recorded before it. */
+    Call newCall(GraphSegment segment, byte[] tasks) {
+        Call call = Objects.requireNonNull(replay).add(segment, tasks);
+        recordValues();
+        return call;
+    }
+
+    void recordValues() {
+        CallHistory known = Objects.requireNonNull(history);
+        for (byte[] block : known.values().drain()) {
+            GraphSegment marker = Markers.values(compile(Growth.SUBMITTED, Task.literal(block)));
+            graph.submit(new Call(known.nextId(), SegmentCodec.encode(marker)));
+        }
     }
 
     /** A call stays the same when changed code is accepted; but the name of a lambda may then be that of another one. */
-    private CallId idOf(GraphSegment segment) {
+    private CallId idByContent(GraphSegment segment) {
         List<OperationSpec> byName = segment.operationTable().stream()
                 .map(spec -> spec.lambda() ? spec : spec.withFingerprint(0))
                 .toList();
-        ByteBuffer hash = sha256(SegmentCodec.encode(segment.withOperationTable(byName)));
+        ByteBuffer hash = ByteBuffer.wrap(Sha256.of(SegmentCodec.encode(segment.withOperationTable(byName))));
         CallId first = new CallId(task, hash.getLong(), hash.getLong(), 0);
         return new CallId(task, first.high(), first.low(), asked.merge(first, 1, Integer::sum) - 1);
-    }
-
-    private static ByteBuffer sha256(byte[] bytes) {
-        try {
-            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
-        }
     }
 
     /** The body has returned or thrown. */

@@ -4,15 +4,19 @@ import io.akkord.api.AkkordException;
 import io.akkord.api.GraphId;
 import io.akkord.api.Session;
 import io.akkord.core.graph.CallId;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.message.ToSupervisor;
+import io.akkord.core.message.ToWorker;
 import io.akkord.core.worker.state.BodyWait;
 import io.akkord.core.worker.state.TaskRow;
-import io.akkord.execution.value.ValueCodec;
+import io.akkord.execution.code.GraphCode;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -41,16 +45,20 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
     }
 
     private final TaskRow row;
-    private final ValueCodec codec;
+    private final GraphCode code;
     private final ParkedBodies parked;
     private final Worker worker;
+    private final Optional<CallHistory> history;
     /** Each gives a value of its own, or throws. */
     private final Map<CallId, Supplier<@Nullable Object>> answers = new HashMap<>();
 
     private final Set<CallId> submitted = new HashSet<>();
 
+    /** The questions of a replay that the supervisor has let pass. */
+    private final Set<CallId> passed = new HashSet<>();
+
     private volatile @Nullable Coroutine coroutine;
-    /** Completes when the time for its present wait is over. */
+    /** Completes when the time for its present wait is over, in a cluster that does not record limits. */
     private volatile @Nullable CompletableFuture<Call> timer;
 
     private Predicate<SuspendedException> leaveSlot = wait -> false;
@@ -59,11 +67,23 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
     /** What the body ends with, whatever it does; null as long as it is not unwound. */
     private @Nullable Exception unwound;
 
-    public CallingBody(TaskRow row, ValueCodec codec, ParkedBodies parked, Worker worker) {
+    public CallingBody(TaskRow row, GraphCode code, ParkedBodies parked, Worker worker) {
         this.row = row;
-        this.codec = codec;
+        this.code = code;
         this.parked = parked;
         this.worker = worker;
+        this.history =
+                row.version < ClusterVersion.CHECKED_REPLAY ? Optional.empty() : Optional.of(historyOf(row, code));
+    }
+
+    private static CallHistory historyOf(TaskRow row, GraphCode code) {
+        ToWorker.EarlierTries earlier = row.earlier;
+        return new CallHistory(
+                row.task(),
+                row.attempt(),
+                earlier == null ? List.of() : earlier.calls(),
+                earlier == null ? ToWorker.ReplayCheck.ONCE : earlier.check(),
+                code.codec());
     }
 
     /**
@@ -71,10 +91,10 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
      *
      * @param leaveSlot ends the slot's run with this and leaves the thread to the body; false if that cannot be
      */
-    public Session session(Predicate<SuspendedException> leaveSlot) {
+    public BodySession session(Predicate<SuspendedException> leaveSlot) {
         if (session == null) {
             this.leaveSlot = leaveSlot;
-            session = new BodySession(row.task(), codec, this, () -> worker.outerSession(row));
+            session = new BodySession(row.task(), code, this, () -> worker.outerSession(row));
         }
         return session;
     }
@@ -82,6 +102,27 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
     @Override
     public GraphId id() {
         return new GraphId(row.graphId());
+    }
+
+    @Override
+    public Optional<CallHistory> history(int task) {
+        return history;
+    }
+
+    @Override
+    public String uniqueName(int task) {
+        return row.effectToken().text();
+    }
+
+    /** If the supervisor does not let it pass it cancels the attempt, and the wait ends with that. */
+    @Override
+    public void check(ToSupervisor.Diverged report) {
+        requireNotUnwound();
+        if (!passed.contains(report.question()) && !answers.containsKey(report.question())) {
+            await(new SuspendedException(report.question(), report, this));
+        }
+        answers.remove(report.question());
+        passed.add(report.question());
     }
 
     @Override
@@ -100,6 +141,9 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
         if (limit.compareTo(Duration.ZERO) <= 0) {
             // Also if it is answered: a failure leaves other tasks open.
             worker.tell(row, new ToSupervisor.Withdrawn(message(call)));
+        } else if (!answers.containsKey(call.id()) && history.isPresent()) {
+            long millis = TimeUnit.NANOSECONDS.toMillis(TimeUnit.NANOSECONDS.convert(limit)) + 1;
+            worker.tell(row, new ToSupervisor.Limited(message(call), millis));
         } else if (!answers.containsKey(call.id())) {
             CompletableFuture<Call> due = new CompletableFuture<>();
             timer = due;
@@ -113,7 +157,7 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
     public @Nullable Object answer(Call call) {
         requireNotUnwound();
         if (!answers.containsKey(call.id())) {
-            await(new SuspendedException(message(call), this));
+            await(new SuspendedException(call.id(), message(call), this));
         }
         answersTaken++;
         // With a thread of its own it never begins again.
@@ -164,6 +208,7 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
             parked.ended(own);
             throw unwind(impure ? tooMany() : wait);
         }
+        history.ifPresent(CallHistory::forgetOwnCalls);
         return own;
     }
 

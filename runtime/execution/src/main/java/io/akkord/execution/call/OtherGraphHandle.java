@@ -1,42 +1,57 @@
 package io.akkord.execution.call;
 
+import io.akkord.api.AkkordException;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
+import io.akkord.api.Session;
 import io.akkord.api.Task;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Another graph than the body's. To wait for its results is to call for the tasks that read them. */
 final class OtherGraphHandle<T> extends BodyHandle<T> {
 
+    private final Actions actions;
     private final Caller caller;
-    private final GraphHandle<?> graph;
+    private final GraphId id;
+    private final Supplier<Session> outer;
+    private final Supplier<List<String>> outputNames;
     private final Function<Map<String, Object>, T> shape;
 
-    OtherGraphHandle(Caller caller, GraphHandle<?> graph, Function<Map<String, Object>, T> shape) {
-        this.caller = caller;
-        this.graph = graph;
+    OtherGraphHandle(
+            Actions actions,
+            GraphId id,
+            Supplier<Session> outer,
+            Supplier<List<String>> outputNames,
+            Function<Map<String, Object>, T> shape) {
+        this.actions = actions;
+        this.caller = actions.caller();
+        this.id = id;
+        this.outer = outer;
+        this.outputNames = outputNames;
         this.shape = shape;
     }
 
     @Override
     GraphHandle<?> graph() {
-        return graph;
+        return outer.get().attach(id);
     }
 
     @Override
     public GraphId id() {
-        return graph.id();
+        return id;
     }
 
     @Override
     public CompletionStage<T> result() {
         return caller.outcome(() -> {
-            List<String> names = Results.await(((OutputNames) graph).outputNames());
+            List<String> names = outputNames.get();
             Task<?> all = Outputs.asOne(names.stream().map(this::reading).toList());
             return shape.apply(Outputs.byName(names, caller.compute(all)));
         });
@@ -53,6 +68,11 @@ final class OtherGraphHandle<T> extends BodyHandle<T> {
 
     @Override
     public CompletionStage<GraphStatus> cancel(String reason) {
-        return graph.cancel(reason);
+        try {
+            actions.on(id, "cancel", () -> Results.await(graph().cancel(reason)));
+        } catch (AkkordException refusal) {
+            return CompletableFuture.failedStage(refusal);
+        }
+        return status();
     }
 }

@@ -1,14 +1,25 @@
 package io.akkord.execution.call;
 
 import io.akkord.api.GraphId;
+import io.akkord.core.message.ToSupervisor;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** The graph of a body, for the thread of that body. A call that an earlier try has made adds nothing to it. */
 public interface OwnGraph {
 
     GraphId id();
+
+    /** What a task's body knows of its calls; empty if the cluster's version is too old for a checked replay. */
+    Optional<CallHistory> history(int task);
+
+    /** A name of a task that no task of another graph has, not even of a deleted one with the same id. */
+    String uniqueName(int task);
+
+    /** Returns if a replay may go on without the calls that it has left out. */
+    void check(ToSupervisor.Diverged report);
 
     default Instant now() {
         return Instant.now();

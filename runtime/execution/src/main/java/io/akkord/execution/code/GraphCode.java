@@ -11,6 +11,9 @@ public interface GraphCode {
     /** Makes values of these classes. */
     ValueCodec codec();
 
+    /** Finds operations among these classes. */
+    OperationResolver resolver();
+
     /** As {@link OperationResolver#resolve}; may wait for a disk. */
     ResolvedOperation resolve(OperationSpec spec);
 

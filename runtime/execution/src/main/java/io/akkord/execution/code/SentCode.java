@@ -1,8 +1,10 @@
 package io.akkord.execution.code;
 
+import io.akkord.core.graph.CodeFingerprint;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.execution.operation.OperationMissingException;
+import io.akkord.execution.operation.OperationResolver;
 import io.akkord.execution.operation.ResolvedOperation;
 import io.akkord.execution.value.ValueCodec;
 
@@ -12,6 +14,11 @@ record SentCode(ProgramCode program, ProgramLoader loader) implements GraphCode 
     @Override
     public ValueCodec codec() {
         return loader.codec;
+    }
+
+    @Override
+    public OperationResolver resolver() {
+        return loader.resolver;
     }
 
     /** Here is compared what {@link #presentFingerprint} does not know. */
@@ -29,7 +36,7 @@ record SentCode(ProgramCode program, ProgramLoader loader) implements GraphCode 
     /** Asked under the worker's lock, where nobody waits for jars. */
     @Override
     public long presentFingerprint(OperationSpec spec) {
-        return program.fingerprintOf(spec.className());
+        return CodeFingerprint.is(spec.fingerprint()) ? 0 : program.fingerprintOf(spec.className());
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.akkord.execution.code;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.compiler.ValueEncoder;
+import io.akkord.execution.bytecode.ClassFile;
 import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.Set;

@@ -2,6 +2,7 @@ package io.akkord.execution.code;
 
 import io.akkord.api.OperationRefusedException;
 import io.akkord.core.graph.compiler.ValueEncoder;
+import io.akkord.execution.bytecode.ClassFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;

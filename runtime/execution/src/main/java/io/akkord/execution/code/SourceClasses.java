@@ -1,5 +1,6 @@
 package io.akkord.execution.code;
 
+import io.akkord.execution.bytecode.ClassFile;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;

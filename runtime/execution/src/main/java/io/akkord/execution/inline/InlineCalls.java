@@ -4,18 +4,27 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.growth.CallTable;
+import io.akkord.core.message.EarlierCall;
+import io.akkord.core.message.ToSupervisor;
+import io.akkord.core.message.ToWorker;
+import io.akkord.core.replay.CallEffects;
+import io.akkord.core.replay.CallText;
 import io.akkord.execution.call.Call;
+import io.akkord.execution.call.CallHistory;
 import io.akkord.execution.call.OwnGraph;
 import io.akkord.execution.call.Unwinding;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,11 +36,24 @@ final class InlineCalls implements OwnGraph {
     /** Calls within calls share one stack. */
     private static final int DEEPEST = 100;
 
+    private static final AtomicLong INCARNATIONS = new AtomicLong();
+
     private final GraphId id;
     private final InlineGraphs world;
     private final InlineTasks tasks;
     private final InlineRunner runner;
     private final CallTable calls;
+    private final InlineWaits waits;
+    private final CallEffects effects;
+
+    /** Tells the graph from earlier ones with its id. */
+    private final long incarnation = INCARNATIONS.incrementAndGet();
+
+    /** Calls that a replay has gone on without. If a try asks for one of them again, that is a new call. */
+    private final BitSet dropped = new BitSet();
+
+    /** Numbers the runs of all bodies. */
+    private int runs;
     /** By call. */
     private final IntList firstTasks = new IntList();
     /** Bodies that begin again when a call is answered, with that call. */
@@ -43,12 +65,14 @@ final class InlineCalls implements OwnGraph {
 
     private int depth;
 
-    InlineCalls(GraphId id, InlineGraphs world, InlineTasks tasks, InlineRunner runner) {
+    InlineCalls(GraphId id, InlineGraphs world, InlineTasks tasks, InlineWaits waits, InlineRunner runner) {
         this.id = id;
         this.world = world;
         this.tasks = tasks;
         this.runner = runner;
         this.calls = tasks.growth.calls();
+        this.waits = waits;
+        this.effects = new CallEffects(tasks.graph, calls, waits.table(), tasks);
     }
 
     @Override
@@ -59,6 +83,39 @@ final class InlineCalls implements OwnGraph {
     @Override
     public GraphId id() {
         return id;
+    }
+
+    @Override
+    public Optional<CallHistory> history(int task) {
+        List<EarlierCall> earlier = calls.by(task)
+                .filter(call -> !dropped.get(call))
+                .mapToObj(call -> new EarlierCall(calls.id(call), calls.segment(call), new long[0]))
+                .toList();
+        return Optional.of(new CallHistory(task, ++runs, earlier, ToWorker.ReplayCheck.ONCE, world.codec));
+    }
+
+    @Override
+    public String uniqueName(int task) {
+        return incarnation + "-" + task;
+    }
+
+    /** There is no operator to wait for, so the task fails. */
+    @Override
+    public void check(ToSupervisor.Diverged report) {
+        if (isUnwound(report.question().task())) {
+            throw new Unwinding();
+        }
+        int[] skipped = report.skipped().stream().mapToInt(calls::find).toArray();
+        Arrays.stream(skipped).filter(effects::isBinding).findFirst().ifPresent(binding -> {
+            throw new GraphRejectedException(
+                    "the replay of task " + tasks.graph.key(report.question().task()) + " has diverged: "
+                            + CallText.divergence(calls, report.instead(), skipped[0], binding)
+                            + ". Take times and random numbers from Session.current(), and read all else in tasks of their own");
+        });
+        Arrays.stream(skipped).filter(call -> !tasks.isAnswered(call)).forEach(call -> {
+            dropped.set(call);
+            cancel(call);
+        });
     }
 
     @Override
@@ -92,12 +149,20 @@ final class InlineCalls implements OwnGraph {
         }
         if (calls.find(asked.id()) == CallTable.NONE) {
             int first = tasks.graph.taskCount();
+            int before = calls.lastBy(asked.id().task());
             try {
                 runner.add(tasks.growth.called(asked.id(), asked.tasks()));
             } catch (IllegalArgumentException unfit) {
                 throw new GraphRejectedException(String.valueOf(unfit.getMessage()));
             }
             firstTasks.add(first);
+            if (before != CallTable.NONE
+                    && tasks.hasFailed(before)
+                    && !calls.isSubmission(before)
+                    && effects.waitsForSignals(before)) {
+                cancelRest(before);
+                waits.returnSignals(effects.undelivered(before));
+            }
         }
         return calls.find(asked.id());
     }
@@ -161,12 +226,11 @@ final class InlineCalls implements OwnGraph {
     private void cancel(int call) {
         tasks.cancelCall(call);
         cancelRest(call);
+        waits.returnSignals(effects.undelivered(call));
     }
 
     private void cancelRest(int call) {
-        IntStream.range(firstTasks.get(call), tasks.graph.taskCount())
-                .filter(task -> calls.of(task) == call && !tasks.hasEnded(task))
-                .forEach(runner::cancel);
+        calls.tasks(call).filter(task -> !tasks.hasEnded(task)).forEach(runner::cancel);
     }
 
     /** A task has ended: what it has computed is not wanted any more, and the call that has brought it may have its answer. */

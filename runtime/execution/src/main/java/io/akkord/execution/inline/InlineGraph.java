@@ -13,6 +13,7 @@ import io.akkord.api.WaitTimeoutException;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentComparison;
 import io.akkord.core.graph.growth.NamedTask;
+import io.akkord.execution.value.type.Supertypes;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -25,6 +26,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +64,7 @@ final class InlineGraph {
     private volatile boolean open;
     private volatile Optional<String> cancelled = Optional.empty();
     private volatile Optional<String> waitsFor = Optional.empty();
+    private volatile Optional<String> unread = Optional.empty();
 
     /** @param runMillis when it was due, if it is a run of a schedule */
     InlineGraph(GraphId id, InlineGraphs world, boolean open, long runMillis) {
@@ -107,15 +110,18 @@ final class InlineGraph {
     }
 
     /** A task does not wait for a graph that is busy, which may be signalling its own: what it sends is kept unchecked. */
-    void signal(String name, Object value, byte[] encoded) {
+    void signal(long signalId, String name, Object value, byte[] encoded) {
+        List<String> types = Supertypes.of(value);
         Runnable checked = () -> {
-            waits.check(name, value);
-            waits.signal(name, encoded);
+            if (!waits.table().hasReceived(signalId)) {
+                waits.check(name, types);
+                waits.signal(signalId, name, types, encoded);
+            }
         };
         if (!GraphLock.isInAny()) {
             turns.run(checked);
         } else if (!turns.tryRun(checked)) {
-            post(() -> waits.signal(name, encoded));
+            post(() -> waits.signal(signalId, name, types, encoded));
         }
     }
 
@@ -184,6 +190,7 @@ final class InlineGraph {
         }
         waits.setAlarm();
         waitsFor = waits.status();
+        unread = waits.table().unreadSignals();
         world.rests(this, !hasEnded());
         GraphStatus status = status();
         List<Runnable> news = new ArrayList<>();
@@ -286,16 +293,22 @@ final class InlineGraph {
     GraphStatus status() {
         Optional<String> failure = Optional.ofNullable(tasks.firstFailure()).map(Throwable::getMessage);
         if (cancelled.isPresent()) {
-            return tasks.status(id, GraphStatus.State.CANCELLED, cancelled);
+            return tasks.status(id, GraphStatus.State.CANCELLED, withUnread(cancelled));
         }
         if (hasEnded()) {
             return tasks.status(
-                    id, failure.isEmpty() ? GraphStatus.State.COMPLETED : GraphStatus.State.FAILED, failure);
+                    id,
+                    failure.isEmpty() ? GraphStatus.State.COMPLETED : GraphStatus.State.FAILED,
+                    withUnread(failure));
         }
         return tasks.status(
                 id,
                 tasks.allHaveEnded() ? GraphStatus.State.IDLE : GraphStatus.State.RUNNING,
-                waitsFor.or(() -> failure));
+                waitsFor.isPresent() ? withUnread(waitsFor) : failure);
+    }
+
+    private Optional<String> withUnread(Optional<String> message) {
+        return Stream.concat(message.stream(), unread.stream()).reduce((first, second) -> first + "; " + second);
     }
 
     TaskStatus.State state(String name) {

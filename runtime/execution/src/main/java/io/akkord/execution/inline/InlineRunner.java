@@ -6,6 +6,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.TaskCancelledException;
 import io.akkord.api.TaskFailedException;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.growth.GrowingGraph;
@@ -61,8 +62,9 @@ final class InlineRunner {
         this.graph = tasks.graph;
         this.growth = tasks.growth;
         this.bodies = world.newBodies();
+        bodies.useVersion(ClusterVersion.NEWEST);
         this.waits = waits;
-        this.calls = new InlineCalls(id, world, tasks, this);
+        this.calls = new InlineCalls(id, world, tasks, waits, this);
         this.limits = new InlineLimits(world.coordination, graph);
     }
 
@@ -210,7 +212,7 @@ final class InlineRunner {
         for (int i = 0; i < inputs.length; i++) {
             inputs[i] = tasks.input(task, i, body.sharesInputs());
         }
-        Object result = new BodySession(task, world.codec, calls, () -> world.session)
+        Object result = new BodySession(task, bodies.code(), calls, () -> world.session)
                 .run(() -> limits.run(task, () -> call(task, body, inputs)));
         if (body.grows()) {
             growth.refusal(task, world.codec.encode(result)).ifPresent(refusal -> {

@@ -19,7 +19,9 @@ import io.akkord.api.Task;
 import io.akkord.api.WaitTimeoutException;
 import io.akkord.core.await.OutsideValues;
 import io.akkord.core.await.ScheduleState;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.GraphSegment;
+import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.execution.operation.OperationEncoder;
 import io.akkord.execution.operation.ProgramClasses;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
@@ -49,6 +52,7 @@ public class InlineSession implements Session {
 
     private final InlineGraphs graphs;
     private final OperationEncoder encoder;
+    private final AtomicLong signals = new AtomicLong();
     private int submitted;
 
     /** A session that finds operations where this thread and the operations themselves find their classes. */
@@ -64,7 +68,7 @@ public class InlineSession implements Session {
     /** A session with another time, and with faults. */
     protected InlineSession(ClassLoader loader, InlineClock clock, InlineFaults faults) {
         this.graphs = new InlineGraphs(this, loader, clock, faults);
-        this.encoder = new OperationEncoder(graphs.codec);
+        this.encoder = new OperationEncoder(graphs.codec, ProgramCode.NONE, () -> ClusterVersion.NEWEST);
     }
 
     @Override
@@ -175,7 +179,17 @@ public class InlineSession implements Session {
 
     @Override
     public void signal(GraphId graph, String name, Object value) {
-        require(graph).signal(name, value, OutsideValues.signal(name, value, encoder));
+        require(graph).signal(signals.incrementAndGet(), name, value, OutsideValues.signal(name, value, encoder));
+    }
+
+    @Override
+    public void signal(GraphId graph, String name, Object value, String idempotencyKey) {
+        require(graph)
+                .signal(
+                        OutsideValues.signalId(name, idempotencyKey),
+                        name,
+                        value,
+                        OutsideValues.signal(name, value, encoder));
     }
 
     @Override

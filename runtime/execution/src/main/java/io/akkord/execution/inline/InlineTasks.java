@@ -12,6 +12,7 @@ import io.akkord.core.graph.growth.GrowingGraph;
 import io.akkord.core.graph.growth.NamedTask;
 import io.akkord.core.graph.growth.NextSegment;
 import io.akkord.core.message.CallFailure;
+import io.akkord.core.replay.CallEffects;
 import io.akkord.execution.result.ResultSnapshot;
 import io.akkord.execution.value.ValueCodec;
 import java.util.Arrays;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * The tasks of an inline graph, and what has become of each. A result is dropped after its last dependent, unless it is an output or
  * has a key. Used by one thread at a time.
  */
-final class InlineTasks {
+final class InlineTasks implements CallEffects.Progress {
 
     final CompiledGraph graph = new CompiledGraph();
     final GrowingGraph growth = new GrowingGraph(graph);
@@ -183,6 +184,16 @@ final class InlineTasks {
 
     boolean hasEnded(int task) {
         return ended.get(task);
+    }
+
+    @Override
+    public boolean hasRun(int task) {
+        return state(task) == TaskStatus.State.COMPLETED || state(task) == TaskStatus.State.FAILED;
+    }
+
+    @Override
+    public boolean isHalted(int task) {
+        return failures[task] != null;
     }
 
     boolean allHaveEnded() {

@@ -13,10 +13,10 @@ import io.akkord.core.await.WaitTable;
 import io.akkord.core.await.Waiters;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
-import io.akkord.execution.value.type.Supertypes;
 import java.time.Instant;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -79,16 +79,34 @@ final class InlineWaits implements Waiters.Host {
     }
 
     /** Throws if the graph does not take such a signal now. */
-    void check(String name, Object value) {
+    void check(String name, List<String> types) {
         waiters.advance(world.clock.millis());
-        waiters.refusal(owner.hasEnded(), name, Supertypes.of(value)).ifPresent(refusal -> {
+        waiters.refusal(owner.hasEnded(), name, types).ifPresent(refusal -> {
             throw new GraphRejectedException(refusal);
         });
     }
 
-    void signal(String name, byte[] encoded) {
-        table.receive(0, name, Given.of(encoded));
-        waiters.deliver(name);
+    WaitTable table() {
+        return table;
+    }
+
+    /** Takes a signal, unless it has taken one with this id. */
+    void signal(long id, String name, List<String> types, byte[] encoded) {
+        if (!table.hasReceived(id)) {
+            table.receive(id, name, Given.of(encoded), types);
+            waiters.deliver(name);
+        }
+    }
+
+    /** Takes their signals back from waits that will not deliver them, the latest first. */
+    void returnSignals(int[] holders) {
+        for (int task : holders) {
+            table.returnSignal(task);
+            over.clear(task);
+        }
+        for (int task : holders) {
+            waiters.deliver(((Awaited.Signal) table.awaited(task)).name());
+        }
     }
 
     void schedule(Schedule times, byte[] run) {

@@ -10,6 +10,7 @@ import java.lang.invoke.SerializedLambda;
 import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,8 @@ final class LambdaSource {
     private final StableNames names;
     /** Finished specifications, if the class captures nothing and so always has the same; by the way they are called. */
     private final Map<OperationSpec.Kind, OperationSpec> known = new ConcurrentHashMap<>();
+
+    private volatile long codeFingerprint = Fingerprints.NONE;
 
     private LambdaSource(Class<?> type) {
         this.names = new StableNames(type.getClassLoader());
@@ -73,6 +76,16 @@ final class LambdaSource {
     @Nullable
     OperationSpec known(OperationSpec.Kind kind) {
         return known.get(kind);
+    }
+
+    /** The fingerprint of the code behind the class, which is computed once. */
+    long codeFingerprint(LongSupplier compute) {
+        long found = codeFingerprint;
+        if (found == Fingerprints.NONE) {
+            found = compute.getAsLong();
+            codeFingerprint = found;
+        }
+        return found;
     }
 
     void know(OperationSpec spec) {

@@ -3,6 +3,7 @@ package io.akkord.execution.operation;
 import io.akkord.api.Operation;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Task;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.compiler.ValueEncoder;
@@ -10,6 +11,8 @@ import io.akkord.execution.kotlin.KotlinClasses;
 import io.akkord.execution.naming.StableNames;
 import io.akkord.execution.value.ValueCodec;
 import java.lang.invoke.SerializedLambda;
+import java.util.Optional;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,24 +29,50 @@ public final class OperationEncoder implements ValueEncoder {
     private final ValueCodec codec;
     private final ProgramCode program;
 
+    private final IntSupplier version;
+
+    /** An encoder of what every cluster can read. */
     public OperationEncoder(ValueCodec codec) {
-        this(codec, ProgramCode.NONE);
+        this(codec, ProgramCode.NONE, () -> ClusterVersion.OLDEST);
     }
 
-    /** @param program code that the cluster has already, and that goes with the graph */
-    public OperationEncoder(ValueCodec codec, ProgramCode program) {
-        this(codec, program, null);
+    /**
+     * @param program code that the cluster has already, and that goes with the graph
+     * @param version gives the {@link ClusterVersion} whose formats may be used
+     */
+    public OperationEncoder(ValueCodec codec, ProgramCode program, IntSupplier version) {
+        this(codec, program, version, null);
     }
 
-    private OperationEncoder(ValueCodec codec, ProgramCode program, @Nullable ValueEncoder outer) {
+    private OperationEncoder(ValueCodec codec, ProgramCode program, IntSupplier version, @Nullable ValueEncoder outer) {
         ValueEncoder names = outer == null ? this : outer;
-        this.codec = codec.naming(function -> LibraryCodec.nameOf(names.operation(function, Task.Kind.CALL)));
+        this.codec = codec.naming(function -> nameInValue(function, names.operation(function, Task.Kind.CALL)));
         this.program = program;
+        this.version = version;
+    }
+
+    /** The bytes of a value are part of a named graph's content, so they must not depend on the cluster's version. */
+    private static byte[] nameInValue(Operation function, OperationSpec spec) {
+        return LibraryCodec.nameOf(spec.withFingerprint(classFingerprint(function, spec)));
+    }
+
+    /** The fingerprint of the class file that holds the code of an encoded operation; 0 if the operation has none. */
+    public static long classFingerprint(Operation operation, OperationSpec spec) {
+        return spec.fingerprint() == Fingerprints.NONE ? Fingerprints.NONE : fingerprint(operation, spec.className());
     }
 
     /** For an encoder that wraps this one, and is to see the functions inside of values too. */
     public OperationEncoder within(ValueEncoder outer) {
-        return new OperationEncoder(codec, program, outer);
+        return new OperationEncoder(codec, program, version, outer);
+    }
+
+    @Override
+    public boolean marksMerged(OperationSpec operation) {
+        return operation.fingerprint() != Fingerprints.NONE && writesCodeFingerprints();
+    }
+
+    private boolean writesCodeFingerprints() {
+        return version.getAsInt() >= ClusterVersion.CHECKED_REPLAY;
     }
 
     @Override
@@ -63,6 +92,16 @@ public final class OperationEncoder implements ValueEncoder {
                     case GATHER, LITERAL, PART, AWAIT -> throw new IllegalArgumentException(kind + " has no operation");
                 };
         LambdaSource source = LambdaSource.of(operation);
+        OperationSpec spec = withClassFingerprint(operation, source, row);
+        if (spec.fingerprint() == Fingerprints.NONE || !writesCodeFingerprints()) {
+            return spec;
+        }
+        return spec.withFingerprint(source.codeFingerprint(() -> classOf(operation, spec.className())
+                .map(type -> Fingerprints.ofCode(type, spec))
+                .orElse(spec.fingerprint())));
+    }
+
+    private OperationSpec withClassFingerprint(Operation operation, LambdaSource source, OperationSpec.Kind row) {
         OperationSpec known = source.known(row);
         if (known != null) {
             return known;
@@ -87,8 +126,7 @@ public final class OperationEncoder implements ValueEncoder {
             Operation operation, SerializedLambda lambda, StableNames names, OperationSpec.Kind kind) {
         String className = lambda.getImplClass().replace('/', '.');
         String method = lambda.getImplMethodName();
-        boolean named =
-                !method.startsWith("lambda$") && !method.contains("$anonfun$") && !KotlinClasses.isLambda(method);
+        boolean named = !Fingerprints.isLambda(method);
         String shown = "operation " + className + "." + method;
         ReceiverCheck.requireFree(lambda, shown, named);
         return new OperationSpec(
@@ -113,11 +151,15 @@ public final class OperationEncoder implements ValueEncoder {
     }
 
     private static long fingerprint(Operation operation, String className) {
+        return classOf(operation, className).map(Fingerprints::of).orElse(Fingerprints.NONE);
+    }
+
+    private static Optional<Class<?>> classOf(Operation operation, String className) {
         try {
-            return Fingerprints.of(
+            return Optional.of(
                     Class.forName(className, false, operation.getClass().getClassLoader()));
         } catch (ClassNotFoundException | LinkageError e) {
-            return Fingerprints.NONE;
+            return Optional.empty();
         }
     }
 

@@ -1,5 +1,6 @@
 package io.akkord.execution.operation;
 
+import io.akkord.core.graph.CodeFingerprint;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.allow.NotAllowedException;
@@ -49,7 +50,7 @@ public final class OperationResolver {
     private ResolvedOperation find(OperationSpec spec) {
         MethodHandle handle = bound(spec, false);
         verify(spec).ifPresent(difference -> {
-            if (spec.lambda()) {
+            if (spec.lambda() && !CodeFingerprint.haveSameInstructions(spec.fingerprint(), presentFingerprint(spec))) {
                 throw new OperationMissingException(
                         difference + ". The name of a lambda is made by the compiler, so this may"
                                 + " be another one now; submit the graph again, or use a method reference");
@@ -75,7 +76,7 @@ public final class OperationResolver {
     }
 
     private MethodHandle method(OperationSpec spec, boolean forOneTask) {
-        MethodHandle handle = methods.find(spec);
+        MethodHandle handle = methods.find(spec.lambda() ? Fingerprints.renamed(methods.classOf(spec), spec) : spec);
         try {
             return Captured.bind(handle, codec, spec.captured(), forOneTask || methods.isOwn(spec));
         } catch (IllegalArgumentException | ClassCastException e) {
@@ -122,7 +123,7 @@ public final class OperationResolver {
         }
         long present;
         try {
-            present = Fingerprints.of(methods.classOf(spec));
+            present = Fingerprints.present(methods.classOf(spec), spec);
         } catch (NotAllowedException | OperationMissingException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
@@ -140,10 +141,28 @@ public final class OperationResolver {
             return Fingerprints.NONE;
         }
         try {
-            return Fingerprints.of(methods.classOf(spec));
+            return Fingerprints.present(methods.classOf(spec), spec);
         } catch (NotAllowedException | OperationMissingException e) {
             return Fingerprints.NONE;
         }
+    }
+
+    /**
+     * Names the method of an operation in a way that survives a recompilation. A lambda is known by its instructions. One that was
+     * stored with the fingerprint of a class file that has changed since equals no other.
+     */
+    public String stableName(OperationSpec spec) {
+        if (!spec.lambda() || spec.fingerprint() == Fingerprints.NONE) {
+            return spec.methodName();
+        }
+        long code = spec.fingerprint();
+        try {
+            Class<?> type = methods.classOf(spec);
+            code = Fingerprints.of(type) == code ? Fingerprints.ofCode(type, spec) : code;
+        } catch (NotAllowedException | OperationMissingException gone) {
+            log.debug("the class of a stored lambda is not there", gone);
+        }
+        return CodeFingerprint.is(code) ? "lambda " + CodeFingerprint.identity(code) : spec.methodName() + " " + code;
     }
 
     private static String difference(OperationSpec spec, long present) {

@@ -10,11 +10,8 @@ import io.akkord.core.graph.LiteralBlock;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.type.Supertypes;
 import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -52,19 +49,11 @@ record AwaitingBody(ValueCodec codec, IntFunction<Optional<byte[]>> stored) impl
 
     private @Nullable Object value(Given given, String type, String what) {
         Object value = codec.decode(given.stored() == 0 ? given.inline() : read(given, what));
-        if (value != null && !fits(value, type)) {
+        if (value != null && !WaitRules.fits(Supertypes.of(value), type)) {
             throw new ClassCastException(what + " is a " + value.getClass().getName() + ", not a " + type
                     + "; ask for the type that it has");
         }
         return value;
-    }
-
-    /** A collection travels by its elements, and a parameter gets the class that it declares. */
-    private static boolean fits(Object value, String type) {
-        String kind = value instanceof Map ? "Map" : value instanceof Set ? "Set" : "List";
-        boolean isCollection = value instanceof Map || value instanceof Collection;
-        return Supertypes.of(value).contains(type)
-                || (isCollection && type.startsWith("java.util.") && type.endsWith(kind));
     }
 
     private byte[] read(Given given, String what) {

@@ -3,12 +3,14 @@ package io.akkord.execution.task;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Task;
+import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.graph.growth.Growth;
 import io.akkord.execution.operation.OperationEncoder;
 import io.akkord.execution.value.ValueCodec;
 import java.util.Map;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * that the function passes on as they are do not travel again: the returned tasks read the same results.
  *
  * @param call of the user's function
+ * @param version gives the {@link io.akkord.core.graph.ClusterVersion} whose formats may be used
  */
-record GrowingBody(TaskBody call, ValueCodec codec) implements TaskBody {
+record GrowingBody(TaskBody call, ValueCodec codec, IntSupplier version) implements TaskBody {
 
     /** Nobody asks for what stands for the result by its name. */
     private static final String STAND_IN = "";
@@ -48,7 +51,8 @@ record GrowingBody(TaskBody call, ValueCodec codec) implements TaskBody {
             throw new GraphRejectedException(
                     "the operation of a flatMap returned null; return a task, such as Task.literal(value)");
         }
-        GraphCompiler compiler = new GraphCompiler(new OperationEncoder(codec), GraphOptions.DEFAULT);
+        GraphCompiler compiler =
+                new GraphCompiler(new OperationEncoder(codec, ProgramCode.NONE, version), GraphOptions.DEFAULT);
         for (Input input : given) {
             compiler.refer(input.toReferTo(codec));
         }

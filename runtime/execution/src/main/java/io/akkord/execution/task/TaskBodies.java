@@ -1,5 +1,6 @@
 package io.akkord.execution.task;
 
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.execution.code.GraphCode;
 import io.akkord.execution.operation.OperationResolver;
@@ -31,6 +32,7 @@ public final class TaskBodies {
     private final ValueCodec codec;
     private final IntFunction<Optional<byte[]>> stored;
     private volatile @Nullable Row[] rows = new Row[0];
+    private volatile int version = ClusterVersion.OLDEST;
 
     /**
      * An empty table.
@@ -50,6 +52,11 @@ public final class TaskBodies {
         this.stored = stored;
         this.code = code;
         this.codec = code.codec();
+    }
+
+    /** From now on the tasks that bodies return use the formats of this {@link ClusterVersion}. */
+    public void useVersion(int clusterVersion) {
+        version = clusterVersion;
     }
 
     public GraphCode code() {
@@ -122,7 +129,7 @@ public final class TaskBodies {
             case CONSTANT, PART -> new Bodies.Constant(codec);
             case AWAIT -> new AwaitingBody(codec, stored);
             case FUSED -> new Bodies.Fused(steps(spec), codec);
-            case GROW -> new GrowingBody(new Bodies.Call(code.resolve(spec), codec), codec);
+            case GROW -> new GrowingBody(new Bodies.Call(code.resolve(spec), codec), codec, () -> version);
         };
     }
 

@@ -35,7 +35,7 @@ record SimWait(long number, int calls, boolean reads) implements BodyWait.Suspen
                 worker.hostAfter(limit, () -> worker.core().tells(row, new ToSupervisor.Withdrawn(called)));
             }
             if (manner == Tasks.Manner.ABANDONED ? row.attempt() == 1 : manner != Tasks.Manner.SUBMITTED) {
-                return new BodyWait(called, new SimWait(number, made + 1, manner.isRead()), 0);
+                return new BodyWait(called.call(), called, new SimWait(number, made + 1, manner.isRead()), 0);
             }
         }
         return null;

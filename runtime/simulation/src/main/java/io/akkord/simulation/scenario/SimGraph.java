@@ -203,7 +203,8 @@ public final class SimGraph implements Tasks {
                 List.of(),
                 outputs,
                 names,
-                parts.toArray());
+                parts.toArray(),
+                new int[0]);
     }
 
     private static String name(int task, int segmentStart) {

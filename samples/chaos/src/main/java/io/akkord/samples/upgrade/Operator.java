@@ -41,6 +41,15 @@ final class Operator {
         }
     }
 
+    /** Whether a build knows a command. */
+    boolean hasCommand(Build build, String command) throws Exception {
+        boolean isKnown = run(build, "help", command) == ExitCode.OK;
+        if (!isKnown) {
+            failures.remove(failures.size() - 1);
+        }
+        return isKnown;
+    }
+
     private int run(Build build, String... words) throws Exception {
         Path log = layout.log("command-" + ++commands + "-" + build.name());
         Process process = build.command(List.of(words), log)

@@ -43,6 +43,13 @@ final class Roll {
         upgrade.operator().expect(upgrade.newer(), "journal", "list", "--cluster", cluster.addresses());
     }
 
+    /** The last step, after which the former build cannot read the journal. Its client goes on. */
+    void raiseVersion() throws Exception {
+        upgrade.operator().expect(upgrade.newer(), "upgrade", "--cluster", cluster.addresses());
+        beginLasting("from-the-raise");
+        replace(upgrade.newer(), COORDINATOR_1, WORKER_1);
+    }
+
     private void beginLasting(String name) throws IOException {
         for (Client client : clients) {
             client.beginLasting(name);
@@ -57,6 +64,10 @@ final class Roll {
         operator.expect(upgrade.former(), "list", "--cluster", ofNewer);
         operator.expect(upgrade.newer(), "list", "--cluster", ofFormer);
         operator.attempt(upgrade.newer(), "nodes", "--cluster", ofFormer);
+        if (operator.hasCommand(upgrade.newer(), "upgrade")) {
+            // It must refuse while a node is too old, or the way back fails.
+            operator.attempt(upgrade.newer(), "upgrade", "--cluster", ofNewer);
+        }
         operator.expect(
                 upgrade.newer(),
                 "doctor",

@@ -25,7 +25,13 @@ record Upgrade(Build former, Build newer, Layout layout, Operator operator, Dead
                     Client ofFormer = new Client(former, jar, cluster.addresses(), layout);
                     Client ofNewer = new Client(newer, jar, cluster.addresses(), layout)) {
                 List<Client> clients = List.of(ofFormer, ofNewer);
-                new Roll(this, cluster, clients).run();
+                Roll roll = new Roll(this, cluster, clients);
+                roll.run();
+                operator.expect(
+                        former, "journal", "verify", "--conf", layout.conf().toString());
+                if (operator.hasCommand(newer, "upgrade")) {
+                    roll.raiseVersion();
+                }
                 for (Client client : clients) {
                     client.finish(deadline);
                     try (GraphJournal journal = GraphJournal.open(database)) {
@@ -33,7 +39,7 @@ record Upgrade(Build former, Build newer, Layout layout, Operator operator, Dead
                     }
                 }
             }
-            operator.expect(former, "journal", "verify", "--conf", layout.conf().toString());
+            operator.expect(newer, "journal", "verify", "--conf", layout.conf().toString());
         }
         outcome.addCommands(operator);
         outcome.addLogs();

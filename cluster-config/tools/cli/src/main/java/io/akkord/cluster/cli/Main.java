@@ -22,6 +22,7 @@ import io.akkord.cluster.cli.node.NodeCommand;
 import io.akkord.cluster.cli.node.NodesCommand;
 import io.akkord.cluster.cli.node.SettingsCommand;
 import io.akkord.cluster.cli.node.TokenCommand;
+import io.akkord.cluster.cli.node.UpgradeCommand;
 import io.akkord.cluster.cli.output.ErrorReport;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Terminal;
@@ -73,6 +74,7 @@ public final class Main {
                 .add("diff", () -> new DiffCommand(context))
                 .add("rerun", () -> new RerunCommand(context))
                 .add("drain", () -> new DrainCommand(context))
+                .add("upgrade", () -> new UpgradeCommand(context))
                 .add("certs", () -> new CertsCommand(context))
                 .add("token", () -> new TokenCommand(context))
                 .add("settings", () -> new SettingsCommand(context))

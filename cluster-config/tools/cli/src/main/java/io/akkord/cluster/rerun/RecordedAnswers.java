@@ -3,14 +3,39 @@ package io.akkord.cluster.rerun;
 import io.akkord.api.GraphId;
 import io.akkord.api.Session;
 import io.akkord.core.graph.CallId;
+import io.akkord.core.graph.growth.CallTable;
+import io.akkord.core.message.EarlierCall;
+import io.akkord.core.message.ToSupervisor;
+import io.akkord.core.message.ToWorker;
 import io.akkord.execution.call.Call;
+import io.akkord.execution.call.CallHistory;
 import io.akkord.execution.call.OwnGraph;
+import io.akkord.execution.value.ValueCodec;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The graph of a body that is run again: it answers what it answered then, and computes nothing. */
-record RecordedAnswers(GraphId id, Function<CallId, @Nullable Object> recorded) implements OwnGraph {
+record RecordedAnswers(GraphId id, CallTable calls, ValueCodec codec, Function<CallId, @Nullable Object> recorded)
+        implements OwnGraph {
+
+    @Override
+    public Optional<CallHistory> history(int task) {
+        List<EarlierCall> earlier = calls.by(task)
+                .mapToObj(call -> new EarlierCall(calls.id(call), calls.segment(call), new long[0]))
+                .toList();
+        return Optional.of(new CallHistory(task, Integer.MAX_VALUE, earlier, ToWorker.ReplayCheck.NEVER, codec));
+    }
+
+    @Override
+    public String uniqueName(int task) {
+        return id + "-" + task;
+    }
+
+    @Override
+    public void check(ToSupervisor.Diverged report) {}
 
     @Override
     public @Nullable Object answer(Call call) {

@@ -154,7 +154,11 @@ public final class TaskRerun {
                     : new ResultSnapshot.Encoded(bytesOf(input));
             inputs[i] = whole.select(graph.partAt(task, i)).read(codec, false);
         }
-        return new BodySession(task, codec, new RecordedAnswers(id, this::answer), RecordedAnswers::noOtherGraph)
+        return new BodySession(
+                        task,
+                        bodies.code(),
+                        new RecordedAnswers(id, run.calls(), codec, this::answer),
+                        RecordedAnswers::noOtherGraph)
                 .run(() -> call(task, inputs));
     }
 

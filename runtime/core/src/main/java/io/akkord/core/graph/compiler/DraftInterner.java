@@ -47,6 +47,8 @@ final class DraftInterner {
                 registry.remember(task.key().get(), id, operation);
                 drafts.addKey(id, task.key().get());
             }
+        } else if (task.key().isEmpty() && operations.marksMerged(operation)) {
+            drafts.merged().set(id);
         }
         registry.remember(task, id);
         return id;

@@ -4,6 +4,7 @@ import io.akkord.api.GraphRejectedException;
 import io.akkord.core.collection.IntColumn;
 import io.akkord.core.graph.PartColumn;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -31,6 +32,10 @@ final class Drafts {
     private final List<byte[]> literals = new ArrayList<>();
     private final IntColumn keyedIds = new IntColumn();
     private final List<String> keys = new ArrayList<>();
+
+    /** The ids that equal tasks were merged into, also those of earlier segments. */
+    private final BitSet merged = new BitSet();
+
     private long literalBytes;
 
     Drafts(int firstId) {
@@ -70,6 +75,10 @@ final class Drafts {
     void addKey(int id, String key) {
         keyedIds.add(id);
         keys.add(key);
+    }
+
+    BitSet merged() {
+        return merged;
     }
 
     IntColumn keyedIds() {

@@ -95,6 +95,10 @@ final class OperationTable {
         to.add(contents.high(row), contents.low(row));
     }
 
+    boolean marksMerged(int row) {
+        return encoder.marksMerged(rows.get(row));
+    }
+
     OperationSpec.Kind kind(int row) {
         return rows.get(row).kind();
     }

@@ -1,6 +1,7 @@
 package io.akkord.core.graph.compiler;
 
 import io.akkord.core.collection.IntColumn;
+import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.LiteralBlock;
 import io.akkord.core.graph.PartColumn;
@@ -29,6 +30,7 @@ final class SegmentEmission {
     private final IntColumn optionsRows = new IntColumn();
     private final IntColumn literalOffsets = new IntColumn();
     private final PackedWriter literals = new PackedWriter();
+    private final IntList merged = new IntList();
     private int[] run = new int[1];
 
     /**
@@ -58,6 +60,10 @@ final class SegmentEmission {
         literalOffsets.reserve(drafts.size() + 1);
         operationRows.reserve(drafts.size());
         optionsRows.reserve(drafts.size());
+        drafts.merged().stream()
+                .takeWhile(id -> id < drafts.firstId())
+                .map(registry::number)
+                .forEach(merged::add);
         inputOffsets.add(0);
         literalOffsets.add(0);
         for (int row = 0; row < drafts.size(); row++) {
@@ -72,6 +78,11 @@ final class SegmentEmission {
         int length = traceRun(row);
         for (int step = 0; step < length; step++) {
             emitArguments(step, run[step]);
+        }
+        if (!drafts.merged().isEmpty()
+                && Arrays.stream(run, 0, length)
+                        .anyMatch(step -> drafts.merged().get(drafts.firstId() + step))) {
+            merged.add(registry.taskCount());
         }
         operationRows.add(length == 1 ? drafts.operation(row) : fusedRow(length));
         optionsRows.add(drafts.options(row));
@@ -135,6 +146,7 @@ final class SegmentEmission {
                 List.copyOf(drafts.keys()),
                 outputs,
                 List.copyOf(outputNames),
-                parts.toArray());
+                parts.toArray(),
+                merged.toArray());
     }
 }

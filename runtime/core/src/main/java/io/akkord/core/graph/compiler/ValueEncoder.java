@@ -26,6 +26,11 @@ public interface ValueEncoder {
      */
     byte[] value(Object value, Supplier<String> path);
 
+    /** Whether the graph is to mark a task of this operation if equal ones were merged into it, as it may produce effects. */
+    default boolean marksMerged(OperationSpec operation) {
+        return false;
+    }
+
     /** The code that goes with what was encoded so far; asked for the first segment of a graph. */
     default ProgramCode program() {
         return ProgramCode.NONE;

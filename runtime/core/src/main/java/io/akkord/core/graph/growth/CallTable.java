@@ -19,13 +19,17 @@ public final class CallTable {
 
     private final Map<CallId, Integer> numbers = new HashMap<>();
     private final List<CallId> ids = new ArrayList<>();
+    private final List<byte[]> segments = new ArrayList<>();
+    private final List<IntList> tasks = new ArrayList<>();
     private final IntColumn answers = new IntColumn();
     private final BitSet submissions = new BitSet();
     private final Map<Integer, IntList> byCaller = new HashMap<>();
     /** By task, up to the last one that a call has brought. */
     private final IntColumn owners = new IntColumn();
 
-    int add(CallId id, boolean submission) {
+    int add(CallId id, byte[] segment, boolean submission) {
+        segments.add(segment);
+        tasks.add(new IntList(1));
         submissions.set(ids.size(), submission);
         byCaller.computeIfAbsent(id.task(), any -> new IntList(1)).add(ids.size());
         numbers.put(id, ids.size());
@@ -38,6 +42,7 @@ public final class CallTable {
     void addTask(int call, int task) {
         owners.addRepeated(NONE, task - owners.size());
         owners.add(call);
+        tasks.get(call).add(task);
     }
 
     void setAnswer(int call, int task) {
@@ -55,6 +60,22 @@ public final class CallTable {
 
     public CallId id(int call) {
         return ids.get(call);
+    }
+
+    /** The encoded tasks that a call asked for. */
+    public byte[] segment(int call) {
+        return segments.get(call);
+    }
+
+    /** The tasks that a call has brought so far, in ascending order. */
+    public IntStream tasks(int call) {
+        return Arrays.stream(tasks.get(call).toArray());
+    }
+
+    /** The latest call of all tries of a task; {@link #NONE} if it has made none. */
+    public int lastBy(int task) {
+        IntList calls = byCaller.isEmpty() ? null : byCaller.get(task);
+        return calls == null ? NONE : calls.get(calls.size() - 1);
     }
 
     /** The task whose result the caller gets; {@link #NONE} while that is still to grow. */

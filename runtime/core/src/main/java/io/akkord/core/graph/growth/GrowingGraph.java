@@ -31,6 +31,7 @@ public final class GrowingGraph {
     private final CompiledGraph graph;
     private final TableRows rows = new TableRows();
     private final CallTable calls = new CallTable();
+    private final MergedTasks merged = new MergedTasks();
     private final Numbering numbering;
     /** Where the answers of calls come from. */
     private final LongList answers = new LongList();
@@ -40,7 +41,7 @@ public final class GrowingGraph {
     /** @param graph that the segments are appended to, right after they were given */
     public GrowingGraph(CompiledGraph graph) {
         this.graph = graph;
-        this.numbering = new Numbering(graph, calls);
+        this.numbering = new Numbering(graph, calls, merged);
     }
 
     /** Whether there is, or was, a task that grows, or a call. */
@@ -64,15 +65,26 @@ public final class GrowingGraph {
      */
     public NextSegment sent(GraphSegment segment) {
         if (client == null && segment.operationTable().stream().noneMatch(GrowingGraph::isGrowing)) {
+            SegmentCheck.checkMerged(segment);
+            Arrays.stream(segment.merged()).forEach(merged::mark);
             return NextSegment.of(segment);
         }
         SegmentCheck.checkAlone(segment);
         SenderNumbers numbers = clientNumbers();
         numbers.requireNext(segment);
         requireNewKeys(segment.keys());
+        long[] mergedInto = Arrays.stream(segment.merged())
+                .filter(task -> task < segment.firstTask())
+                .mapToLong(numbers::task)
+                .toArray();
+        Arrays.stream(mergedInto)
+                .mapToInt(numbering::numberOf)
+                .filter(task -> task >= 0)
+                .forEach(merged::requireNoEffects);
+        Arrays.stream(mergedInto).forEach(numbering::markMerged);
         client = numbers;
         SegmentDraft draft = new SegmentDraft(graph, rows);
-        take(segment, numbers, CallTable.NONE, draft);
+        take(segment, numbers, MergedTasks.CLIENT, CallTable.NONE, draft);
         for (int i = 0; i < segment.outputs().length; i++) {
             long source = numbers.task(segment.outputs()[i]);
             numbering.add(LateTask.output(source, segment.outputNames().get(i), CallTable.NONE), draft);
@@ -101,7 +113,9 @@ public final class GrowingGraph {
     /** Why what a task returned cannot be part of the graph; empty if it can. */
     public Optional<String> refusal(int task, byte[] result) {
         try {
-            requireNewKeys(Growth.of(result, graph.inputCount(task)).keys());
+            GraphSegment growth = Growth.of(result, graph.inputCount(task));
+            requireNewKeys(growth.keys());
+            merged.requireOwnEffects(task, growth);
             return Optional.empty();
         } catch (IllegalArgumentException unfit) {
             return Optional.of(String.valueOf(unfit.getMessage()));
@@ -120,7 +134,8 @@ public final class GrowingGraph {
             numbers.addTask(graph.inputAt(task, i));
         }
         SegmentDraft draft = new SegmentDraft(graph, rows);
-        take(growth, numbers, calls.of(task), draft);
+        merged.note(task, growth);
+        take(growth, numbers, task, calls.of(task), draft);
         numbering.standIn(task, numbers.task(growth.outputs()[0]), draft);
         return draft.toNext();
     }
@@ -133,11 +148,13 @@ public final class GrowingGraph {
     public NextSegment called(CallId id, byte[] tasks) {
         GraphSegment segment = Growth.ofCall(tasks);
         requireNewKeys(segment.keys());
+        merged.requireOwnEffects(id.task(), segment);
+        merged.note(id.task(), segment);
         client = clientNumbers();
-        int call = calls.add(id, segment.outputNames().contains(Growth.SUBMITTED));
+        int call = calls.add(id, tasks, segment.outputNames().contains(Growth.SUBMITTED));
         SenderNumbers numbers = new SenderNumbers(0, 0, 0);
         SegmentDraft draft = new SegmentDraft(graph, rows);
-        take(segment, numbers, call, draft);
+        take(segment, numbers, id.task(), call, draft);
         long answer = numbers.task(segment.outputs()[0]);
         numbering.add(LateTask.output(answer, null, call), draft);
         answers.add(answer);
@@ -159,7 +176,7 @@ public final class GrowingGraph {
         }
     }
 
-    private void take(GraphSegment segment, SenderNumbers numbers, int call, SegmentDraft draft) {
+    private void take(GraphSegment segment, SenderNumbers numbers, int parent, int call, SegmentDraft draft) {
         segment.operationTable().forEach(spec -> numbers.addOperation(draft.operation(spec, numbers)));
         segment.optionsTable().forEach(value -> numbers.addOptions(draft.options(value)));
         int keyed = 0;
@@ -174,10 +191,11 @@ public final class GrowingGraph {
                     numbers.options(segment.options()[i]),
                     inputs,
                     segment.partsOf(i),
-                    Arrays.copyOfRange(
-                            segment.literals(), segment.literalOffsets()[i], segment.literalOffsets()[i + 1]),
+                    segment.literalsOf(i),
                     hasKey ? segment.keys().get(keyed) : null,
                     call);
+            task.parent = parent;
+            task.merged = Arrays.binarySearch(segment.merged(), segment.firstTask() + i) >= 0;
             keyed += hasKey ? 1 : 0;
             numbers.addTask(numbering.add(task, draft));
         }

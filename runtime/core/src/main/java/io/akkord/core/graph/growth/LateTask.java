@@ -21,6 +21,12 @@ final class LateTask {
     /** As in {@link CallTable#of}; the output of a call is its answer. */
     final int call;
 
+    /** The task that has returned or called it, or {@link MergedTasks#CLIENT}. */
+    int parent = MergedTasks.CLIENT;
+
+    /** Whether it stands for several equal tasks. */
+    boolean merged;
+
     /** Inputs that are still to grow, one that is used twice counted twice. */
     int missing;
 

@@ -22,6 +22,7 @@ final class Numbering {
 
     private final CompiledGraph graph;
     private final CallTable calls;
+    private final MergedTasks merged;
     private final BitSet growers = new BitSet();
     /** What stands for the results of growing tasks, as {@link ValueSource}s. */
     private final Map<Integer, Long> standIns = new HashMap<>();
@@ -36,7 +37,8 @@ final class Numbering {
     /** Ids of the late tasks that the last growth gave numbers. */
     private final IntList lastPlaced = new IntList();
 
-    Numbering(CompiledGraph graph, CallTable calls) {
+    Numbering(CompiledGraph graph, CallTable calls, MergedTasks merged) {
+        this.merged = merged;
         this.graph = graph;
         this.calls = calls;
     }
@@ -48,6 +50,20 @@ final class Numbering {
     /** Whether a task or an output of this name waits for its number. */
     boolean isLate(String name) {
         return lateNames.containsKey(name);
+    }
+
+    /** The number of a task itself, also if it grows; -1 while it is late. */
+    int numberOf(long source) {
+        return ValueSource.isKnown(source) ? (int) source : placed.get(ValueSource.number(source));
+    }
+
+    /** An equal task was merged into one that the graph has. */
+    void markMerged(long source) {
+        if (numberOf(source) < 0) {
+            Objects.requireNonNull(late.get(ValueSource.number(source))).merged = true;
+        } else {
+            merged.mark(numberOf(source));
+        }
     }
 
     /** A task has returned others, of which this one stands for its result. */
@@ -100,6 +116,7 @@ final class Numbering {
             return inputs[0];
         }
         int number = draft.task(task, inputs);
+        merged.add(number, task.parent, task.merged);
         growers.set(number, draft.grows(task.operation, graph));
         if (task.call != CallTable.NONE) {
             calls.addTask(task.call, number);

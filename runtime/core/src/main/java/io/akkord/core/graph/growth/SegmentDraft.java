@@ -127,6 +127,7 @@ final class SegmentDraft {
                 List.copyOf(keys),
                 outputs.toArray(),
                 List.copyOf(outputNames),
-                parts.toArray());
+                parts.toArray(),
+                new int[0]);
     }
 }

@@ -1,5 +1,6 @@
 package io.akkord.core.supervisor.decision;
 
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.message.WorkerAddress;
@@ -19,6 +20,7 @@ public final class Recorder {
     private final GraphView state;
     private final WorkerSessions sessions;
     private final PeerAddresses peers;
+    private int clusterVersion = ClusterVersion.OLDEST;
     private List<GraphEvent> events = new ArrayList<>();
     private List<Instruction> instructions = new ArrayList<>();
 
@@ -37,6 +39,15 @@ public final class Recorder {
     public void record(GraphEvent event) {
         truth.apply(event);
         events.add(event);
+    }
+
+    public void raiseVersion(int version) {
+        clusterVersion = Math.max(clusterVersion, version);
+    }
+
+    /** The {@link ClusterVersion} whose facts and messages may be used. The graph may know of a raise before this node does. */
+    public int version() {
+        return Math.max(clusterVersion, state.version());
     }
 
     /** Begins a fact whose rows are applied one by one while they are decided. */

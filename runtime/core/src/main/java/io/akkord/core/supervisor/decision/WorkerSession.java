@@ -1,5 +1,6 @@
 package io.akkord.core.supervisor.decision;
 
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.ToSupervisor;
 import java.util.BitSet;
@@ -53,6 +54,9 @@ public final class WorkerSession {
     /** It is about to leave; null if it is not. */
     @Nullable
     public DrainProgress drain;
+
+    /** The {@link ClusterVersion} that it was told to use. */
+    public int version = ClusterVersion.OLDEST;
 
     public int definedOperations;
     public int definedOptions;

@@ -4,6 +4,7 @@ import io.akkord.api.Durability;
 import io.akkord.api.TaskOptions;
 import io.akkord.core.collection.ByteList;
 import io.akkord.core.collection.IntList;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.placement.Placement;
@@ -91,6 +92,9 @@ final class DispatchBatch {
         columns.runnersUp.add(clamped(choice.runnerUp));
         DispatchColumns message = columns.message(worker);
         message.add(state, task, rank, flags(task));
+        if (attempt > 1 && recorder.version() >= ClusterVersion.CHECKED_REPLAY) {
+            TaskHistory.of(state, task).ifPresent(message.earlierTries::add);
+        }
         if (reason != GraphEvent.TasksDispatched.REASON_FIRST) {
             columns.moves.addForConsumers(task);
         }
@@ -132,12 +136,13 @@ final class DispatchBatch {
                 columns.runnersUp.toArray()));
         columns.messages.forEach((worker, message) -> {
             define(worker);
+            message.earlierTries.forEach(earlier -> recorder.send(worker, earlier));
             recorder.send(worker, message.message());
         });
         columns.moves.send(recorder);
     }
 
-    /** Sends the rows of the tables that the worker does not have yet. */
+    /** Sends the rows of the tables that the worker does not have yet, and the version if it is news. */
     private void define(int worker) {
         WorkerSession session = Objects.requireNonNull(sessions.get(worker));
         int operations = state.graph().operationCount();
@@ -157,6 +162,10 @@ final class DispatchBatch {
             }
             recorder.send(worker, new ToWorker.DefineOptions(session.definedOptions, rows));
             session.definedOptions = options;
+        }
+        if (session.version < recorder.version()) {
+            session.version = recorder.version();
+            recorder.send(worker, new ToWorker.UseVersion(session.version));
         }
     }
 }

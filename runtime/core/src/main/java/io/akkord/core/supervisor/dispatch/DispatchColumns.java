@@ -7,6 +7,8 @@ import io.akkord.core.graph.PartColumn;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.decision.ResultSources;
 import io.akkord.core.supervisor.state.GraphView;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Builds the dispatch message for one worker, row by row. */
 final class DispatchColumns {
@@ -20,6 +22,9 @@ final class DispatchColumns {
     private static final int ROW_BYTES = 12;
 
     private static final int INPUT_BYTES = 5;
+
+    /** What is sent before the message. */
+    final List<ToWorker.EarlierTries> earlierTries = new ArrayList<>();
 
     private final IntList tasks = new IntList();
     private final IntList attempts = new IntList();

@@ -16,6 +16,7 @@ import io.akkord.core.supervisor.workers.TaskReports;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +44,7 @@ public final class Dispatcher {
     private @Nullable DispatchPolicy policy;
     private @Nullable Placement placement;
     private long now;
+    private IntPredicate paused = task -> false;
 
     public Dispatcher(
             GraphView state,
@@ -66,6 +68,11 @@ public final class Dispatcher {
                 state, sessions, recorder, new CheckpointChoice(state, settings.storeBytesPerSecond()), settings);
         this.remaining = new RemainingWork(state, sessions, recorder);
         this.unplaceable = new UnplaceableTasks(state, sessions, reports, settings);
+    }
+
+    /** A task that has had an attempt does not get the next one while this holds. */
+    public void pauseWhile(IntPredicate condition) {
+        paused = condition;
     }
 
     public void dispatch(long nowNanos) {
@@ -167,7 +174,11 @@ public final class Dispatcher {
             if (!state.tasks().has(task, TaskTable.QUEUED)) {
                 continue;
             }
-            if (!reports.holds(task) && mayGo(task) && gate.lets(task) && chooseForQueued(plan, task)) {
+            if (!paused.test(task)
+                    && !reports.holds(task)
+                    && mayGo(task)
+                    && gate.lets(task)
+                    && chooseForQueued(plan, task)) {
                 add(plan, task, reason(task));
             } else {
                 waiting[count++] = task;
@@ -179,6 +190,9 @@ public final class Dispatcher {
     }
 
     private byte reason(int task) {
+        if (state.retries().failures(task) > 0) {
+            return GraphEvent.TasksDispatched.REASON_RETRY;
+        }
         if (state.tasks().isRecorded(task)) {
             return GraphEvent.TasksDispatched.REASON_LINEAGE;
         }

@@ -13,7 +13,7 @@ import java.util.Map;
 
 /**
  * A fact of one graph. Facts are applied in order and never refused; the journal holds them in a schema of its own.
- * Columns of one event have equal lengths. Wall times are milliseconds since 1970 and, but for timers and schedules, for display only.
+ * Columns of one event have equal lengths. Wall times are milliseconds since 1970 and, but for timers, time limits, retries and schedules, for display only.
  * An event replaces lone surrogates in its diagnostic text when it is created, so the live state equals the replayed one.
  */
 public sealed interface GraphEvent {
@@ -65,6 +65,34 @@ public sealed interface GraphEvent {
     /** A body has asked for tasks to be computed, an encoded segment that stands by itself; they are dispatched after this. */
     record TasksCalled(CallId call, byte[] tasks) implements GraphEvent {}
 
+    /** A call is cancelled if it has not ended at this wall time. Calls are numbered in the order of {@link TasksCalled}. */
+    record CallLimited(int call, long dueMillis) implements GraphEvent {}
+
+    /** A replay has gone on without a call, which is cancelled until a try asks for it again; or a try has now done so. */
+    record CallSuspended(int call, boolean suspended) implements GraphEvent {}
+
+    /** An operator lets replays go on without this call, although it is binding. */
+    record CallAbandoned(int call, String by, long wallMillis) implements GraphEvent {
+        public CallAbandoned {
+            by = UnicodeText.replaceLoneSurrogates(by);
+        }
+    }
+
+    /** An operator declares that a new call of this shape, made in the place of this call, is the same call. */
+    record CallEquated(int call, long shape, String by, long wallMillis) implements GraphEvent {
+        public CallEquated {
+            by = UnicodeText.replaceLoneSurrogates(by);
+        }
+    }
+
+    /**
+     * An attempt has ended with a failed try, and the task is dispatched again at this wall time.
+     *
+     * @param tries how often the body threw in this attempt
+     */
+    record RetryScheduled(int task, int attempt, int worker, int tries, Failure failure, long dueMillis)
+            implements GraphEvent {}
+
     /** No further extension will come. */
     record GraphSealed(long sequence) implements GraphEvent {}
 
@@ -105,6 +133,9 @@ public sealed interface GraphEvent {
 
         /** A copy beside the attempt under way, which takes too long; both go on until one of them ends. */
         public static final byte REASON_SPECULATIVE = 4;
+
+        /** The try before it failed, and its retry was recorded. */
+        public static final byte REASON_RETRY = 5;
     }
 
     /** Tasks completed for the first time; all their inputs are recorded in this event or before it. */
@@ -194,7 +225,13 @@ public sealed interface GraphEvent {
      */
     record SignalReceived(long id, String name, Given value, long wallMillis) implements GraphEvent {}
 
-    /** A task took the oldest signal of the name that it waits for; or none, as there was none in its time. */
+    /** As {@link SignalReceived}, with the names of the value's class and supertypes: only a wait for one of them takes it. */
+    record TypedSignalReceived(SignalReceived signal, List<String> types) implements GraphEvent {}
+
+    /** The wait that took a signal was cancelled before it delivered it, so the signal is the oldest of its name again. */
+    record SignalReturned(int task) implements GraphEvent {}
+
+    /** A task took the oldest signal of the name and type that it waits for; or none, as there was none in its time. */
     record SignalTaken(int task) implements GraphEvent {}
 
     /** A task took the result of another graph that it waits for: this graph has a hold of its own on it. */

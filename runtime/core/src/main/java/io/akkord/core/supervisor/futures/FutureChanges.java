@@ -9,8 +9,10 @@ import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.TaskTable;
 import io.akkord.core.supervisor.status.FailureOrigin;
 import io.akkord.core.supervisor.status.ResultLookup;
+import io.akkord.core.supervisor.waits.WaitGate;
 import io.akkord.core.supervisor.workers.TaskReports;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,8 +28,10 @@ public final class FutureChanges {
     private final GraphView state;
     private final Recorder recorder;
     private final TaskReports reports;
+    private final WaitGate waits;
 
-    public FutureChanges(GraphView state, Recorder recorder, TaskReports reports) {
+    public FutureChanges(GraphView state, Recorder recorder, TaskReports reports, WaitGate waits) {
+        this.waits = waits;
         this.state = state;
         this.recorder = recorder;
         this.reports = reports;
@@ -48,6 +52,17 @@ public final class FutureChanges {
     private void cancel(int vertex, int[] skipped) {
         recorder.record(new GraphEvent.TaskCancelled(vertex, skipped));
         reports.dropHalted();
+        waits.returnSignals(IntStream.concat(IntStream.of(vertex), Arrays.stream(skipped))
+                .filter(state.waits()::holdsSignal)
+                .boxed()
+                .sorted(Comparator.reverseOrder())
+                .mapToInt(Integer::intValue)
+                .toArray());
+    }
+
+    /** Revives what was cancelled of a call. */
+    public void resume(int call) {
+        revive(upstream(IntStream.of(state.answerOf(call))));
     }
 
     /** Cancels what is open of a call that has failed. The fact names another task than its answer, which stays that failure. */
@@ -65,9 +80,13 @@ public final class FutureChanges {
                         named, Arrays.stream(rest).filter(each -> each != named).toArray()));
     }
 
+    /** A wait that has its signal is as good as completed. */
     private boolean mayBeCancelled(int vertex) {
         return !state.isEnded()
-                && (vertex < 0 || !(isRecorded(vertex) || Skipping.isCommitted(state, vertex)))
+                && (vertex < 0
+                        || !(isRecorded(vertex)
+                                || Skipping.isCommitted(state, vertex)
+                                || state.waits().holdsSignal(vertex)))
                 && FailureOrigin.of(state, vertex).stream()
                         .allMatch(origin -> origin != vertex && state.halt(origin) == TaskTable.CANCELLED);
     }
@@ -121,6 +140,9 @@ public final class FutureChanges {
         if (halted.length > 0) {
             reports.dropHalted();
             recorder.record(new GraphEvent.TasksRevived(halted));
+            Arrays.stream(halted)
+                    .filter(each -> each >= 0 && waits.guards(each))
+                    .forEach(waits::revived);
         }
         return halted.length > 0;
     }
@@ -129,11 +151,26 @@ public final class FutureChanges {
         return reach(from, each -> IntStream.concat(state.inputs(each), answers(each)));
     }
 
-    /** A call that has failed runs again only if its caller has failed too, and has never given a value that rests on it. */
+    /**
+     * A call that has failed runs again only if its caller has failed too, and has never given a value that rests on it. One that is
+     * suspended waits for a try that asks for it.
+     */
     private IntStream answers(int caller) {
         boolean anew = state.halt(caller) == TaskTable.FAILED && !isRecorded(caller);
-        return state.answers(caller)
+        return state.calls()
+                .by(caller)
+                .filter(call -> !state.marks().isSuspended(call) && !hasReturnedValue(call))
+                .map(state::answerOf)
                 .filter(answer -> anew || FailureOrigin.of(state, answer).isEmpty());
+    }
+
+    /** Whether a recorded wait of a call has returned its signal, which the call would then deliver a second time. */
+    private boolean hasReturnedValue(int call) {
+        return state.calls()
+                .tasks(call)
+                .anyMatch(task -> isRecorded(task)
+                        && state.waits().awaitsSignal(task)
+                        && !state.waits().hasTaken(task));
     }
 
     /** All that is halted or late, and reached through such, in ascending order. */

@@ -1,7 +1,9 @@
 package io.akkord.core.supervisor.state;
 
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.supervisor.event.GraphEvent;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
@@ -55,7 +57,14 @@ final class EventAppliers {
         on(GraphEvent.ExecutingDied.class, truth.deaths::record);
 
         on(GraphEvent.TimersSet.class, set -> truth.waits.setTimers(set.tasks(), set.dueMillis()));
-        on(GraphEvent.SignalReceived.class, signal -> truth.waits.receive(signal.id(), signal.name(), signal.value()));
+        on(GraphEvent.SignalReceived.class, signal -> receive(signal, List.of()));
+        onChecked(GraphEvent.TypedSignalReceived.class, typed -> receive(typed.signal(), typed.types()));
+        onChecked(GraphEvent.SignalReturned.class, returned -> truth.waits.returnSignal(returned.task()));
+        onChecked(GraphEvent.RetryScheduled.class, losses::retry);
+        onChecked(GraphEvent.CallLimited.class, limited -> truth.marks.limit(limited.call(), limited.dueMillis()));
+        onChecked(GraphEvent.CallSuspended.class, mark -> truth.marks.suspend(mark.call(), mark.suspended()));
+        onChecked(GraphEvent.CallAbandoned.class, abandoned -> truth.marks.abandon(abandoned.call()));
+        onChecked(GraphEvent.CallEquated.class, equated -> truth.marks.equate(equated.call(), equated.shape()));
         on(GraphEvent.SignalTaken.class, taken -> truth.waits.takeSignal(taken.task()));
         on(GraphEvent.ResultTaken.class, taken -> truth.waits.take(taken.task(), taken.value()));
         on(GraphEvent.ScheduleSet.class, set -> truth.schedule.set(set.times(), set.run(), set.wallMillis()));
@@ -73,6 +82,15 @@ final class EventAppliers {
 
     private <E extends GraphEvent> void on(Class<E> kind, Consumer<E> applier) {
         appliers.put(kind, event -> applier.accept(kind.cast(event)));
+    }
+
+    /** As {@link #on}, for an event of {@link ClusterVersion#CHECKED_REPLAY}. */
+    private <E extends GraphEvent> void onChecked(Class<E> kind, Consumer<E> applier) {
+        on(kind, applier.andThen(applied -> truth.version = ClusterVersion.CHECKED_REPLAY));
+    }
+
+    private void receive(GraphEvent.SignalReceived signal, List<String> types) {
+        truth.waits.receive(signal.id(), signal.name(), signal.value(), types);
     }
 
     /** Applies the next event; one that is refused does not count. */

@@ -27,7 +27,7 @@ final class FailurePropagation {
         String node = failure.worker() < 0 ? "" : truth.workers.node(failure.worker());
         keep(task, new TaskFailures.Entry(failure.lastTry(), node, failure.failure()));
         end(task, TaskTable.FAILED, failure.worker(), lineage);
-        truth.noteCallsBy(task);
+        truth.noteEnd(task);
         barDependents(task, lineage);
     }
 

@@ -4,11 +4,14 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.await.ScheduleState;
 import io.akkord.core.await.WaitTable;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.graph.growth.GrowingGraph;
 import io.akkord.core.graph.growth.LateTasks;
 import io.akkord.core.graph.growth.NamedTask;
+import io.akkord.core.replay.CallMarks;
+import io.akkord.core.replay.RetryTable;
 import io.akkord.core.supervisor.event.GraphEvent;
 import java.util.Objects;
 import java.util.Optional;
@@ -33,6 +36,8 @@ final class GraphTruth implements GraphView {
     final HistoryStart historyStart = new HistoryStart();
     final WaitTable waits = new WaitTable(graph);
     final ScheduleState schedule = new ScheduleState();
+    final CallMarks marks = new CallMarks();
+    final RetryTable retries = new RetryTable();
 
     /** The flags of late tasks that are not to run, by vertex. */
     final TreeMap<Integer, Integer> haltedLate = new TreeMap<>();
@@ -46,6 +51,9 @@ final class GraphTruth implements GraphView {
     long epoch;
     long endedEpoch;
     long life;
+
+    /** The lowest {@link ClusterVersion} that understands all that the graph holds. */
+    int version = ClusterVersion.OLDEST;
 
     @Nullable
     GraphOptions options;
@@ -64,8 +72,9 @@ final class GraphTruth implements GraphView {
     /** Told of changes; not part of the truth. */
     StateWatcher watcher = StateWatcher.NONE;
 
-    /** A task has ended: nobody waits any more for what its tries have computed. */
-    void noteCallsBy(int task) {
+    /** A task has ended: its tries do not count any more, and nobody waits for what they have computed. */
+    void noteEnd(int task) {
+        retries.forget(task);
         if (!calls().isEmpty()) {
             calls().computedBy(task).forEach(pending::advance);
         }
@@ -165,6 +174,21 @@ final class GraphTruth implements GraphView {
     }
 
     @Override
+    public CallMarks marks() {
+        return marks;
+    }
+
+    @Override
+    public RetryTable retries() {
+        return retries;
+    }
+
+    @Override
+    public int version() {
+        return version;
+    }
+
+    @Override
     public ScheduleState schedule() {
         return schedule;
     }
@@ -252,11 +276,6 @@ final class GraphTruth implements GraphView {
     @Override
     public IntStream inputs(int vertex) {
         return growth.inputs(vertex);
-    }
-
-    @Override
-    public IntStream answers(int vertex) {
-        return growth.answers(vertex);
     }
 
     @Override

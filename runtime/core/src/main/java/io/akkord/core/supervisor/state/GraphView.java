@@ -9,6 +9,8 @@ import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.graph.growth.LateTasks;
 import io.akkord.core.graph.growth.NamedTask;
+import io.akkord.core.replay.CallMarks;
+import io.akkord.core.replay.RetryTable;
 import io.akkord.core.supervisor.event.GraphEvent;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -71,6 +73,15 @@ public interface GraphView {
     /** Timers, and what has come from outside. */
     WaitTable waits();
 
+    /** The time limits of calls, and what replays and operators have decided about them. */
+    CallMarks marks();
+
+    /** The retries that are recorded. */
+    RetryTable retries();
+
+    /** The lowest {@link io.akkord.core.graph.ClusterVersion} that understands all that the graph holds. */
+    int version();
+
     /** Its times and runs, if the graph is a schedule. */
     ScheduleState schedule();
 
@@ -105,9 +116,6 @@ public interface GraphView {
 
     /** The {@linkplain LateTasks vertices} that one reads, once for each time. */
     IntStream inputs(int vertex);
-
-    /** The vertices that stand for the answers to the calls of one. */
-    IntStream answers(int vertex);
 
     /** The vertex that stands for the answer to a call. */
     int answerOf(int call);

@@ -1,6 +1,7 @@
 package io.akkord.core.supervisor.state;
 
 import io.akkord.core.message.ToWorker;
+import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.event.GraphEvent.ResultsAdopted;
 import io.akkord.core.supervisor.event.GraphEvent.ResultsMissing;
 import io.akkord.core.supervisor.event.GraphEvent.TasksRetracted;
@@ -53,6 +54,15 @@ final class Losses {
                 locations.queue(task);
                 tasks.set(task, TaskTable.RETRACTED);
             }
+        }
+    }
+
+    /** A try has failed, and the task waits for the next one. */
+    void retry(GraphEvent.RetryScheduled retry) {
+        truth.retries.add(
+                retry.task(), retry.tries(), retry.dueMillis(), retry.failure().type());
+        if (locations.loseAttempt(retry.task(), retry.worker())) {
+            locations.queue(retry.task());
         }
     }
 

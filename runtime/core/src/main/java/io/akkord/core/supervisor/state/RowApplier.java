@@ -62,7 +62,7 @@ final class RowApplier {
         if (truth.growth.grows(task)) {
             segments.grow(task, columns.inlineOf(row));
         }
-        truth.noteCallsBy(task);
+        truth.noteEnd(task);
         lineage.closeInputs(task);
         settle(task);
     }
@@ -72,6 +72,7 @@ final class RowApplier {
         locations.endAttempt(task, worker);
         place(task, worker, columns, row);
         truth.counts.recomputed++;
+        truth.retries.forget(task);
         lineage.endRerun(task);
         settle(task);
     }

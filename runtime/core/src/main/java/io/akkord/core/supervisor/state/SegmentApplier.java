@@ -1,6 +1,7 @@
 package io.akkord.core.supervisor.state;
 
 import io.akkord.core.graph.CallId;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
@@ -63,6 +64,9 @@ final class SegmentApplier {
     /** Adds the tasks that a body has called for; those that do not fit are refused before anything changes. */
     void call(CallId id, byte[] tasks) {
         add(truth.growth.called(id, tasks));
+        if (id.hasNumber()) {
+            truth.version = ClusterVersion.CHECKED_REPLAY;
+        }
         truth.submission.growths.add(new SubmittedParts.Grown(id.task(), id, tasks, truth.submission.segments.size()));
     }
 

@@ -5,6 +5,7 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Ordering;
 import io.akkord.api.ShardingStrategy;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.message.Failure;
@@ -18,8 +19,13 @@ import java.util.Optional;
 /** The state of a graph as bytes: every field in a fixed order, columns as differences. */
 final class SnapshotCodec {
 
-    /** As version 7, with more in its {@link SnapshotTail}. */
-    private static final int VERSION = 8;
+    /** As version 8, with the types of signals, the marks of calls, and retries. */
+    static final int WITH_REPLAY = 9;
+
+    private static final int VERSION = WITH_REPLAY;
+
+    /** As version 7, with waits, a schedule and passivation in its {@link SnapshotTail}. */
+    static final int WITH_WAITS = 8;
 
     /** As version 6, with what tasks returned and called for in a graph that grows. */
     private static final int WITH_GROWTH = 7;
@@ -34,8 +40,7 @@ final class SnapshotCodec {
 
     static byte[] encode(GraphTruth truth) {
         PackedWriter out = new PackedWriter();
-        int version =
-                SnapshotTail.needsVersion8(truth) ? VERSION : truth.growth.isGrowing() ? WITH_GROWTH : WITHOUT_GROWTH;
+        int version = versionOf(truth);
         out.oneByte(version).unsigned(truth.eventNumber).unsigned(truth.epoch).unsigned(truth.endedEpoch);
         out.unsigned(truth.submission.partsSequence).unsigned(truth.submission.parts.size());
         truth.submission.parts.forEach(out::bytes);
@@ -54,6 +59,17 @@ final class SnapshotCodec {
         failure(out, truth);
         SnapshotTail.write(out, truth, version);
         return out.toBytes();
+    }
+
+    /** The oldest version that can hold the state. */
+    private static int versionOf(GraphTruth truth) {
+        if (truth.version >= ClusterVersion.CHECKED_REPLAY) {
+            return WITH_REPLAY;
+        }
+        if (!truth.waits.isEmpty() || truth.schedule.isSet() || truth.passivation.isPresent()) {
+            return WITH_WAITS;
+        }
+        return truth.growth.isGrowing() ? WITH_GROWTH : WITHOUT_GROWTH;
     }
 
     private static void options(PackedWriter out, GraphTruth truth) {

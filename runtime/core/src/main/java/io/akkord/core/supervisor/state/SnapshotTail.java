@@ -1,5 +1,6 @@
 package io.akkord.core.supervisor.state;
 
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -10,10 +11,6 @@ import java.util.Optional;
 final class SnapshotTail {
 
     private SnapshotTail() {}
-
-    static boolean needsVersion8(GraphTruth truth) {
-        return !truth.waits.isEmpty() || truth.schedule.isSet() || truth.passivation.isPresent();
-    }
 
     static void write(PackedWriter out, GraphTruth truth, int version) {
         out.unsigned(truth.code.all().size());
@@ -32,15 +29,19 @@ final class SnapshotTail {
         out.unsigned(truth.historyStart.last())
                 .unsigned(truth.historyStart.first())
                 .fixedLong(truth.life);
-        if (version >= 8 || !truth.haltedLate.isEmpty()) {
+        if (version >= SnapshotCodec.WITH_WAITS || !truth.haltedLate.isEmpty()) {
             out.unsigned(truth.haltedLate.size());
             truth.haltedLate.forEach((vertex, flags) -> out.signed(vertex).unsigned(flags));
         }
-        if (version >= 8) {
-            truth.waits.writeTo(out);
+        if (version >= SnapshotCodec.WITH_WAITS) {
+            truth.waits.writeTo(out, version >= SnapshotCodec.WITH_REPLAY);
             truth.schedule.writeTo(out);
             out.oneByte(truth.passivation.isPresent() ? 1 : 0);
             truth.passivation.ifPresent(event -> out.signed(event.untilMillis()).text(event.waitsFor()));
+        }
+        if (version >= SnapshotCodec.WITH_REPLAY) {
+            truth.marks.writeTo(out);
+            truth.retries.writeTo(out);
         }
     }
 
@@ -82,12 +83,17 @@ final class SnapshotTail {
         for (int n = version >= 7 && !in.atEnd() ? in.unsignedInt() : 0; n > 0; n--) {
             truth.haltedLate.put((int) in.signed(), in.unsignedInt());
         }
-        if (version >= 8) {
-            truth.waits.readFrom(in);
+        if (version >= SnapshotCodec.WITH_WAITS) {
+            truth.waits.readFrom(in, version >= SnapshotCodec.WITH_REPLAY);
             truth.schedule.readFrom(in);
             if (in.oneByte() == 1) {
                 truth.passivation = Optional.of(new GraphEvent.GraphPassivated(in.signed(), in.text()));
             }
+        }
+        if (version >= SnapshotCodec.WITH_REPLAY) {
+            truth.version = ClusterVersion.CHECKED_REPLAY;
+            truth.marks.readFrom(in);
+            truth.retries.readFrom(in);
         }
     }
 

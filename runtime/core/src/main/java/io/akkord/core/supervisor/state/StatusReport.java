@@ -4,6 +4,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.GraphStatus.State;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Renders the state for people and clients. */
 public final class StatusReport {
@@ -30,11 +31,16 @@ public final class StatusReport {
                 message);
     }
 
-    /** What the graph itself says, and behind it what the caller knows of why it does not move. */
+    /**
+     * What the graph itself says, then what the caller knows of why it does not move, and then the signals that it has not read.
+     * These are left out while it moves, as it may be about to read them.
+     */
     public static Optional<String> message(GraphView state, Optional<String> waits) {
-        return state.message().isEmpty()
-                ? waits
-                : Optional.of(waits.map(why -> state.message() + "; " + why).orElse(state.message()));
+        Optional<String> unread =
+                state.isEnded() || waits.isPresent() ? state.waits().unreadSignals() : Optional.empty();
+        return Stream.of(Optional.of(state.message()).filter(text -> !text.isEmpty()), waits, unread)
+                .flatMap(Optional::stream)
+                .reduce((first, second) -> first + "; " + second);
     }
 
     private static State stateOf(GraphView state) {

@@ -61,9 +61,10 @@ public final class Passivation {
 
     private boolean isAtRest(int task) {
         TaskTable tasks = state.tasks();
-        return !tasks.has(task, TaskTable.DISPATCHED | TaskTable.QUEUED)
+        boolean isNotDue = !tasks.has(task, TaskTable.QUEUED) && (tasks.isFinal(task) || tasks.openInputs(task) > 0);
+        return !tasks.has(task, TaskTable.DISPATCHED)
                 && tasks.place(task) != TaskTable.PLACE_HELD
-                && (tasks.isFinal(task) || tasks.openInputs(task) > 0 || waits.waitsIdly(task));
+                && (isNotDue || waits.waitsIdly(task));
     }
 
     /** What workers hold is durable; given up now, nobody waits for them in the next life. */

@@ -4,6 +4,7 @@ import io.akkord.api.Awaited;
 import io.akkord.core.await.Given;
 import io.akkord.core.await.Waiters;
 import io.akkord.core.collection.IntList;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.message.Failure;
 import io.akkord.core.supervisor.decision.Instruction;
@@ -12,6 +13,7 @@ import io.akkord.core.supervisor.dispatch.Gate;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.workers.TaskReports;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -29,6 +31,8 @@ public final class WaitGate implements Gate {
     private final Recorder recorder;
     private final TaskReports reports;
     private final Waiters waiters;
+    private final RetryPauses retries;
+    private final List<Deadlines> deadlines = new ArrayList<>();
     private final IntList beginning = new IntList();
     private final BitSet over = new BitSet();
     private final BitSet kept = new BitSet();
@@ -46,10 +50,22 @@ public final class WaitGate implements Gate {
         this.recorder = recorder;
         this.reports = reports;
         this.waiters = new Waiters(state.waits(), new Recording());
+        this.retries = new RetryPauses(state, recorder, reports);
+        deadlines.add(retries);
+    }
+
+    public RetryPauses retries() {
+        return retries;
+    }
+
+    /** These are advanced before the waits, so that a wait whose call is overdue takes no signal. */
+    public void watch(Deadlines more) {
+        deadlines.add(more);
     }
 
     /** Begins the waits that can, and ends those whose time has come. */
     public void advance(long wallMillis) {
+        deadlines.forEach(each -> each.advance(wallMillis));
         lookAtNewTasks();
         if (any) {
             int[] tasks = Arrays.stream(beginning.drain())
@@ -78,18 +94,24 @@ public final class WaitGate implements Gate {
         return !isOver(task) && !state.tasks().isFinal(task) && state.tasks().openInputs(task) == 0;
     }
 
-    /** A clock that is set back takes nothing back. */
+    /** A clock that is set back takes nothing back. A wait that has returned its signal waits again. */
     private boolean isOver(int task) {
         return over.get(task)
-                || state.tasks().attempt(task) > 0
-                || state.tasks().isRecorded(task);
+                || state.tasks().isRecorded(task)
+                || (state.tasks().attempt(task) > 0
+                        && (state.waits().hasTaken(task) || !state.waits().awaitsSignal(task)));
     }
 
     /** The wall time at which there is something to decide although nothing has arrived; {@link Long#MAX_VALUE} for never. */
     public long nextDueMillis() {
-        return state.isEnded()
-                ? Long.MAX_VALUE
-                : Math.min(waiters.nextDueMillis(), state.schedule().nextDueMillis());
+        if (state.isEnded()) {
+            return Long.MAX_VALUE;
+        }
+        long due = Math.min(waiters.nextDueMillis(), state.schedule().nextDueMillis());
+        for (Deadlines each : deadlines) {
+            due = Math.min(due, each.nextDueMillis());
+        }
+        return due;
     }
 
     /** Whether a task is kept here, or will be once its inputs are there. */
@@ -99,7 +121,8 @@ public final class WaitGate implements Gate {
 
     /** Whether a task waits for what comes without asking: a time, or a signal. */
     boolean waitsIdly(int task) {
-        return waiters.waits(task) && !(state.waits().awaited(task) instanceof Awaited.Result);
+        return retries.isPausing(task)
+                || (waiters.waits(task) && !(state.waits().awaited(task) instanceof Awaited.Result));
     }
 
     /** Whether the graph has had this very signal. */
@@ -120,10 +143,27 @@ public final class WaitGate implements Gate {
         }
         Optional<String> refusal = waiters.refusal(state.isEnded(), signal.name(), types);
         if (refusal.isEmpty()) {
-            recorder.record(signal);
+            recorder.record(
+                    recorder.version() >= ClusterVersion.CHECKED_REPLAY
+                            ? new GraphEvent.TypedSignalReceived(signal, types)
+                            : signal);
             waiters.deliver(signal.name());
         }
         return refusal;
+    }
+
+    /** Takes their signals back from waits that will not deliver them, the latest first, and offers them to the other waits. */
+    public void returnSignals(int[] tasks) {
+        if (recorder.version() < ClusterVersion.CHECKED_REPLAY) {
+            return;
+        }
+        for (int task : tasks) {
+            recorder.record(new GraphEvent.SignalReturned(task));
+            over.clear(task);
+        }
+        for (int task : tasks) {
+            waiters.deliver(((Awaited.Signal) state.waits().awaited(task)).name());
+        }
     }
 
     /** A number under which a value may be stored. */
@@ -172,7 +212,7 @@ public final class WaitGate implements Gate {
 
     @Override
     public Optional<String> waitsFor() {
-        return state.schedule().status().or(() -> waiters.status(state.graph()));
+        return state.schedule().status().or(() -> waiters.status(state.graph())).or(retries::status);
     }
 
     /** Before it is told of the first task nobody has said which became ready. */

@@ -1,5 +1,6 @@
 package io.akkord.core.supervisor.workers;
 
+import io.akkord.core.graph.CodeFingerprint;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
@@ -144,7 +145,9 @@ public final class ChangedCode {
                         + each.getValue().stream().map(ChangedCode::hex).toList()
                         + "; give all of them the same jar, then accept it");
             }
-            if (spec.lambda()) {
+            if (spec.lambda()
+                    && !CodeFingerprint.haveSameInstructions(
+                            spec.fingerprint(), each.getValue().first())) {
                 return Optional.of("operation " + spec.displayName() + " is a lambda: its name is made by the compiler,"
                         + " and may be that of another one now. Start a worker with the old jar, or submit the graph"
                         + " under a new id");

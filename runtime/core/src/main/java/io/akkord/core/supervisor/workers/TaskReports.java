@@ -1,6 +1,7 @@
 package io.akkord.core.supervisor.workers;
 
 import io.akkord.api.GraphRejectedException;
+import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.Failure;
 import io.akkord.core.message.ToSupervisor;
@@ -15,8 +16,10 @@ import io.akkord.core.supervisor.state.TaskTable;
 import io.akkord.core.supervisor.workers.EarlyCompletions.Completion;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +42,11 @@ public final class TaskReports {
     private final SourceUpdates moves;
     private @Nullable CompletionColumns open;
     private boolean someFailed;
+
+    /** Attempts that their workers still report, but whose calls the journal has not taken. */
+    private final Set<Attempt> overtaken = new HashSet<>();
+
+    private record Attempt(int task, int attempt) {}
 
     public TaskReports(GraphView state, Recorder recorder) {
         this.state = state;
@@ -91,7 +99,7 @@ public final class TaskReports {
         if (task < 0 || !counts(completion)) {
             return;
         }
-        if (hasFailed(task)) {
+        if (hasFailed(task) || isOvertaken(completion)) {
             drop(completion);
         } else if (tasks.isRecorded(task)) {
             again(completion, task);
@@ -111,6 +119,19 @@ public final class TaskReports {
         int attempt = completion.columns().attempts()[completion.row()];
         return !recorder.isAdopted(completion.worker())
                 || state.attemptAt(completion.task(), completion.worker()) == attempt;
+    }
+
+    /** A body must have seen all recorded calls of its task, and all of its own calls must be recorded. */
+    private boolean isOvertaken(Completion completion) {
+        int attempt = completion.columns().attempts()[completion.row()];
+        int last = state.calls().lastBy(completion.task());
+        return (last != CallTable.NONE && state.calls().id(last).attempt() > attempt)
+                || (!overtaken.isEmpty() && overtaken.contains(new Attempt(completion.task(), attempt)));
+    }
+
+    /** A call of an attempt was not entered, so its completion does not count either. */
+    public void overtaken(int task, int attempt) {
+        overtaken.add(new Attempt(task, attempt));
     }
 
     /** Of two that wait, the one of the attempt that counts stays; losing it is noticed. */
@@ -232,22 +253,38 @@ public final class TaskReports {
     }
 
     public void failed(int worker, ToSupervisor.Failed report) {
+        if (endsLastAttempt(worker, report)) {
+            record(new GraphEvent.TaskFailed(
+                    report.task(), report.attempt(), worker, report.tries(), report.failure()));
+        }
+    }
+
+    /** Whether a failure ends the only attempt of its task. If there is another, that goes on and may yet succeed. */
+    public boolean endsLastAttempt(int worker, ToSupervisor.Failed report) {
         int task = report.task();
         if (task < 0
                 || task >= tasks.count()
                 || report.attempt() <= 0
                 || state.attemptAt(task, worker) != report.attempt()) {
-            return;
+            return false;
         }
         if (state.copies().workerOf(task) == TaskTable.NO_WORKER) {
-            record(new GraphEvent.TaskFailed(task, report.attempt(), worker, report.tries(), report.failure()));
-        } else {
-            endOneOfTwo(worker, task);
+            return true;
         }
+        lose(task, worker);
+        return false;
     }
 
-    /** The other attempt goes on, and may yet succeed. */
-    private void endOneOfTwo(int worker, int task) {
+    /** Takes its attempt of a task away from a worker. The task is dispatched again unless it has another. */
+    public void stop(int task, int worker) {
+        if (holds(task, worker)) {
+            forget(task);
+        }
+        lose(task, worker);
+        recorder.drop(worker, new ToWorker.Cancel(new int[] {task}));
+    }
+
+    private void lose(int task, int worker) {
         close();
         int[] attempts = {task};
         recorder.record(new GraphEvent.ResultsMissing(worker, new int[0], attempts));

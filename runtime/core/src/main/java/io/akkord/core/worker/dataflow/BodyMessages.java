@@ -17,6 +17,7 @@ public final class BodyMessages {
 
     public static void send(WorkerPort port, TaskRow row, ToSupervisor message) {
         if (!row.gone) {
+            row.hasCalled = true;
             row.graph.told.computeIfAbsent(row, any -> new ArrayList<>()).add(message);
             port.toSupervisor(row.graph.id, message);
             row.graph.dirty = true;

@@ -27,6 +27,7 @@ public final class WaitingBodies {
         row.state = TaskRow.State.WAITING;
         row.waited = wait;
         row.graph.hasCalls = true;
+        row.hasCalled = true;
         awaitSupervisor(row);
         call(row.graph, wait);
     }
@@ -37,7 +38,7 @@ public final class WaitingBodies {
     }
 
     private void call(WorkerGraph graph, BodyWait wait) {
-        port.toSupervisor(graph.id, wait.called);
+        port.toSupervisor(graph.id, wait.question);
         graph.dirty = true;
     }
 
@@ -45,7 +46,7 @@ public final class WaitingBodies {
         LocalTask local = graph.find(answer.call().task());
         TaskRow row = local == null ? null : local.row;
         BodyWait wait = row == null ? null : row.waited;
-        if (row == null || wait == null || !wait.called.call().equals(answer.call())) {
+        if (row == null || wait == null || !wait.call.equals(answer.call())) {
             return;
         }
         if (missesResult(row)) {

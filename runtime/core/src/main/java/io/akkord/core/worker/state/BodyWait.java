@@ -1,5 +1,6 @@
 package io.akkord.core.worker.state;
 
+import io.akkord.core.graph.CallId;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +15,12 @@ public final class BodyWait {
         void abandon();
     }
 
-    public final ToSupervisor.Called called;
+    /** The id that the answer has. */
+    public final CallId call;
+
+    /** What is said to the supervisor until it answers. */
+    public final ToSupervisor question;
+
     public final Suspended body;
     /** How long the body has had a slot in this try. */
     public final long ranNanos;
@@ -22,8 +28,9 @@ public final class BodyWait {
     /** Null until the supervisor has answered. */
     public ToWorker.@Nullable Answer answer;
 
-    public BodyWait(ToSupervisor.Called called, Suspended body, long ranNanos) {
-        this.called = called;
+    public BodyWait(CallId call, ToSupervisor question, Suspended body, long ranNanos) {
+        this.call = call;
+        this.question = question;
         this.body = body;
         this.ranNanos = ranNanos;
     }

@@ -3,8 +3,10 @@ package io.akkord.core.worker.state;
 import io.akkord.api.EffectToken;
 import io.akkord.api.TaskOptions;
 import io.akkord.core.coordination.Permit;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.GraphIncarnation;
 import io.akkord.core.graph.PartColumn;
+import io.akkord.core.message.ToWorker;
 import org.jspecify.annotations.Nullable;
 
 /** A task that was dispatched to this worker and has not ended. At most a window of them exists. */
@@ -59,6 +61,15 @@ public final class TaskRow {
     public long chargedMicros;
     /** Tries that failed. */
     public int tries;
+    /** The {@link ClusterVersion} by whose rules it runs. */
+    public int version = ClusterVersion.OLDEST;
+
+    /** Null if earlier attempts have left nothing. */
+    public ToWorker.@Nullable EarlierTries earlier;
+
+    /** Whether its body has made a call in this attempt. */
+    public boolean hasCalled;
+
     /** Its place among those that became ready. */
     public long sequence;
 
@@ -132,7 +143,7 @@ public final class TaskRow {
 
     /** Whether the result must be inline or checkpointed before the completion is reported. */
     public boolean mustBeDurable() {
-        return (flags & io.akkord.core.message.ToWorker.FLAG_DURABLE) != 0;
+        return (flags & ToWorker.FLAG_DURABLE) != 0;
     }
 
     /** Monotonic time at which all inputs were there, nanoseconds. */
@@ -162,17 +173,17 @@ public final class TaskRow {
 
     /** Whether nothing else may run here meanwhile. */
     public boolean isAlone() {
-        return (flags & io.akkord.core.message.ToWorker.FLAG_ALONE) != 0;
+        return (flags & ToWorker.FLAG_ALONE) != 0;
     }
 
     /** Whether somebody waits until its completion is recorded. */
     public boolean isAwaited() {
-        return (flags & io.akkord.core.message.ToWorker.FLAG_AWAITED) != 0;
+        return (flags & ToWorker.FLAG_AWAITED) != 0;
     }
 
     /** Whether its result reaches others only once its completion is recorded. */
     public boolean isImpure() {
-        return (flags & io.akkord.core.message.ToWorker.FLAG_IMPURE) != 0;
+        return (flags & ToWorker.FLAG_IMPURE) != 0;
     }
 
     /** The result that answers its last call; null if there is none. */
@@ -199,12 +210,18 @@ public final class TaskRow {
                 && parts.length == 0
                 && answer() == null
                 && waited == null
+                && earlier == null
                 && mayFollow()
                 && !options.effect()
                 && options.resources().isEmpty()
                 && !isLimited()
                 && local != null
                 && local.subscribers == null;
+    }
+
+    /** How many of its tries have failed, in this attempt and in those whose retry was recorded. */
+    public int failures() {
+        return tries + (earlier == null ? 0 : earlier.failures());
     }
 
     /** Whether it may as well run on another worker, as long as it has not started here. */

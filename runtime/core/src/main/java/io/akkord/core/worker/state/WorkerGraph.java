@@ -4,7 +4,9 @@ import io.akkord.api.Ordering;
 import io.akkord.api.TaskOptions;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.collection.IntMap;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.message.ToSupervisor;
+import io.akkord.core.message.ToWorker;
 import io.akkord.core.message.WorkerAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -39,6 +41,12 @@ public final class WorkerGraph {
     public Set<String> toldUnreachable = Set.of();
     public int number = -1;
     public long life;
+
+    /** The {@link ClusterVersion} that the supervisor has named on its present link. */
+    public int version = ClusterVersion.OLDEST;
+
+    /** By task, until its dispatch arrives. */
+    public final Map<Integer, ToWorker.EarlierTries> earlierTries = new HashMap<>();
     /** Tasks that were dispatched here and have not ended. */
     private int rows;
 

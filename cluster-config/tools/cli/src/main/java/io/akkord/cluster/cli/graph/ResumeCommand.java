@@ -1,5 +1,6 @@
 package io.akkord.cluster.cli.graph;
 
+import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphStatus;
 import io.akkord.cluster.cli.command.ClusterOptions;
 import io.akkord.cluster.cli.command.CommandContext;
@@ -8,6 +9,8 @@ import io.akkord.cluster.node.ClusterAccess;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -16,8 +19,8 @@ import picocli.CommandLine.Option;
 @Command(
         name = "resume",
         description = {
-            "Let a graph go on that waits because its code has changed, and show its state.",
-            "Everything else it resumes by itself."
+            "Resume a graph that waits because its code has changed or a replay has diverged, and show its state.",
+            "After every other interruption a graph resumes by itself."
         })
 public final class ResumeCommand implements Callable<Integer> {
 
@@ -37,6 +40,29 @@ public final class ResumeCommand implements Callable<Integer> {
             })
     private boolean acceptChanged;
 
+    @ArgGroup
+    private @Nullable Divergence divergence;
+
+    /** At most one of these may be given. */
+    static final class Divergence {
+
+        @Option(
+                names = "--same-call",
+                description =
+                        "The new call that the status names is the recorded one: it gets the recorded answer and does not run.")
+        private boolean sameCall;
+
+        @Option(
+                names = "--abandon-call",
+                description =
+                        "Go on without the recorded call that the status names. Its effect stays, and the new call runs.")
+        private boolean abandonCall;
+
+        GraphHandle.Resolution resolution() {
+            return sameCall && !abandonCall ? GraphHandle.Resolution.SAME_CALL : GraphHandle.Resolution.ABANDON_CALL;
+        }
+    }
+
     public ResumeCommand(CommandContext context) {
         this.context = context;
     }
@@ -47,6 +73,10 @@ public final class ResumeCommand implements Callable<Integer> {
             GraphStatus status = Answers.status(access, graph.id());
             if (acceptChanged && !status.state().isFinal()) {
                 status = Answers.of(access.session().attach(graph.id()).acceptChanged(user()));
+            }
+            if (divergence != null && !status.state().isFinal()) {
+                status = Answers.of(
+                        access.session().attach(graph.id()).resolveDivergence(divergence.resolution(), user()));
             }
             StatusView.print(status, cluster.json(), context.terminal());
             return StatusView.exitCode(status);

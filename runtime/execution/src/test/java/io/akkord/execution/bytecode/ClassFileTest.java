@@ -1,4 +1,4 @@
-package io.akkord.execution.code;
+package io.akkord.execution.bytecode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.akkord.execution.code;
+package io.akkord.execution.bytecode;
 
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
@@ -8,23 +8,26 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** What a class file names, and which of its methods uses what (JVM specification, chapter 4). For classes that Java has loaded. */
-final class ClassFile {
+public final class ClassFile {
 
     /** A field or method that an instruction or a lambda refers to. */
-    record Use(Kind kind, String owner, String name) {}
+    public record Use(Kind kind, String owner, String name) {}
 
-    enum Kind {
+    public enum Kind {
         READ,
         WRITE,
         CALL
     }
+
+    /** @param handlers its exception table: start, end, handler and the constant of the caught class, for each entry */
+    record Method(String name, String descriptor, byte[] code, int[] handlers) {}
 
     /** An entry of the constant pool that refers to others. */
     private record Link(int tag, int first, int second) {}
@@ -49,10 +52,14 @@ final class ClassFile {
 
     private final byte[] bytes;
     private final Object[] pool;
-    private final List<Map.Entry<String, byte[]>> bodies = new ArrayList<>();
-    private final List<int[]> bootstrapArguments = new ArrayList<>();
+    private final List<Method> methods = new ArrayList<>();
 
-    private ClassFile(byte[] bytes) throws IOException {
+    /** Of each bootstrap method its own constant, and then those of its arguments. */
+    private final List<int[]> bootstraps = new ArrayList<>();
+
+    private final String ownName;
+
+    ClassFile(byte[] bytes) throws IOException {
         this.bytes = bytes;
         DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
         in.skipNBytes(8); // magic, version
@@ -60,14 +67,16 @@ final class ClassFile {
         for (int i = 1; i < pool.length; i += pool[i] instanceof Long ? 2 : 1) {
             pool[i] = constant(in);
         }
-        in.skipNBytes(6); // flags, class, superclass
+        in.skipNBytes(2); // flags
+        ownName = nameOf(in.readUnsignedShort());
+        in.skipNBytes(2); // superclass
         in.skipNBytes(2L * in.readUnsignedShort()); // interfaces
         readMembers(in);
         readMembers(in);
-        readAttributes(in, "");
+        readAttributes(in, "", "");
     }
 
-    static ClassFile of(ClassLoader loader, String name) throws IOException {
+    public static ClassFile of(ClassLoader loader, String name) throws IOException {
         try (InputStream in = loader.getResourceAsStream(fileOf(name))) {
             if (in == null) {
                 throw new IOException(
@@ -77,16 +86,16 @@ final class ClassFile {
         }
     }
 
-    static String fileOf(String name) {
+    public static String fileOf(String name) {
         return name.replace('.', '/') + ".class";
     }
 
-    byte[] bytes() {
+    public byte[] bytes() {
         return bytes;
     }
 
     /** Every text that may be the name of a class. */
-    List<String> names() {
+    public List<String> names() {
         return Stream.of(pool)
                 .filter(String.class::isInstance)
                 .map(String.class::cast)
@@ -97,13 +106,56 @@ final class ClassFile {
     }
 
     /** What the methods with some names use. */
-    List<Use> uses(Predicate<String> methods) {
+    public List<Use> uses(Predicate<String> names) {
         List<Use> uses = new ArrayList<>();
-        bodies.stream()
-                .filter(body -> methods.test(body.getKey()))
-                .forEach(body -> Instructions.forEachMember(
-                        body.getValue(), (constant, writes) -> addUse(constant, writes, uses)));
+        methods.stream()
+                .filter(method -> names.test(method.name()))
+                .forEach(method -> Instructions.forEachMember(
+                        method.code(), (constant, writes) -> addUse(constant, writes, uses)));
         return uses;
+    }
+
+    List<Method> methods() {
+        return methods;
+    }
+
+    /** Is told of the members of this class that a constant refers to. */
+    interface OwnMembers {
+
+        /** Gives the text that stands for the name of a method. */
+        String method(String name, String descriptor);
+
+        void field();
+    }
+
+    /** A constant as text, which does not depend on its place in the pool. */
+    String text(int constant, OwnMembers own) {
+        if (!(pool[constant] instanceof Link link)) {
+            return pool[constant] instanceof String text ? text.length() + ":" + text : String.valueOf(pool[constant]);
+        }
+        return link.tag() + "("
+                + switch (link.tag()) {
+                    case FIELD, METHOD, INTERFACE_METHOD -> memberText(link, own);
+                    case HANDLE -> link.first() + text(link.second(), own);
+                    case NAME_AND_TYPE -> text(link.first(), own) + text(link.second(), own);
+                    case DYNAMIC, CALL_SITE -> IntStream.of(bootstraps.get(link.first()))
+                                    .mapToObj(each -> text(each, own))
+                                    .collect(Collectors.joining(","))
+                            + text(link.second(), own);
+                    default -> text(link.first(), own);
+                } + ")";
+    }
+
+    private String memberText(Link member, OwnMembers own) {
+        String owner = nameOf(member.first());
+        String name = nameOf(member.second());
+        String descriptor = (String) pool[((Link) pool[member.second()]).second()];
+        if (owner.equals(ownName) && member.tag() == FIELD) {
+            own.field();
+        } else if (owner.equals(ownName)) {
+            name = own.method(name, descriptor);
+        }
+        return owner + "." + name + descriptor;
     }
 
     private void addUse(int constant, boolean writes, List<Use> uses) {
@@ -112,7 +164,8 @@ final class ClassFile {
                 case FIELD -> uses.add(use(writes ? Kind.WRITE : Kind.READ, link));
                 case METHOD, INTERFACE_METHOD -> uses.add(use(Kind.CALL, link));
                 case HANDLE -> addUse(link.second(), false, uses);
-                case CALL_SITE -> IntStream.of(bootstrapArguments.get(link.first()))
+                case CALL_SITE -> IntStream.of(bootstraps.get(link.first()))
+                        .skip(1)
                         .forEach(each -> addUse(each, false, uses));
                 default -> {}
             }
@@ -146,25 +199,26 @@ final class ClassFile {
         for (int left = in.readUnsignedShort(); left > 0; left--) {
             in.skipNBytes(2); // flags
             String name = (String) pool[in.readUnsignedShort()];
-            in.skipNBytes(2); // descriptor
-            readAttributes(in, name);
+            readAttributes(in, name, (String) pool[in.readUnsignedShort()]);
         }
     }
 
-    private void readAttributes(DataInputStream in, String member) throws IOException {
+    private void readAttributes(DataInputStream in, String member, String descriptor) throws IOException {
         for (int left = in.readUnsignedShort(); left > 0; left--) {
             Object name = pool[in.readUnsignedShort()];
             ByteBuffer content = ByteBuffer.wrap(in.readNBytes(in.readInt()));
             if (name.equals("Code")) {
                 byte[] code = new byte[content.position(4).getInt()];
                 content.get(code);
-                bodies.add(Map.entry(member, code));
+                int[] handlers = new int[4 * content.getChar()];
+                Arrays.setAll(handlers, i -> content.getChar());
+                methods.add(new Method(member, descriptor, code, handlers));
             } else if (name.equals("BootstrapMethods")) {
                 for (int sites = content.getChar(); sites > 0; sites--) {
-                    content.getChar(); // the bootstrap method, which is the JDK's
-                    int[] arguments = new int[content.getChar()];
-                    Arrays.setAll(arguments, i -> content.getChar());
-                    bootstrapArguments.add(arguments);
+                    int method = content.getChar();
+                    int[] constants = new int[1 + content.getChar()];
+                    Arrays.setAll(constants, i -> i == 0 ? method : content.getChar());
+                    bootstraps.add(constants);
                 }
             }
         }

@@ -1,0 +1,146 @@
+package io.akkord;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import io.akkord.actors.client.ClusterSession;
+import io.akkord.api.GraphRejectedException;
+import io.akkord.api.Results;
+import io.akkord.api.RetryPolicy;
+import io.akkord.api.Session;
+import io.akkord.api.Task;
+import io.akkord.api.WaitTimeoutException;
+import io.akkord.cluster.node.AkkordNode;
+import io.akkord.core.graph.ClusterVersion;
+import io.akkord.persistence.chain.HighWaterMark;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a workflow has recorded survives the restart of its node, and the raise of the cluster's version. */
+@Timeout(180)
+class RestartedWorkflowsTest {
+
+    private static final List<String> LEDGER = new CopyOnWriteArrayList<>();
+
+    @TempDir
+    Path directory;
+
+    @BeforeEach
+    void clear() {
+        LEDGER.clear();
+    }
+
+    private Config settings() {
+        return ConfigFactory.parseMap(Map.of(
+                        "akkord.directory", directory.toString(),
+                        "akkord.local.resume", "on",
+                        "akkord.coordinator.snapshot-every", 10,
+                        "akkord.coordinator.lease", "4 s",
+                        "akkord.coordinator.adoption-grace", "4 s"))
+                .withFallback(ConfigFactory.load());
+    }
+
+    public static boolean charge(String card) {
+        LEDGER.add(card);
+        if (card.equals("declined")) {
+            throw new IllegalStateException(card);
+        }
+        return true;
+    }
+
+    public static String offer() {
+        try {
+            return Session.current().compute(Task.awaiting("accepted", String.class), Duration.ofSeconds(3));
+        } catch (WaitTimeoutException late) {
+            return "expired";
+        }
+    }
+
+    @Test
+    void timeLimitsPausesAndCountsOfTriesGoOnAfterARestart() {
+        RetryPolicy daily = new RetryPolicy(3, Duration.ofDays(1), 1, Duration.ofDays(1));
+        String pause;
+        Instant expired;
+        try (AkkordNode node = AkkordNode.startLocal(settings())) {
+            Session session = node.akkord();
+            pause = Statuses.awaitMessage(
+                    session.submit(
+                            "dunning",
+                            Task.call(RestartedWorkflowsTest::charge, "declined")
+                                    .effect()
+                                    .withRetry(daily)),
+                    "try 2 of 3");
+            Statuses.awaitMessage(
+                    session.submit(
+                            "offer", Task.call(RestartedWorkflowsTest::offer).impure()),
+                    "accepted");
+            expired = Instant.now().plusSeconds(3);
+        }
+        Akkord.inline().compute(Task.at(expired));
+
+        try (AkkordNode node = AkkordNode.startLocal(settings())) {
+            Session session = node.akkord();
+            try {
+                session.signal("offer", "accepted", "too late");
+            } catch (GraphRejectedException ended) {
+                assertThat(ended).hasMessageContaining("has ended");
+            }
+            assertThat(session.attach("offer", String.class).await()).isEqualTo("expired");
+            assertThat(Statuses.awaitMessage(session.attach("dunning"), "try 2 of 3"))
+                    .isEqualTo(pause);
+            assertThat(LEDGER).containsExactly("declined");
+        }
+    }
+
+    public static boolean transfer() {
+        Session own = Session.current();
+        own.signal("account", "deposit", 100);
+        own.compute(Task.call(() -> charge("valid")).effect());
+        boolean confirmed = own.compute(Task.awaiting("confirmed", Boolean.class));
+        own.signal("account", "deposit", 1);
+        return confirmed;
+    }
+
+    @Test
+    void aWorkflowOfTheOldestVersionRepeatsNothingAfterTheRaise() throws IOException {
+        Path version = Files.createDirectories(HighWaterMark.directoryBeside(directory.resolve("journal")))
+                .resolve("version");
+        Files.writeString(version, ClusterVersion.OLDEST + "\n");
+        try (AkkordNode node = AkkordNode.start(settings());
+                Session client = Akkord.connect(node.address().toString())) {
+            client.submit("account", ReplayTest.account(0));
+            Statuses.awaitMessage(
+                    client.submit(
+                            "transfer",
+                            Task.call(RestartedWorkflowsTest::transfer).impure()),
+                    "confirmed");
+            assertThat(Results.await(client.attach("transfer").tasks()))
+                    .as("no marker is recorded")
+                    .hasSize(3);
+            assertThat(version).content().isEqualTo(ClusterVersion.OLDEST + "\n");
+
+            ((ClusterSession) node.akkord()).admin().raiseVersion();
+        }
+        assertThat(version).content().isEqualTo(ClusterVersion.NEWEST + "\n");
+
+        try (AkkordNode node = AkkordNode.startLocal(settings())) {
+            Session session = node.akkord();
+            session.signal("transfer", "confirmed", true);
+            assertThat(session.attach("transfer", Boolean.class).await()).isTrue();
+            session.signal("account", "deposit", 0);
+            assertThat(session.attach("account", Integer.class).await()).isEqualTo(101);
+            assertThat(LEDGER).containsExactly("valid");
+        }
+    }
+}

@@ -1,0 +1,69 @@
+package io.akkord.persistence.leveldb;
+
+import io.akkord.core.graph.ClusterVersion;
+import io.akkord.persistence.chain.HighWaterMark;
+import io.akkord.persistence.checkpoint.DurableFiles;
+import io.akkord.persistence.store.JournalUnavailableException;
+import io.akkord.persistence.store.JournalVersionException;
+import io.akkord.persistence.store.StoredVersion;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/** The version of a LevelDB journal, as a file among its marks. A journal without that file has the oldest version. */
+public record LevelDbVersion(Path journal) implements StoredVersion {
+
+    private Path file() {
+        return HighWaterMark.directoryBeside(journal).resolve("version");
+    }
+
+    /** Must be called before the journal is opened for the first time. */
+    @Override
+    public int read() {
+        if (!Files.exists(file())) {
+            if (Files.exists(journal.resolve("CURRENT"))) {
+                return ClusterVersion.OLDEST;
+            }
+            raise();
+        }
+        int version = stored();
+        if (version > ClusterVersion.NEWEST) {
+            throw new JournalVersionException(
+                    "the journal " + journal + " has version " + version + ", and this program knows "
+                            + ClusterVersion.NEWEST + "; start an Akkord at least as new as the one that wrote it");
+        }
+        return version;
+    }
+
+    private int stored() {
+        try {
+            return Integer.parseInt(Files.readString(file()).strip());
+        } catch (IOException | NumberFormatException e) {
+            throw new JournalUnavailableException(
+                    "the journal's version cannot be read from " + file() + ": " + e
+                            + "; delete that file, and run: akkord upgrade",
+                    e);
+        }
+    }
+
+    @Override
+    public void raise() {
+        byte[] text = (ClusterVersion.NEWEST + "\n").getBytes(StandardCharsets.US_ASCII);
+        try {
+            Files.createDirectories(file().getParent());
+            DurableFiles.write(file(), channel -> channel.write(ByteBuffer.wrap(text)));
+        } catch (IOException e) {
+            throw new JournalUnavailableException(
+                    "the journal's version cannot be written to " + file() + ": " + e
+                            + "; make the directory writable for this user",
+                    e);
+        }
+    }
+
+    @Override
+    public boolean isShared() {
+        return false;
+    }
+}

@@ -1,0 +1,33 @@
+package io.akkord.core.graph;
+
+/**
+ * The layout of an operation's fingerprint since {@link ClusterVersion#CHECKED_REPLAY}: a tag, a hash of the operation's own
+ * instructions, and a hash of all that these reach in its class. An older fingerprint is a hash of the whole class file.
+ */
+public final class CodeFingerprint {
+
+    private static final long TAG = 0xC3;
+    private static final int BITS = 28;
+    private static final long MASK = (1L << BITS) - 1;
+
+    private CodeFingerprint() {}
+
+    public static long of(long own, long reached) {
+        return TAG << 2 * BITS | (own & MASK) << BITS | (reached & MASK);
+    }
+
+    /** Whether a fingerprint has this layout. That of one class file in 256 seems to have it too. */
+    public static boolean is(long fingerprint) {
+        return fingerprint >>> 2 * BITS == TAG;
+    }
+
+    /** The part that identifies a lambda, whatever its generated name is. */
+    public static long identity(long fingerprint) {
+        return fingerprint & ~MASK;
+    }
+
+    /** Whether both operations have the same instructions, even if methods that they call differ. */
+    public static boolean haveSameInstructions(long one, long other) {
+        return is(one) && identity(one) == identity(other);
+    }
+}

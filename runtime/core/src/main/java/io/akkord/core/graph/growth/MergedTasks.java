@@ -1,0 +1,75 @@
+package io.akkord.core.graph.growth;
+
+import io.akkord.api.TaskOptions;
+import io.akkord.core.collection.IntColumn;
+import io.akkord.core.graph.GraphSegment;
+import java.util.BitSet;
+
+/**
+ * Keeps effects from being lost by the merging of equal tasks. Two equal pure tasks run once, which is only right as long as
+ * they produce no effect. So a task that stands for several, and every task that descends from it, may neither return nor call
+ * an effect.
+ */
+final class MergedTasks {
+
+    /** Instead of a task: what a client sends has no parent. */
+    static final int CLIENT = -1;
+
+    private static final String ADVICE =
+            "; mark each of them impure(), so that each has its own effect, or use one Task object"
+                    + " in all places if one effect is meant";
+
+    private final BitSet merged = new BitSet();
+
+    /** By task, up to the last that has grown: the client's task from which it descends. */
+    private final IntColumn roots = new IntColumn();
+
+    /** The client's tasks from which an effect descends. */
+    private final BitSet withEffects = new BitSet();
+
+    void mark(int task) {
+        merged.set(task);
+    }
+
+    /** The graph has a new task, which a parent has returned or called. */
+    void add(int task, int parent, boolean isMerged) {
+        if (parent != CLIENT) {
+            roots.addRepeated(CLIENT, task - roots.size());
+            roots.add(rootOf(parent));
+        }
+        merged.set(task, isMerged || (parent != CLIENT && merged.get(parent)));
+    }
+
+    private int rootOf(int task) {
+        int root = task < roots.size() ? roots.get(task) : CLIENT;
+        return root == CLIENT ? task : root;
+    }
+
+    /** Notes the effects among the tasks that a parent has returned or called. */
+    void note(int parent, GraphSegment segment) {
+        if (hasEffect(segment)) {
+            withEffects.set(rootOf(parent));
+        }
+    }
+
+    private static boolean hasEffect(GraphSegment segment) {
+        return segment.optionsTable().stream().anyMatch(TaskOptions::effect);
+    }
+
+    /** Refuses the tasks that a parent returns or calls if they have an effect and it stands for several. */
+    void requireOwnEffects(int parent, GraphSegment segment) {
+        if ((merged.get(parent) || merged.get(rootOf(parent))) && hasEffect(segment)) {
+            throw new IllegalArgumentException(
+                    "several equal tasks were merged into one, which now produces an effect that would happen only once"
+                            + ADVICE);
+        }
+    }
+
+    /** Refuses a client's task that is merged into one that has produced an effect already. */
+    void requireNoEffects(int task) {
+        if (withEffects.get(task)) {
+            throw new IllegalArgumentException(
+                    "a task equals an earlier one that has produced an effect, which would not happen again" + ADVICE);
+        }
+    }
+}

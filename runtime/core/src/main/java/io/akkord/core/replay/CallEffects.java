@@ -1,0 +1,71 @@
+package io.akkord.core.replay;
+
+import io.akkord.core.await.WaitTable;
+import io.akkord.core.collection.IntList;
+import io.akkord.core.graph.CompiledGraph;
+import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.growth.CallTable;
+
+/** Tells what the calls of a graph have done that the outside can see. */
+public record CallEffects(CompiledGraph graph, CallTable calls, WaitTable waits, Progress progress) {
+
+    /** How far the tasks of the graph have come. */
+    public interface Progress {
+
+        /** Whether the task has completed, has failed by itself, or is an effect that a worker was given. */
+        boolean hasRun(int task);
+
+        /** Whether the task has failed, was cancelled or was skipped. */
+        boolean isHalted(int task);
+    }
+
+    /**
+     * Whether a replay must repeat a call: it has run an effect or may still run one, has taken a signal, or is the marker of an
+     * action. The calls that its tasks have made count too.
+     */
+    public boolean isBinding(int call) {
+        IntList open = new IntList();
+        open.add(call);
+        while (!open.isEmpty()) {
+            for (int task : calls.tasks(open.removeLast()).toArray()) {
+                if (binds(task)) {
+                    return true;
+                }
+                calls.by(task).forEach(open::add);
+            }
+        }
+        return false;
+    }
+
+    private boolean binds(int task) {
+        return Markers.isAction(graph.operation(task))
+                || waits.holdsSignal(task)
+                || (graph.options(task).effect() && (progress.hasRun(task) || !progress.isHalted(task)));
+    }
+
+    public boolean waitsForSignals(int call) {
+        return calls.tasks(call).anyMatch(waits::awaitsSignal);
+    }
+
+    /** The waits of a call that has ended without a value whose signals no operation has received, the latest first. */
+    public int[] undelivered(int call) {
+        return calls.tasks(call)
+                .filter(task -> waits.holdsSignal(task) && !isDelivered(task))
+                .map(task -> -task)
+                .sorted()
+                .map(task -> -task)
+                .toArray();
+    }
+
+    /** A list only passes a value on. */
+    private boolean isDelivered(int task) {
+        for (int edge = graph.firstDependent(task); edge >= 0; edge = graph.nextDependent(edge)) {
+            int reader = graph.dependent(edge);
+            if (progress.hasRun(reader)
+                    && (graph.operation(reader).kind() != OperationSpec.Kind.GATHER || isDelivered(reader))) {
+                return true;
+            }
+        }
+        return false;
+    }
+}

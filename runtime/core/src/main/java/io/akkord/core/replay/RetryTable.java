@@ -1,0 +1,56 @@
+package io.akkord.core.replay;
+
+import io.akkord.core.packed.PackedReader;
+import io.akkord.core.packed.PackedWriter;
+import java.util.Collections;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The recorded retries of the tasks that have not ended. Only events change it. */
+public final class RetryTable {
+
+    /**
+     * @param failures how many tries have failed
+     * @param dueMillis the wall time before which the next one does not begin
+     * @param cause the class of what the last one threw
+     */
+    public record Retry(int failures, long dueMillis, String cause) {}
+
+    private final Map<Integer, Retry> byTask = new TreeMap<>();
+
+    public Map<Integer, Retry> byTask() {
+        return Collections.unmodifiableMap(byTask);
+    }
+
+    public int failures(int task) {
+        Retry retry = byTask.isEmpty() ? null : byTask.get(task);
+        return retry == null ? 0 : retry.failures();
+    }
+
+    /** So many more tries of a task have failed. */
+    public void add(int task, int tries, long dueMillis, String cause) {
+        byTask.put(task, new Retry(failures(task) + tries, dueMillis, cause));
+    }
+
+    /** The task has completed, or has failed for good. If it runs again it has all its tries. */
+    public void forget(int task) {
+        if (!byTask.isEmpty()) {
+            byTask.remove(task);
+        }
+    }
+
+    public void writeTo(PackedWriter out) {
+        out.unsigned(byTask.size());
+        byTask.forEach((task, retry) -> out.unsigned(task)
+                .unsigned(retry.failures())
+                .signed(retry.dueMillis())
+                .text(retry.cause()));
+    }
+
+    /** Makes an empty table the one that was written. */
+    public void readFrom(PackedReader in) {
+        for (int n = in.unsignedInt(); n > 0; n--) {
+            byTask.put(in.unsignedInt(), new Retry(in.unsignedInt(), in.signed(), in.text()));
+        }
+    }
+}

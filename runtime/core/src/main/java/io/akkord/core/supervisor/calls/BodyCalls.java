@@ -1,0 +1,185 @@
+package io.akkord.core.supervisor.calls;
+
+import io.akkord.core.graph.CallId;
+import io.akkord.core.graph.growth.CallTable;
+import io.akkord.core.message.CallFailure;
+import io.akkord.core.message.ToSupervisor;
+import io.akkord.core.message.ToWorker;
+import io.akkord.core.supervisor.decision.Recorder;
+import io.akkord.core.supervisor.decision.WorkerSession;
+import io.akkord.core.supervisor.decision.WorkerSessions;
+import io.akkord.core.supervisor.dispatch.Dispatcher;
+import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.futures.FutureChanges;
+import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.state.TaskTable;
+import io.akkord.core.supervisor.waits.WaitGate;
+import io.akkord.core.supervisor.workers.TaskReports;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/**
+ * Decides on what bodies call for. A new call is recorded and its tasks join the graph; one that is known adds nothing. Either is
+ * answered as soon as its result is durable, or a task of it has failed. A submission is a call that needs nobody to wait for it;
+ * others are cancelled when their task ends.
+ *
+ * <p>Invariant: an attempt that is under way knows all recorded calls of its task. It is told them with its dispatch, and it is
+ * stopped when another attempt records a new one.
+ */
+public final class BodyCalls {
+
+    private final GraphView state;
+    private final Recorder recorder;
+    private final TaskReports reports;
+    private final CallOutcomes outcomes;
+    private final CallLimits limits;
+    private final Divergences divergences;
+    private boolean renumbered;
+
+    public BodyCalls(
+            GraphView state,
+            WorkerSessions sessions,
+            Recorder recorder,
+            Dispatcher dispatcher,
+            TaskReports reports,
+            FutureChanges futures,
+            WaitGate waits) {
+        this.state = state;
+        this.recorder = recorder;
+        this.reports = reports;
+        this.outcomes = new CallOutcomes(state, sessions, recorder, dispatcher, futures, waits);
+        this.limits = new CallLimits(state, recorder, outcomes);
+        this.divergences = new Divergences(state, recorder, reports, outcomes);
+        waits.watch(limits);
+    }
+
+    public Divergences divergences() {
+        return divergences;
+    }
+
+    public void called(WorkerSession session, ToSupervisor.Called called) {
+        CallId id = called.call();
+        if (!isPresent(session, id, called.attempt())) {
+            return;
+        }
+        enter(session, called)
+                .ifPresent(why -> outcomes.send(session, ToWorker.Answer.of(id, CallFailure.refusal(why))));
+        int call = state.calls().find(id);
+        if (call != CallTable.NONE) {
+            outcomes.await(session, call);
+        }
+    }
+
+    /**
+     * Before its inventory a worker also reports the submissions of earlier attempts. A call that is named by its content counts
+     * from these too, as the present attempt will give it the same name. The body has gone on, so a refusal is the failure of its
+     * task.
+     */
+    public void submitted(WorkerSession session, ToSupervisor.Called called) {
+        CallId id = called.call();
+        boolean mayComplete = !session.adopted
+                && id.task() < state.tasks().count()
+                && !state.tasks().isFinal(id.task());
+        if (isPresent(session, id, called.attempt()) || (mayComplete && !id.hasNumber())) {
+            enter(session, called)
+                    .map(why -> CallFailure.refusal("the tasks that were submitted are refused: " + why))
+                    .ifPresent(refusal -> reports.unsatisfiable(id.task(), refusal.cause()));
+        } else if (mayComplete && state.calls().find(id) == CallTable.NONE) {
+            reports.overtaken(id.task(), called.attempt());
+        }
+    }
+
+    public void withdrawn(WorkerSession session, ToSupervisor.Called called) {
+        entered(session, called).ifPresent(call -> {
+            outcomes.giveUp(call);
+            outcomes.answer(call);
+        });
+    }
+
+    public void limited(WorkerSession session, ToSupervisor.Limited limited, long wallMillis) {
+        entered(session, limited.called()).ifPresent(call -> limits.set(call, wallMillis + limited.limitMillis()));
+    }
+
+    public void diverged(WorkerSession session, ToSupervisor.Diverged report) {
+        if (isPresent(session, report.question(), report.attempt())) {
+            divergences.reported(session, report);
+        }
+    }
+
+    /** The number of the call that a message is about. The message may come before its call, which is then entered here. */
+    private OptionalInt entered(WorkerSession session, ToSupervisor.Called called) {
+        return isPresent(session, called.call(), called.attempt())
+                        && enter(session, called).isEmpty()
+                        && !renumbered
+                ? OptionalInt.of(state.calls().find(called.call()))
+                : OptionalInt.empty();
+    }
+
+    private boolean isPresent(WorkerSession session, CallId call, int attempt) {
+        return call.task() < state.tasks().count() && state.attemptAt(call.task(), session.worker) == attempt;
+    }
+
+    /** Records a call that is new; why it is refused, if it is. */
+    private Optional<String> enter(WorkerSession session, ToSupervisor.Called called) {
+        int known = state.calls().find(called.call());
+        if (known != CallTable.NONE) {
+            resume(known);
+            return Optional.empty();
+        }
+        if (state.hasLostEvents()) {
+            renumbered = true;
+            return Optional.empty();
+        }
+        int task = called.call().task();
+        if (state.tasks().isRecorded(task)) {
+            return Optional.of(
+                    "the task runs again, as its result was lost, and asks for other tasks than before: it is not"
+                            + " pure; mark it impure()");
+        }
+        int before = state.calls().lastBy(task);
+        try {
+            recorder.record(new GraphEvent.TasksCalled(called.call(), called.tasks()));
+        } catch (IllegalArgumentException unfit) {
+            return Optional.of(String.valueOf(unfit.getMessage()));
+        }
+        if (called.call().hasNumber()) {
+            stopOtherAttempt(task, session.worker);
+        }
+        if (before != CallTable.NONE) {
+            outcomes.passed(before);
+        }
+        return Optional.empty();
+    }
+
+    private void resume(int call) {
+        if (state.marks().isSuspended(call)) {
+            outcomes.resume(call);
+            limits.watch(call);
+        }
+    }
+
+    private void stopOtherAttempt(int task, int worker) {
+        int copy = state.copies().workerOf(task);
+        if (copy != TaskTable.NO_WORKER) {
+            reports.stop(task, copy == worker ? state.tasks().worker(task) : copy);
+        }
+    }
+
+    /** Whether a body waits for tasks that cannot be numbered: the journal has lost which numbers were given before. */
+    public boolean wouldRenumber() {
+        return renumbered;
+    }
+
+    /** A call or its caller may have ended. The try that has ended a task had all its answers: what is open is of other tries. */
+    public void advance(int call) {
+        int caller = state.calls().id(call).task();
+        if (!state.calls().isSubmission(call)) {
+            if (state.tasks().isRecorded(caller)) {
+                outcomes.giveUp(call);
+            } else if (state.halt(caller) == TaskTable.FAILED) {
+                outcomes.cancel(call);
+            }
+        }
+        outcomes.answer(call);
+    }
+}

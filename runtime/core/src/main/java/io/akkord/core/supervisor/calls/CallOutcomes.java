@@ -1,0 +1,136 @@
+package io.akkord.core.supervisor.calls;
+
+import io.akkord.core.graph.CallId;
+import io.akkord.core.graph.growth.CallTable;
+import io.akkord.core.message.CallFailure;
+import io.akkord.core.message.ToWorker;
+import io.akkord.core.replay.CallEffects;
+import io.akkord.core.supervisor.decision.RecordedProgress;
+import io.akkord.core.supervisor.decision.Recorder;
+import io.akkord.core.supervisor.decision.ResultSources;
+import io.akkord.core.supervisor.decision.WorkerSession;
+import io.akkord.core.supervisor.decision.WorkerSessions;
+import io.akkord.core.supervisor.dispatch.Dispatcher;
+import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.futures.FutureChanges;
+import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.state.TaskTable;
+import io.akkord.core.supervisor.status.ResultLookup;
+import io.akkord.core.supervisor.waits.WaitGate;
+import java.util.Optional;
+
+/** Ends calls, and tells their outcomes to the bodies that wait. Who waits is not recorded: workers say it again on each new link. */
+final class CallOutcomes {
+
+    private final GraphView state;
+    private final WorkerSessions sessions;
+    private final Recorder recorder;
+    private final Dispatcher dispatcher;
+    private final FutureChanges futures;
+    private final WaitGate waits;
+    private final CallEffects effects;
+
+    CallOutcomes(
+            GraphView state,
+            WorkerSessions sessions,
+            Recorder recorder,
+            Dispatcher dispatcher,
+            FutureChanges futures,
+            WaitGate waits) {
+        this.state = state;
+        this.sessions = sessions;
+        this.recorder = recorder;
+        this.dispatcher = dispatcher;
+        this.futures = futures;
+        this.waits = waits;
+        this.effects = RecordedProgress.effects(state);
+    }
+
+    /** A body waits for a call, and is answered as soon as that has ended. */
+    void await(WorkerSession session, int call) {
+        int task = state.calls().id(call).task();
+        session.waitsFor.put(task, call);
+        dispatcher.setWaiting(task, session.worker, true);
+        answer(call);
+    }
+
+    boolean isOpen(int call) {
+        return outcome(call).isEmpty();
+    }
+
+    /** Cancels what is open of a call. */
+    void cancel(int call) {
+        if (isOpen(call)) {
+            futures.cancel(state.answerOf(call));
+        } else if (hasFailed(call)) {
+            futures.cancelRest(call);
+        }
+    }
+
+    /** The body goes on without the value of a call, so the signals that the call has not delivered are there for others. */
+    void giveUp(int call) {
+        cancel(call);
+        if (hasFailed(call) || state.halt(state.answerOf(call)) == TaskTable.CANCELLED) {
+            waits.returnSignals(effects.undelivered(call));
+        }
+    }
+
+    /** A body has caught the failure of a call if it goes on after it. The waits of that call must not keep or take signals. */
+    void passed(int call) {
+        if (hasFailed(call) && !state.calls().isSubmission(call) && effects.waitsForSignals(call)) {
+            giveUp(call);
+        }
+    }
+
+    private boolean hasFailed(int call) {
+        return state.failures().ofCall(call) != null;
+    }
+
+    /** Cancels an open call until a try asks for it again, so that it cannot become binding meanwhile. */
+    void suspend(int call) {
+        if (isOpen(call)) {
+            recorder.record(new GraphEvent.CallSuspended(call, true));
+            cancel(call);
+        }
+    }
+
+    /** A try asks for a call that is suspended. */
+    void resume(int call) {
+        recorder.record(new GraphEvent.CallSuspended(call, false));
+        futures.resume(call);
+    }
+
+    /** Answers whoever waits for a call, if it has ended. */
+    void answer(int call) {
+        int task = state.calls().id(call).task();
+        for (int worker : new int[] {state.tasks().worker(task), state.copies().workerOf(task)}) {
+            WorkerSession session = worker == TaskTable.NO_WORKER ? null : sessions.get(worker);
+            if (session != null && session.waitsFor.getOrDefault(task, CallTable.NONE) == call) {
+                outcome(call).ifPresent(answer -> send(session, answer));
+            }
+        }
+    }
+
+    private Optional<ToWorker.Answer> outcome(int call) {
+        CallId id = state.calls().id(call);
+        int result = state.calls().answer(call);
+        if (result != CallTable.NONE && state.tasks().isDurable(result)) {
+            return Optional.of(
+                    new ToWorker.Answer(id, result, ResultSources.durable(state.tasks(), result), Optional.empty()));
+        }
+        if (state.halt(state.answerOf(call)) == TaskTable.CANCELLED) {
+            return Optional.of(ToWorker.Answer.of(id, CallFailure.CANCELLED));
+        }
+        return Optional.ofNullable(state.failures().ofCall(call))
+                .map(first -> ResultLookup.failed(state, first.task()))
+                .map(failed -> new CallFailure(
+                        failed.key(), failed.node(), failed.attempt(), failed.inputs(), failed.failure()))
+                .map(failure -> ToWorker.Answer.of(id, failure));
+    }
+
+    void send(WorkerSession session, ToWorker.Answer answer) {
+        session.waitsFor.remove(answer.call().task());
+        dispatcher.setWaiting(answer.call().task(), session.worker, false);
+        recorder.send(session.worker, answer);
+    }
+}

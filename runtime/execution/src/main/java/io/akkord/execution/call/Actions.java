@@ -1,0 +1,95 @@
+package io.akkord.execution.call;
+
+import io.akkord.api.AkkordException;
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphNotFoundException;
+import io.akkord.api.GraphRejectedException;
+import io.akkord.api.OperationRefusedException;
+import io.akkord.api.StandingGraphs;
+import io.akkord.api.Task;
+import io.akkord.core.await.OutsideValues;
+import io.akkord.core.graph.GraphSegment;
+import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.message.Failure;
+import io.akkord.core.packed.Sha256;
+import io.akkord.core.replay.Markers;
+import io.akkord.execution.task.Failures;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * Carries out, once, what a body does to other graphs. Its {@linkplain Markers marker} is recorded first. A replay leaves the action
+ * out if an earlier try got beyond it, and otherwise repeats it, so each action must be idempotent for a short while.
+ */
+record Actions(Caller caller, OwnGraph graph) {
+
+    /** A larger value is recorded by its hash. */
+    private static final int MOST_VALUE_BYTES = 4096;
+
+    /** Does something to a graph. */
+    void on(GraphId target, String verb, Runnable action) {
+        // A transient graph does not survive what causes a replay, and the rounds of a stream have a protocol of their
+        // own.
+        if (target.isTransient() || StandingGraphs.streamOf(target.value()).isPresent()) {
+            action.run();
+        } else {
+            once(verb, target.value(), () -> Task.literal(true), key -> action.run());
+        }
+    }
+
+    /** @param action is given the idempotency key, if the signal is recorded */
+    void signal(GraphId target, String name, Object value, Consumer<Optional<String>> action) {
+        once(
+                "signal",
+                "\"" + name + "\" to " + target,
+                () -> argument(name, value).effect(),
+                action);
+    }
+
+    private Task<?> argument(String name, Object value) {
+        byte[] encoded = OutsideValues.signal(name, value, caller.encoder());
+        return Task.literal(encoded.length <= MOST_VALUE_BYTES ? value : Sha256.of(encoded));
+    }
+
+    private void once(String verb, String target, Supplier<Task<?>> argument, Consumer<Optional<String>> action) {
+        Replay replay = caller.replay().orElse(null);
+        if (replay == null) {
+            action.accept(Optional.empty());
+            return;
+        }
+        caller.requireRunning();
+        GraphSegment segment = Markers.action(caller.compile("", argument.get()), verb, target);
+        byte[] tasks = SegmentCodec.encode(segment);
+        Optional<Call> earlier = replay.match(tasks);
+        if (earlier.isEmpty() && replay.hasPassedUnrecorded()) {
+            return;
+        }
+        Call marker = earlier.orElseGet(() -> caller.newCall(segment, tasks));
+        graph.answer(marker);
+        String name = marker.id().attempt() + "-" + marker.id().nth();
+        replay.<List<String>>recorded("refusal " + name, 0).ifPresent(Actions::refuse);
+        if (earlier.isEmpty() || !replay.hasCarriedOut(marker)) {
+            carryOut(
+                    replay,
+                    "refusal " + name,
+                    () -> action.accept(Optional.of(graph.uniqueName(marker.id().task()) + "-" + name)));
+        }
+    }
+
+    /** The body may catch a refusal, so a replay must get it too. */
+    private void carryOut(Replay replay, String kind, Runnable action) {
+        try {
+            action.run();
+        } catch (GraphRejectedException | GraphNotFoundException | OperationRefusedException refusal) {
+            replay.remember(kind, List.of(refusal.getClass().getName(), String.valueOf(refusal.getMessage())));
+            caller.recordValues();
+            throw refusal;
+        }
+    }
+
+    private static void refuse(List<String> typeAndMessage) {
+        throw (AkkordException) Failures.toThrowable(Failure.of(typeAndMessage.get(0), typeAndMessage.get(1)));
+    }
+}

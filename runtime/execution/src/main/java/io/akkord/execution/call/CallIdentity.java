@@ -1,0 +1,167 @@
+package io.akkord.execution.call;
+
+import io.akkord.api.Awaited;
+import io.akkord.api.OperationRefusedException;
+import io.akkord.core.graph.AwaitedCodec;
+import io.akkord.core.graph.GraphSegment;
+import io.akkord.core.graph.LiteralBlock;
+import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.PartColumn;
+import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.packed.PackedReader;
+import io.akkord.core.packed.PackedWriter;
+import io.akkord.core.packed.Sha256;
+import io.akkord.core.replay.Markers;
+import io.akkord.execution.code.GraphCode;
+import io.akkord.execution.value.type.UndecodableException;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+
+/**
+ * What makes two calls the same: their operations, keys and decoded arguments, and how these are connected. Options are no part of
+ * it, nor what the compiler has fused or inlined because of them, nor the length of a delay or of a wait for a signal.
+ *
+ * @param shape the hash without arguments and keys; never 0
+ */
+record CallIdentity(ByteBuffer hash, long shape) {
+
+    /** Of an encoded call, as the present classes read it. */
+    static CallIdentity of(byte[] tasks, GraphCode code) {
+        GraphSegment call = SegmentCodec.decode(tasks);
+        byte[] shape = new Hashing(call, code, false).ofOutput();
+        return new CallIdentity(
+                ByteBuffer.wrap(new Hashing(call, code, true).ofOutput()),
+                ByteBuffer.wrap(shape).getLong() | 1);
+    }
+
+    /** Hashes the tasks in their order, each with the hashes of its arguments. */
+    private static final class Hashing {
+
+        private static final byte[] NOTHING = {};
+
+        private final GraphSegment call;
+        private final GraphCode code;
+        private final boolean withArguments;
+        private final byte[][] hashes;
+        private final Map<Integer, byte[]> operations = new HashMap<>();
+
+        Hashing(GraphSegment call, GraphCode code, boolean withArguments) {
+            this.call = call;
+            this.code = code;
+            this.withArguments = withArguments;
+            this.hashes = new byte[call.taskCount()][];
+        }
+
+        byte[] ofOutput() {
+            for (int task = 0; task < hashes.length; task++) {
+                int keyed = withArguments ? Arrays.binarySearch(call.keyedTasks(), task) : -1;
+                hashes[task] = keyed < 0
+                        ? ofTask(task)
+                        : hash(new PackedWriter()
+                                .bytes(ofTask(task))
+                                .text(call.keys().get(keyed)));
+            }
+            return hash(new PackedWriter().text(call.outputNames().get(0)).bytes(hashes[call.outputs()[0]]));
+        }
+
+        private byte[] ofTask(int task) {
+            int row = call.operations()[task];
+            OperationSpec operation = call.operationTable().get(row);
+            List<LiteralBlock.Entry> literals = LiteralBlock.decode(call.literalsOf(task));
+            if (operation.kind() == OperationSpec.Kind.CONSTANT
+                    && operation.methodName().isEmpty()) {
+                return ofValue(literals.get(0).value());
+            }
+            int[] steps = operation.kind() == OperationSpec.Kind.FUSED ? operation.steps() : new int[] {row};
+            byte[] result = ofStep(steps[0], 0, literals, inputs(task));
+            for (int step = 1; step < steps.length; step++) {
+                result = ofStep(steps[step], step, literals, List.of(result));
+            }
+            return result;
+        }
+
+        private List<byte[]> inputs(int task) {
+            return IntStream.range(call.inputOffsets()[task], call.inputOffsets()[task + 1])
+                    .mapToObj(at -> {
+                        int part = PartColumn.get(call.inputParts(), at);
+                        byte[] whole = hashes[call.inputs()[at]];
+                        return part == PartColumn.WHOLE
+                                ? whole
+                                : hash(new PackedWriter().bytes(whole).signed(part));
+                    })
+                    .toList();
+        }
+
+        /** The inputs fill the places that the literals leave. */
+        private byte[] ofStep(int row, int step, List<LiteralBlock.Entry> literals, List<byte[]> inputs) {
+            OperationSpec operation = call.operationTable().get(row);
+            TreeMap<Integer, byte[]> arguments = new TreeMap<>();
+            literals.stream()
+                    .filter(literal -> literal.step() == step)
+                    .forEach(literal -> arguments.put(
+                            literal.position(),
+                            operation.kind() == OperationSpec.Kind.AWAIT && literal.position() == 0
+                                    ? ofAwaited(literal)
+                                    : ofValue(literal.value())));
+            int place = 0;
+            for (byte[] input : inputs) {
+                while (arguments.containsKey(place)) {
+                    place++;
+                }
+                arguments.put(place, input);
+            }
+            PackedWriter out =
+                    new PackedWriter().bytes(operations.computeIfAbsent(row, isNew -> ofOperation(operation)));
+            arguments.values().forEach(out::bytes);
+            return hash(out);
+        }
+
+        private byte[] ofOperation(OperationSpec operation) {
+            PackedWriter out = new PackedWriter()
+                    .unsigned(operation.kind().ordinal())
+                    .text(operation.className())
+                    .text(code.resolver().stableName(operation))
+                    .text(operation.signature());
+            if (Markers.isAction(operation)) {
+                out.bytes(withArguments ? operation.captured() : NOTHING);
+            } else if (operation.methodName().isEmpty()) {
+                out.bytes(operation.captured().length == 0 ? NOTHING : ofValue(operation.captured()));
+            } else {
+                for (PackedReader captured = new PackedReader(operation.captured()); !captured.atEnd(); ) {
+                    out.bytes(ofValue(captured.bytes()));
+                }
+            }
+            return hash(out);
+        }
+
+        private byte[] ofAwaited(LiteralBlock.Entry literal) {
+            Awaited awaited = AwaitedCodec.decode(LiteralBlock.encode(List.of(literal)));
+            if (awaited instanceof Awaited.Signal signal) {
+                return AwaitedCodec.encode(new Awaited.Signal(
+                        signal.name(), signal.type(), signal.limit().map(any -> Duration.ZERO)));
+            }
+            return awaited instanceof Awaited.Delay || !withArguments ? NOTHING : literal.value();
+        }
+
+        private byte[] ofValue(byte[] encoded) {
+            if (!withArguments) {
+                return NOTHING;
+            }
+            try {
+                return Sha256.of(code.codec().encode(code.codec().decodeOwn(encoded)));
+            } catch (UndecodableException | OperationRefusedException ofOtherClasses) {
+                return Sha256.of(encoded);
+            }
+        }
+
+        private static byte[] hash(PackedWriter content) {
+            return Sha256.of(content.toBytes());
+        }
+    }
+}

@@ -1,0 +1,155 @@
+package io.akkord.execution.operation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.akkord.api.Operation;
+import io.akkord.api.Task;
+import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.ProgramCode;
+import io.akkord.execution.allow.AllowList;
+import io.akkord.execution.value.ValueCodec;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Two builds of a class, as before and after a deploy. */
+class FingerprintsTest {
+
+    private static final String SHOP =
+            """
+            import io.akkord.api.*;
+            public class Shop {
+                %s
+                public static Operation1<Integer, Object> lambda() {
+                    %s
+                    return amount -> {
+                        try {
+                            switch (amount) {
+                                case 1: case 2: case 3: return "few" + amount;
+                                default: return amount > 1000 ? "many" : fee(amount) + %s;
+                            }
+                        } catch (ArithmeticException e) {
+                            return "never";
+                        }
+                    };
+                }
+                public static Operation1<Integer, Object> reference() { return Shop::price; }
+                public static Operation1<Integer, Object> record() { return new Tax(7); }
+                static final int[] RATES = {%s};
+                static Object price(Integer amount) { return fee(amount); }
+                static int fee(int amount) { return amount * RATES[0] + %s; }
+                record Tax(int rate) implements Operation1<Integer, Object> {
+                    public Object apply(Integer amount) { return amount * rate + %s; }
+                }
+            }
+            """;
+
+    private static final List<String> ORIGINAL = List.of("", "", "100_000", "2", "1", "0");
+
+    @TempDir
+    Path directory;
+
+    private record Build(ClassLoader loader, ValueCodec codec, OperationResolver resolver) {
+
+        OperationSpec spec(String operation, int version) throws ReflectiveOperationException {
+            Operation function =
+                    (Operation) loader.loadClass("Shop").getMethod(operation).invoke(null);
+            return new OperationEncoder(codec, ProgramCode.NONE, () -> version).operation(function, Task.Kind.CALL);
+        }
+
+        OperationSpec spec(String operation) throws ReflectiveOperationException {
+            return spec(operation, ClusterVersion.NEWEST);
+        }
+    }
+
+    /** @param edits by the place in the source */
+    private Build build(Map<Integer, String> edits) throws IOException {
+        Path classes = Files.createTempDirectory(directory, "build");
+        Object[] places = IntStream.range(0, ORIGINAL.size())
+                .mapToObj(place -> edits.getOrDefault(place, ORIGINAL.get(place)))
+                .toArray();
+        Path source = Files.writeString(classes.resolve("Shop.java"), SHOP.formatted(places));
+        String api =
+                Task.class.getProtectionDomain().getCodeSource().getLocation().getPath();
+        assertThat(ToolProvider.getSystemJavaCompiler()
+                        .run(null, null, null, "-proc:none", "-cp", api, source.toString()))
+                .isZero();
+        ClassLoader loader = new URLClassLoader(
+                new URL[] {classes.toUri().toURL()}, getClass().getClassLoader());
+        ValueCodec codec = new ValueCodec(AllowList.everything(), loader);
+        return new Build(loader, codec, new OperationResolver(AllowList.everything(), loader, codec));
+    }
+
+    /** Moves every line, widens the references to constants, and gives the name of the lambda to another one. */
+    private Build withUnrelatedEdits() throws IOException {
+        String constants =
+                IntStream.range(0, 300).mapToObj(i -> "\"text " + i + "\"").collect(Collectors.joining(",\n"));
+        return build(Map.of(
+                0,
+                "static Object unrelated() { return new String[] {" + constants + "}; }",
+                1,
+                "if (Boolean.getBoolean(\"never\")) return amount -> \"another lambda\";"));
+    }
+
+    @Test
+    void unrelatedEditsChangeNothingAndTheRightLambdaRuns() throws Throwable {
+        Build before = build(Map.of());
+        Build after = withUnrelatedEdits();
+
+        for (String operation : List.of("lambda", "reference", "record")) {
+            assertThat(after.resolver().verify(before.spec(operation)))
+                    .as(operation)
+                    .isEmpty();
+        }
+        OperationSpec stored = before.spec("lambda");
+        assertThat(after.spec("lambda").methodName()).isNotEqualTo(stored.methodName());
+        assertThat(after.resolver().resolve(stored).invoke(new Object[] {10})).isEqualTo(100_021);
+        assertThat(after.resolver().stableName(stored))
+                .isEqualTo(after.resolver().stableName(after.spec("lambda")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 100_001, lambda", "3, 3, lambda reference", "4, 2, lambda reference", "5, 1, record"})
+    void anEditChangesTheOperationsThatReachIt(int place, String edit, String changed) throws Throwable {
+        Build before = build(Map.of());
+        Build after = build(Map.of(place, edit));
+
+        for (String operation : List.of("lambda", "reference", "record")) {
+            assertThat(after.resolver().verify(before.spec(operation)).isPresent())
+                    .as(operation)
+                    .isEqualTo(changed.contains(operation));
+        }
+        assertThat(after.resolver()
+                        .stableName(before.spec("lambda"))
+                        .equals(after.resolver().stableName(after.spec("lambda"))))
+                .as("a lambda is known by its own instructions")
+                .isEqualTo(place != 2);
+    }
+
+    @Test
+    void aLambdaWithTheFingerprintOfItsClassFileIsKnownOnlyWhileThatIsTheSame() throws Throwable {
+        Build before = build(Map.of());
+        Build after = withUnrelatedEdits();
+        OperationSpec stored = before.spec("lambda", ClusterVersion.OLDEST);
+
+        assertThat(before.resolver().verify(stored)).isEmpty();
+        assertThat(before.resolver().stableName(stored))
+                .isEqualTo(before.resolver().stableName(before.spec("lambda")));
+        assertThatThrownBy(() -> after.resolver().resolve(stored)).isInstanceOf(OperationMissingException.class);
+        assertThat(after.resolver().stableName(stored))
+                .isNotEqualTo(after.resolver().stableName(after.spec("lambda")));
+    }
+}
