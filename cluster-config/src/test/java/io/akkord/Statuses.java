@@ -1,9 +1,11 @@
 package io.akkord;
 
 import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** Waits for the states of graphs. */
 final class Statuses {
@@ -12,9 +14,26 @@ final class Statuses {
 
     /** The first status whose message contains a text. */
     static String awaitMessage(GraphHandle<?> graph, String text) {
-        CompletableFuture<String> found = new CompletableFuture<>();
-        graph.onProgress(status ->
-                status.message().filter(message -> message.contains(text)).ifPresent(found::complete));
+        return await(graph, status -> status.message().orElse("").contains(text))
+                .message()
+                .orElseThrow();
+    }
+
+    static void awaitTasks(GraphHandle<?> graph, int count) {
+        await(graph, status -> status.tasks() >= count);
+    }
+
+    static GraphStatus awaitEnd(GraphHandle<?> graph) {
+        return await(graph, status -> status.state().isFinal());
+    }
+
+    private static GraphStatus await(GraphHandle<?> graph, Predicate<GraphStatus> wanted) {
+        CompletableFuture<GraphStatus> found = new CompletableFuture<>();
+        graph.onProgress(status -> {
+            if (wanted.test(status)) {
+                found.complete(status);
+            }
+        });
         return Results.await(found.orTimeout(1, TimeUnit.MINUTES));
     }
 }

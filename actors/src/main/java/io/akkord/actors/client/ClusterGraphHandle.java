@@ -8,6 +8,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.TaskStatus;
 import io.akkord.api.internal.UnicodeText;
+import io.akkord.core.await.ExposedValues;
 import io.akkord.execution.call.OutputNames;
 import java.util.ArrayList;
 import java.util.List;
@@ -135,7 +136,7 @@ final class ClusterGraphHandle<T> implements GraphHandle<T>, OutputNames {
     @Override
     public CompletionStage<GraphStatus> acceptChanged(String by) {
         return UserFuture.of(gateway.ask(id.value(), client -> new GraphCommand.AcceptChanged(bounded(by), client))
-                .thenApply(this::accepted));
+                .thenApply(control()::accepted));
     }
 
     @Override
@@ -144,23 +145,51 @@ final class ClusterGraphHandle<T> implements GraphHandle<T>, OutputNames {
         return UserFuture.of(gateway.ask(
                         id.value(),
                         client -> new GraphCommand.ResolveDivergence(request, resolution, bounded(by), client))
-                .thenApply(this::accepted));
+                .thenApply(control()::accepted));
     }
 
     @Override
     public CompletionStage<GraphStatus> cancel(String reason) {
-        return UserFuture.of(gateway.ask(id.value(), client -> new GraphCommand.CancelGraph(bounded(reason), client))
-                .thenApply(this::accepted));
+        return UserFuture.of(control().cancel(bounded(reason)));
+    }
+
+    @Override
+    public CompletionStage<GraphStatus> terminate(String reason) {
+        return UserFuture.of(control().terminate(bounded(reason)));
+    }
+
+    @Override
+    public CompletionStage<GraphStatus> retry(String by) {
+
+        return UserFuture.of(control().retry(bounded(by)));
+    }
+
+    @Override
+    public <S> CompletionStage<Optional<S>> exposed(String name, Class<S> type) {
+        CompletionStage<ClientReply> asked = control()
+                .hasNewestVersion()
+                .thenCompose(mayHaveAny -> gateway.ask(
+                        id.value(),
+                        client -> mayHaveAny
+                                ? new GraphCommand.GetExposed(name, client)
+                                : new GraphCommand.GetStatus(client)));
+        return UserFuture.of(asked.thenApply(reply -> {
+            if (reply instanceof ClientReply.ResultInline value) {
+                return Optional.of(ExposedValues.cast(name, fetcher.decode(value), type));
+            }
+            if (reply instanceof ClientReply.Status status) {
+                known(status.status());
+                return Optional.empty();
+            }
+            throw ResultFetcher.exception(reply);
+        }));
+    }
+
+    private GraphControl control() {
+        return new GraphControl(gateway, id, this::present);
     }
 
     private static String bounded(String remark) {
         return UnicodeText.abbreviate(remark, LONGEST_REMARK, "…");
-    }
-
-    private GraphStatus accepted(ClientReply reply) {
-        if (reply instanceof ClientReply.Accepted accepted) {
-            return known(accepted.status());
-        }
-        throw ResultFetcher.exception(reply);
     }
 }

@@ -40,6 +40,8 @@ final class GatewayClient implements AutoCloseable {
     /** As {@link #TRY}, for answers that come when something has happened. */
     private static final Duration LONG_TRY = Duration.ofSeconds(10);
 
+    private final KnownVersion version = new KnownVersion(this);
+
     /** Before the next try: time for a coordinator that was knocked at, or for the next actor system. */
     private static final Executor LATER = CompletableFuture.delayedExecutor(300, TimeUnit.MILLISECONDS);
 
@@ -292,5 +294,9 @@ final class GatewayClient implements AutoCloseable {
     @Override
     public void close() {
         end("the session is closed");
+    }
+
+    KnownVersion version() {
+        return version;
     }
 }

@@ -92,7 +92,7 @@ public final class GatewaySession implements ClusterSession {
     private record Clients(
             GatewayClient asking, GatewayClient patient, GatewayClient coordinating, KnownVersion version) {
         Clients(GatewayClient own, GatewayClient patient) {
-            this(own, patient, own, new KnownVersion(own));
+            this(own, patient, own, own.version());
         }
     }
 

@@ -2,11 +2,13 @@ package io.akkord.actors.client;
 
 import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.membership.ClusterVersions;
+import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.Results;
 import io.akkord.core.graph.ClusterVersion;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.IntSupplier;
 
 /**
@@ -34,6 +36,10 @@ final class KnownVersion implements IntSupplier {
         return isNewest ? ClusterVersion.NEWEST : ClusterVersion.OLDEST;
     }
 
+    boolean isKnownAsNewest() {
+        return isNewest;
+    }
+
     /** Only the first question is waited for, so that a cluster that is away does not hold up every submission. */
     private synchronized void ask() {
         ClusterVersions own = ClusterVersions.get(gateway.system());
@@ -49,7 +55,25 @@ final class KnownVersion implements IntSupplier {
         }
     }
 
-    /** Completes with the first answer, or when all have failed. */
+    /**
+     * Whether the cluster has the newest version, for requests whose meaning depends on it. It does not guess, and fails if no
+     * coordinator answers.
+     */
+    CompletionStage<Boolean> confirmNewest() {
+        ClusterVersions own = ClusterVersions.get(gateway.system());
+        if (isNewest || own.isCoordinator()) {
+            return CompletableFuture.completedStage(isNewest || own.version() == ClusterVersion.NEWEST);
+        }
+        return askCoordinators().handle((answer, silence) -> {
+            if (silence != null) {
+                throw new ClusterUnavailableException(
+                        "no coordinator has told the cluster's version; try again when one is up");
+            }
+            return isNewest;
+        });
+    }
+
+    /** Completes with the first answer, or fails when all have failed. */
     private CompletableFuture<Object> askCoordinators() {
         CompletableFuture<Object> first = new CompletableFuture<>();
         CompletableFuture<?>[] all = gateway.coordinators().stream()

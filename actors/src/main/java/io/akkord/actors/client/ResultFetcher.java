@@ -71,9 +71,11 @@ final class ResultFetcher {
         return withKey(key, () -> gateway.await(id.value(), client -> new GraphCommand.GetResult(key, client)));
     }
 
-    /** The value of an output that was asked for before; asks again if that gave nothing. */
+    /** The value of an output that was asked for before; asks again if that gave none, because the graph may have been retried since. */
     CompletionStage<@Nullable Object> result(GraphId id, String key, CompletionStage<ClientReply> early) {
-        return early.handle((reply, error) -> reply == null || reply instanceof ClientReply.ResultMissing
+        return early.handle((reply, error) -> reply == null
+                                || reply instanceof ClientReply.ResultMissing
+                                || reply instanceof ClientReply.ResultFailed
                         ? result(id, key)
                         : take(id, key, reply, AwakeClock.nanoTime()))
                 .thenCompose(result -> result);
@@ -105,7 +107,7 @@ final class ResultFetcher {
 
     private CompletionStage<@Nullable Object> value(GraphId id, ClientReply reply) {
         if (reply instanceof ClientReply.ResultInline inline) {
-            return CompletableFuture.completedFuture(codec.decode(inline.value()));
+            return CompletableFuture.completedFuture(decode(inline));
         }
         if (reply instanceof ClientReply.ResultMissing missing) {
             return explainMissing(id, missing.message());
@@ -119,6 +121,11 @@ final class ResultFetcher {
                     Failures.toThrowable(failed.failure(), loader)));
         }
         return CompletableFuture.failedFuture(exception(reply));
+    }
+
+    @Nullable
+    Object decode(ClientReply.ResultInline inline) {
+        return codec.decode(inline.value());
     }
 
     /** A result that is missing because the graph was cancelled, or is not known, is told as that. */

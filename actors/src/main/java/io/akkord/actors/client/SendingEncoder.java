@@ -86,6 +86,11 @@ final class SendingEncoder implements ValueEncoder {
     }
 
     @Override
+    public int clusterVersion() {
+        return encoder.clusterVersion();
+    }
+
+    @Override
     public void requireSameProgram() {
         if (shell != null) {
             shell.requirePacked();

@@ -142,10 +142,16 @@ public final class ExternalRequests {
         signals.eachSecond();
     }
 
-    /** The end of the graph is recorded: it holds nothing of others any more. */
-    public void end() {
+    /**
+     * The end of the graph is recorded: it holds nothing of others any more.
+     *
+     * @param mayResume whether it keeps the values that it was given, until it is deleted
+     */
+    public void end(boolean mayResume) {
         taking.forEach(context::stop);
         taking.clear();
-        scheduler.waits().stored().forEach(number -> chores.tidy(values.graph(), () -> values.release(number)));
+        if (!mayResume) {
+            scheduler.waits().stored().forEach(number -> chores.tidy(values.graph(), () -> values.release(number)));
+        }
     }
 }

@@ -18,6 +18,9 @@ import java.util.List;
     @JsonSubTypes.Type(value = GraphCommand.CancelGraph.class, name = "CancelGraph"),
     @JsonSubTypes.Type(value = GraphCommand.AcceptChanged.class, name = "AcceptChanged"),
     @JsonSubTypes.Type(value = GraphCommand.ResolveDivergence.class, name = "ResolveDivergence"),
+    @JsonSubTypes.Type(value = GraphCommand.RequestCancel.class, name = "RequestCancel"),
+    @JsonSubTypes.Type(value = GraphCommand.RetryGraph.class, name = "RetryGraph"),
+    @JsonSubTypes.Type(value = GraphCommand.GetExposed.class, name = "GetExposed"),
     @JsonSubTypes.Type(value = GraphCommand.GetStatus.class, name = "GetStatus"),
     @JsonSubTypes.Type(value = GraphCommand.DescribeGraph.class, name = "DescribeGraph"),
     @JsonSubTypes.Type(value = GraphCommand.GetOutputs.class, name = "GetOutputs"),
@@ -97,6 +100,20 @@ public sealed interface GraphCommand {
      */
     record ResolveDivergence(long request, GraphHandle.Resolution resolution, String by, ActorRef<ClientReply> replyTo)
             implements GraphCommand, OfClient {}
+
+    /** From a client: as {@link CancelGraph}, but the graph cleans up before it ends. */
+    record RequestCancel(String reason, ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
+
+    /**
+     * From a client: a graph that has failed runs again. Answer as for {@link SubmitGraph}, or {@link ClientReply.Status} if the client
+     * is to send this again, to the supervisor's next life.
+     *
+     * @param epoch that of the status in which the client has seen the failure, so that a repeated request retries no later one
+     */
+    record RetryGraph(long epoch, String by, ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
+
+    /** From a client. Answer: {@link ClientReply.ResultInline}, or {@link ClientReply.Status} if nothing is exposed under the name. */
+    record GetExposed(String name, ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
     /** From a client. Answer: {@link ClientReply.Status}. */
     record GetStatus(ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}

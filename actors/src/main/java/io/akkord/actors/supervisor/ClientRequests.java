@@ -67,6 +67,16 @@ final class ClientRequests {
             lines.send(get.replyTo(), page(scheduler.results().outputNames(), get.from()));
             return true;
         }
+        if (command instanceof GraphCommand.GetExposed get) {
+            clients.asked(AwakeClock.nanoTime());
+            lines.send(
+                    get.replyTo(),
+                    scheduler
+                            .exposed(get.name())
+                            .<ClientReply>map(ClientReply.ResultInline::new)
+                            .orElseGet(this::status));
+            return true;
+        }
         if (command instanceof GraphCommand.GetTasks get) {
             clients.asked(AwakeClock.nanoTime());
             lines.send(
@@ -174,6 +184,11 @@ final class ClientRequests {
         } else if (command instanceof GraphCommand.CancelGraph cancel) {
             scheduler.cancel(cancel.reason(), System.currentTimeMillis());
             afterRecord(() -> accept(cancel.replyTo()));
+        } else if (command instanceof GraphCommand.RequestCancel cancel) {
+            scheduler.requestCancel(cancel.reason(), System.currentTimeMillis());
+            afterRecord(() -> accept(cancel.replyTo()));
+        } else if (command instanceof GraphCommand.RetryGraph retry) {
+            retry(retry);
         } else if (command instanceof GraphCommand.AcceptChanged accept) {
             Optional<String> refusal = scheduler.acceptChangedCode(accept.by(), System.currentTimeMillis());
             answer(refusal, accept.replyTo());
@@ -187,6 +202,18 @@ final class ClientRequests {
             return false;
         }
         return true;
+    }
+
+    /** The life after the one that records the retry acknowledges it, once the catalogue has the graph again. */
+    private void retry(GraphCommand.RetryGraph retry) {
+        if (!scheduler.isEnded() || scheduler.endedEpoch() > retry.epoch()) {
+            afterRecord(() -> entry.accept(retry.replyTo()));
+        } else {
+            answer(
+                    SubmissionReply.of(scheduler.retry(retry.by(), System.currentTimeMillis())),
+                    retry.replyTo(),
+                    () -> lines.send(retry.replyTo(), status()));
+        }
     }
 
     private boolean ofOneTask(GraphCommand command) {

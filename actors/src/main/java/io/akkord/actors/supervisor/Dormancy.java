@@ -73,6 +73,7 @@ final class Dormancy {
                 || command instanceof GraphCommand.GetStatus
                 || command instanceof GraphCommand.DescribeGraph
                 || command instanceof GraphCommand.GetOutputs
+                || command instanceof GraphCommand.GetExposed
                 || command instanceof GraphCommand.GetTasks
                 || command instanceof GraphCommand.ExplainTask
                 || command instanceof GraphCommand.PruneGraph);

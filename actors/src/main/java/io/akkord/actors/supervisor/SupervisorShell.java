@@ -16,6 +16,7 @@ import io.akkord.actors.protocol.CatalogueReply;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.actors.statistics.GraphMeter;
 import io.akkord.api.GraphId;
+import io.akkord.api.GraphStatus;
 import io.akkord.core.space.SpaceLevel;
 import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.decision.Decision;
@@ -66,6 +67,7 @@ final class SupervisorShell {
     private final GraphReports reports;
     private final ClusterVersions versions;
     private boolean outlived;
+    private boolean hasHandedOver;
     private boolean decideAsked;
     private boolean decidePostponed;
     private long ticks;
@@ -154,8 +156,12 @@ final class SupervisorShell {
 
     /** Tells the core what has arrived. */
     Outcome onMessage(GraphCommand command) {
-        if (dormancy.hasPassivated()) {
+        if (dormancy.hasPassivated() || hasHandedOver) {
             return Outcome.OUTLIVED;
+        }
+        if (scheduler.hasResumed() && !(command instanceof SupervisorMessage.Decide)) {
+            // Nobody is told of the retry before it is recorded. Senders repeat what they ask.
+            return Outcome.NOTHING;
         }
         if (dormancy.endsWith(command)) {
             begin();
@@ -386,10 +392,11 @@ final class SupervisorShell {
         boolean ended = news && scheduler.isEnded();
         if (ended) {
             entry.leave();
-            errands.end();
+            errands.end(scheduler.status(id).state() == GraphStatus.State.FAILED && !id.isTransient());
         }
         requests.recorded(news);
-        if (dormancy.hasPassivated()) {
+        hasHandedOver = scheduler.hasResumed();
+        if (dormancy.hasPassivated() || hasHandedOver) {
             context.getSelf().tell(new SupervisorMessage.Expire());
         }
         if (ended) {

@@ -2,6 +2,7 @@ package io.akkord.actors.worker;
 
 import io.akkord.api.AkkordException;
 import io.akkord.api.EffectToken;
+import io.akkord.api.GraphCancelledException;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.RetryPolicy;
 import io.akkord.api.Session;
@@ -182,6 +183,9 @@ final class SlotCalls implements CallingBody.Worker {
     }
 
     private static AkkordException exception(CallFailure failure) {
+        if (failure.equals(CallFailure.INTERRUPTED)) {
+            return new GraphCancelledException(failure.cause().message());
+        }
         if (failure.equals(CallFailure.CANCELLED)) {
             return new TaskCancelledException(failure.cause().message());
         }

@@ -71,6 +71,9 @@ public final class GraphAudit {
                 () -> "epoch " + epoch + " leaves some out, and no loss is recorded");
         left = false;
         findings.require(epoch > 0, AuditRule.EPOCHS_FOLLOW, () -> name(audited.event()) + " before the first epoch");
+        if (audited.event() instanceof GraphEvent.GraphResumed && outcome == GraphStatus.State.FAILED) {
+            outcome = null;
+        }
         findings.require(
                 outcome == null,
                 AuditRule.NOTHING_AFTER_THE_END,
@@ -94,6 +97,10 @@ public final class GraphAudit {
             growth.append(parts.join(extended.sequence(), extended.parts()));
         } else if (event instanceof GraphEvent.TasksCalled called) {
             graph.append(growth.called(called.call(), called.tasks()).segment());
+        } else if (event instanceof GraphEvent.ChoiceMade made) {
+            graph.append(growth.decided(made.decision()).segment());
+        } else if (event instanceof GraphEvent.TasksSkipped skipped) {
+            tasks.skipped(skipped.tasks());
         } else if (event instanceof TasksDispatched dispatched) {
             tasks.dispatched(dispatched);
         } else if (event instanceof TasksCompleted completed) {
@@ -115,7 +122,7 @@ public final class GraphAudit {
     private void end(GraphStatus.State state) {
         outcome = state;
         if (state == GraphStatus.State.COMPLETED) {
-            tasks.requireAllRecorded(growth.calls());
+            tasks.requireAllRecorded(growth.calls(), growth.hasChoices());
         }
     }
 

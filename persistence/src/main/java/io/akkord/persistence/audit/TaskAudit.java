@@ -121,7 +121,11 @@ final class TaskAudit {
 
     void cancelled(GraphEvent.TaskCancelled event) {
         halted.add(event.task());
-        Arrays.stream(event.skipped()).forEach(halted::add);
+        skipped(event.skipped());
+    }
+
+    void skipped(int[] vertices) {
+        Arrays.stream(vertices).forEach(halted::add);
     }
 
     void revived(GraphEvent.TasksRevived event) {
@@ -134,7 +138,7 @@ final class TaskAudit {
     }
 
     /** A body may have got over the failure of its call, so that tasks of that need not be recorded. Cancelled futures leave out tasks that no event names. */
-    void requireAllRecorded(CallTable calls) {
+    void requireAllRecorded(CallTable calls, boolean mayRecover) {
         Set<Integer> failedCalls = failed.stream()
                 .map(calls::of)
                 .filter(call -> call != CallTable.NONE)
@@ -142,6 +146,7 @@ final class TaskAudit {
                 .collect(Collectors.toSet());
         findings.require(
                 !halted.isEmpty()
+                        || (mayRecover && !failed.isEmpty())
                         || IntStream.range(0, graph.taskCount())
                                 .allMatch(task -> recorded.get(task) || failedCalls.contains(calls.of(task))),
                 AuditRule.COMPLETE_AT_THE_END,

@@ -66,6 +66,11 @@ public final class RunRecord {
         } else if (event instanceof GraphEvent.TasksCalled called) {
             graph.append(growth.called(called.call(), called.tasks()).segment());
             grow();
+        } else if (event instanceof GraphEvent.ChoiceMade made) {
+            graph.append(growth.decided(made.decision()).segment());
+            grow();
+        } else if (event instanceof GraphEvent.GraphResumed) {
+            outcome = "";
         } else if (event instanceof GraphEvent.WorkerSeen seen) {
             workers.put(seen.worker(), seen.workerId());
         } else if (event instanceof GraphEvent.TasksCompleted completed) {

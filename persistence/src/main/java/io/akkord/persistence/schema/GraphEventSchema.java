@@ -29,6 +29,7 @@ public final class GraphEventSchema {
         FutureFactsV1.addTo(table);
         WaitFactsV1.addTo(table);
         ReplayFactsV1.addTo(table);
+        WorkflowFactsV1.addTo(table);
         WorkerFactsV1.addTo(table);
         DeathFactsV1.addTo(table);
         return table;

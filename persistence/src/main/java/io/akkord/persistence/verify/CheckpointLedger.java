@@ -12,7 +12,11 @@ import java.util.TreeMap;
 /** Which results the events of a graph say are in the checkpoint store, with their digests. */
 public final class CheckpointLedger {
 
-    private final Map<Integer, Integer> digests = new TreeMap<>();
+    private final TreeMap<Integer, Integer> digests = new TreeMap<>();
+
+    /** The values that the graph had been given when it ended. It needs them again if it is resumed. */
+    private final Map<Integer, Integer> given = new TreeMap<>();
+
     private final ByteArrayOutputStream state = new ByteArrayOutputStream();
 
     /** Takes the next event. */
@@ -32,7 +36,10 @@ public final class CheckpointLedger {
         } else if (event instanceof GraphEvent.ResultTaken taken) {
             note(taken.value());
         } else if (event instanceof GraphEvent.GraphCompleted) {
+            given.putAll(digests.tailMap(Given.FIRST_STORED));
             digests.keySet().removeIf(number -> number >= Given.FIRST_STORED);
+        } else if (event instanceof GraphEvent.GraphResumed) {
+            digests.putAll(given);
         } else if (event instanceof GraphEvent.GraphRestated restated) {
             restate(restated);
         } else if (event instanceof GraphEvent.GraphPruned) {

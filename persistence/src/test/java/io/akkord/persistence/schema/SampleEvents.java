@@ -11,6 +11,7 @@ import io.akkord.core.coordination.Answer;
 import io.akkord.core.coordination.CoordinationEvent;
 import io.akkord.core.coordination.Need;
 import io.akkord.core.graph.CallId;
+import io.akkord.core.graph.growth.Decided;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.Failure;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -74,6 +75,13 @@ public final class SampleEvents {
                                 -5, "paid", Given.inStore(Given.FIRST_STORED, 3), 1_767_225_600_788L),
                         List.of("java.lang.Long", "java.lang.Number")),
                 new GraphEvent.SignalReturned(9),
+                new GraphEvent.ChoiceMade(new Decided(-3, Decided.FAILED, new byte[] {1, -1})),
+                new GraphEvent.TasksSkipped(new int[] {-2, 7}),
+                new GraphEvent.CleanUpsRequested(new int[] {-4, 8}),
+                new GraphEvent.CallInterrupted(6),
+                new GraphEvent.CancelRequested("zu spät", 1_767_225_600_993L),
+                new GraphEvent.GraphResumed("ada@büro", 1_767_225_600_994L),
+                new GraphEvent.ValueExposed("state", new byte[] {10, 0}),
                 new GraphEvent.CallLimited(3, 1_767_225_615_000L),
                 new GraphEvent.CallSuspended(3, true),
                 new GraphEvent.CallAbandoned(4, "ada@büro", 1_767_225_600_991L),

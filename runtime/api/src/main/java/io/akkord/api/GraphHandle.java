@@ -1,6 +1,7 @@
 package io.akkord.api;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -75,6 +76,34 @@ public interface GraphHandle<T> {
         return CompletableFuture.failedStage(new GraphRejectedException("no replay of graph " + id() + " has stopped"));
     }
 
-    /** Asks for the end of the graph; running tasks are interrupted. Completes when the journal holds it. */
+    /**
+     * Resumes a graph that has failed. Its failed tasks run again with the same {@linkplain EffectToken tokens}, and so does what
+     * waited for them. What is recorded stays. Completes when the journal holds it; ask for the {@link #result()} again then. Fails with
+     * {@link GraphRejectedException} if the graph has not failed, or if a part that would be resumed has been cleaned up.
+     *
+     * @param by who asks for it; the journal keeps it
+     */
+    default CompletionStage<GraphStatus> retry(String by) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement retry");
+    }
+
+    /**
+     * The last value that a task of the graph has {@linkplain Session#expose exposed} under a name; empty if there is none yet. It is
+     * still there when the graph has ended. Asking does not wake a graph that waits.
+     */
+    default <S> CompletionStage<Optional<S>> exposed(String name, Class<S> type) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement exposed");
+    }
+
+    /** Ends the graph at once and without clean-up. Running tasks are interrupted. Completes when the journal holds it. */
+    default CompletionStage<GraphStatus> terminate(String reason) {
+        return cancel(reason);
+    }
+
+    /**
+     * Cancels the graph. Running tasks are interrupted. If the graph has {@linkplain Task#onCancel clean-up tasks}, or a task that has
+     * had effects through {@link Session#current()}, it runs until these have cleaned up. Completes when the journal holds the end, or
+     * after ten seconds of clean-up.
+     */
     CompletionStage<GraphStatus> cancel(String reason);
 }

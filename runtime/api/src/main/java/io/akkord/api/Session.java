@@ -244,6 +244,13 @@ public interface Session extends AutoCloseable {
         delete(StandingGraphs.published(name));
     }
 
+    /**
+     * The entity of this name. It is made by the constructor at its first call, and it stays until its graph is deleted.
+     */
+    default <S> Entity<S> entity(String name, Operation0<S> constructor) {
+        return new Entity<>(this, name, constructor);
+    }
+
     /** A graph to which its client adds tasks while it runs. */
     default OpenGraph open() {
         return open(GraphOptions.DEFAULT);
@@ -269,6 +276,16 @@ public interface Session extends AutoCloseable {
     default Random newRandom() {
         UUID seed = randomUUID();
         return new Random(seed.getMostSignificantBits() ^ seed.getLeastSignificantBits());
+    }
+
+    /**
+     * Sets a value that any client can read with {@link GraphHandle#exposed}, such as the state of a workflow or the progress of a long
+     * step. Only {@link #current()} can do so, for the graph of its task. It does not wait for the journal. A graph has at most 100 names,
+     * and a value has at most 32 KiB.
+     */
+    default void expose(String name, Object value) {
+        throw new IllegalStateException(
+                "only a task exposes a value; call Session.current().expose(...) in its operation");
     }
 
     /** The locks, variables, queues and events of this session's cluster. */

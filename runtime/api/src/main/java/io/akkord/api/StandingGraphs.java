@@ -17,6 +17,7 @@ public final class StandingGraphs {
 
     private static final String PUBLISHED = "published.";
     private static final String SCATTERED = "scattered.";
+    private static final String ENTITY = "entity.";
     private static final String STREAM = "stream.";
     private static final Pattern ROUND = Pattern.compile(Pattern.quote(STREAM) + "([^.]+)\\.\\d{10}");
     private static final int LONGEST_SCHEDULE = 80;
@@ -29,6 +30,14 @@ public final class StandingGraphs {
 
     public static boolean isPublished(String graph) {
         return graph.startsWith(PUBLISHED);
+    }
+
+    static GraphId entity(String name) {
+        return new GraphId(ENTITY + name);
+    }
+
+    public static boolean isEntity(String graph) {
+        return graph.startsWith(ENTITY);
     }
 
     /** The graph of the value with this hash. */

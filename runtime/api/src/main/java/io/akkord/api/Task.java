@@ -1,5 +1,6 @@
 package io.akkord.api;
 
+import io.akkord.api.internal.Choice;
 import java.lang.invoke.MethodType;
 import java.time.Duration;
 import java.time.Instant;
@@ -353,6 +354,56 @@ public final class Task<T> {
     }
 
     /**
+     * The result of this task or, if it or a task that it needs fails with an exception of this type, the result of the task that
+     * the handler returns. A failure that is recovered from does not fail the graph, and tasks that only this one needed are
+     * cancelled. The handler is recorded like the operation of a {@link #flatMap}. It is not called for a cancellation.
+     */
+    public <E extends Throwable> Task<T> recover(Class<E> type, Operation1<E, Task<T>> handler) {
+        return choosing(Choice.RECOVER, Optional.of(handler), List.of(this, literal(type.getName())));
+    }
+
+    /**
+     * The result or the failure of whichever task ends first. The choice is recorded. The other tasks are cancelled unless something
+     * else needs them, and the signals that they have taken go to the next waits. An effect that has started runs to its end.
+     *
+     * @throws IllegalArgumentException if there is no task
+     */
+    @SafeVarargs
+    @SuppressWarnings("varargs") // the array is only copied
+    public static <T> Task<T> first(Task<? extends T>... tasks) {
+        return first(List.of(tasks));
+    }
+
+    /** As {@link #first(Task...)}, for a list. */
+    public static <T> Task<T> first(List<? extends Task<? extends T>> tasks) {
+        if (tasks.isEmpty()) {
+            throw new IllegalArgumentException("no task can be the first, because the list of tasks is empty");
+        }
+        return choosing(Choice.FIRST, Optional.empty(), List.copyOf(tasks));
+    }
+
+    /**
+     * Limits the time for this task and all that it needs, from when the task joins its graph. When the time is over, they are
+     * cancelled as the losers of a {@link #first}, and the task fails with a {@link WaitTimeoutException}. The limit survives restarts.
+     */
+    public Task<T> within(Duration limit) {
+        return choosing(Choice.WITHIN, Optional.empty(), List.of(this, after(limit)));
+    }
+
+    /**
+     * The result of this task. If it is cancelled instead, the task that the operation returns runs as its clean-up, once the effects
+     * that are under way have ended. The clean-up also runs if this task has not begun, and it does not run if this task has ended.
+     */
+    public Task<T> onCancel(Operation0<Task<?>> cleanUp) {
+        return choosing(Choice.ON_CANCEL, Optional.of(cleanUp), List.of(this));
+    }
+
+    private static <T> Task<T> choosing(Choice choice, Optional<Operation> operation, List<Task<?>> inputs) {
+        Kind kind = operation.isPresent() ? Kind.GROW : Kind.GATHER;
+        return new Task<>(kind, operation, inputs, Optional.of(choice), Optional.empty(), TaskOptions.DEFAULT);
+    }
+
+    /**
      * A timer that begins when it joins its graph, and outlives every process; its value is the time at which it was due. No slot is
      * taken meanwhile. Each call makes a timer of its own.
      */
@@ -437,14 +488,36 @@ public final class Task<T> {
                 kind == Kind.AWAIT && options.impure() ? value.asImpure() : value);
     }
 
-    /** Tries again when the operation throws. */
+    /**
+     * Tries again when the operation throws.
+     *
+     * @throws IllegalStateException if the task only waits, or stands for other tasks, as a {@link #flatMap} does
+     */
     public Task<T> withRetry(RetryPolicy policy) {
+        requireOwnWork("withRetry", "give the retry policy to each step that may fail");
         return withOptions(options.withRetry(policy));
     }
 
-    /** Interrupts a try that takes longer than this. */
+    /**
+     * Interrupts a try of the operation that takes longer than this. {@link #within} limits a whole part of a graph.
+     *
+     * @throws IllegalStateException if the task only waits, or stands for other tasks, as a {@link #flatMap} does
+     */
     public Task<T> withDeadline(Duration deadline) {
+        requireOwnWork("withDeadline", "use within(...) to limit the time for all of it");
         return withOptions(options.withDeadline(deadline));
+    }
+
+    private void requireOwnWork(String option, String advice) {
+        if (kind == Kind.GROW) {
+            throw new IllegalStateException(option + " would not apply to the tasks that this operation returns; "
+                    + advice + ". If only the operation itself is meant, use withOptions(task.options()." + option
+                    + "(...))");
+        }
+        if (kind == Kind.AWAIT || choice().isPresent()) {
+            throw new IllegalStateException(option + " would have no effect, because this task only waits for "
+                    + (kind == Kind.AWAIT ? "a time, a signal or another graph" : "other tasks") + "; " + advice);
+        }
     }
 
     /** Runs earlier than ready tasks of lower priority. */
@@ -504,7 +577,12 @@ public final class Task<T> {
 
     /** The value of a {@link Kind#LITERAL}, or the index of a {@link Kind#PART}. */
     public Optional<Object> literalValue() {
-        return kind == Kind.AWAIT ? Optional.empty() : literal;
+        return kind == Kind.LITERAL || kind == Kind.PART ? literal : Optional.empty();
+    }
+
+    /** For runtimes: how the task decides between its inputs; empty if it needs them all. */
+    public Optional<Choice> choice() {
+        return kind == Kind.GROW || kind == Kind.GATHER ? literal.map(Choice.class::cast) : Optional.empty();
     }
 
     /** What a task of kind {@link Kind#AWAIT} waits for. */

@@ -3,6 +3,7 @@ package io.akkord.api;
 import java.lang.invoke.MethodType;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
@@ -64,6 +65,21 @@ record TypedHandle<T>(GraphHandle<Map<String, Object>> graph, Class<T> type) imp
     @Override
     public CompletionStage<GraphStatus> resolveDivergence(Resolution resolution, String by) {
         return graph.resolveDivergence(resolution, by);
+    }
+
+    @Override
+    public CompletionStage<GraphStatus> retry(String by) {
+        return graph.retry(by);
+    }
+
+    @Override
+    public <S> CompletionStage<Optional<S>> exposed(String name, Class<S> stateType) {
+        return graph.exposed(name, stateType);
+    }
+
+    @Override
+    public CompletionStage<GraphStatus> terminate(String reason) {
+        return graph.terminate(reason);
     }
 
     @Override

@@ -38,7 +38,7 @@ public final class OutsideValues {
         return encode(value, "the scattered value", encoder);
     }
 
-    private static byte[] encode(Object value, String what, ValueEncoder encoder) {
+    static byte[] encode(Object value, String what, ValueEncoder encoder) {
         if (value == null || value instanceof Task) {
             throw new IllegalArgumentException(what + " is " + value + "; give a plain value");
         }

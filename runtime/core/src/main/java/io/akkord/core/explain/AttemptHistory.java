@@ -99,6 +99,8 @@ final class AttemptHistory {
         } else if (event instanceof GraphEvent.TaskCancelled cancelled
                 && (cancelled.task() == task || indexOf(cancelled.skipped(), task) >= 0)) {
             endAll(End.OVERTAKEN, "a future was cancelled", number, wallMillis);
+        } else if (event instanceof GraphEvent.TasksSkipped skipped && indexOf(skipped.tasks(), task) >= 0) {
+            endAll(End.OVERTAKEN, "nothing needed it any more", number, wallMillis);
         } else if (event instanceof GraphEvent.TasksRevived again && indexOf(again.tasks(), task) >= 0) {
             endAll(End.OVERTAKEN, "something that it needs had failed", number, wallMillis);
             all.stream().reduce((earlier, later) -> later).ifPresent(last -> revived.set(last.dispatch.attempt() + 1));

@@ -16,4 +16,10 @@ public final class ClusterVersion {
     public static final int NEWEST = CHECKED_REPLAY;
 
     private ClusterVersion() {}
+
+    /** The refusal of a feature that needs the newest version. */
+    public static String lacking(String feature) {
+        return "the cluster's version is too old for " + feature
+                + "; once all its nodes run this release, run: akkord upgrade";
+    }
 }

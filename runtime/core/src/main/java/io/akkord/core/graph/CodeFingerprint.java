@@ -13,12 +13,12 @@ public final class CodeFingerprint {
     private CodeFingerprint() {}
 
     public static long of(long own, long reached) {
-        return TAG << 2 * BITS | (own & MASK) << BITS | (reached & MASK);
+        return (TAG << (2 * BITS)) | ((own & MASK) << BITS) | (reached & MASK);
     }
 
     /** Whether a fingerprint has this layout. That of one class file in 256 seems to have it too. */
     public static boolean is(long fingerprint) {
-        return fingerprint >>> 2 * BITS == TAG;
+        return (fingerprint >>> (2 * BITS)) == TAG;
     }
 
     /** The part that identifies a lambda, whatever its generated name is. */

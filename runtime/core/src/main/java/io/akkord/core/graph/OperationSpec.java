@@ -74,7 +74,30 @@ public record OperationSpec(
         /** As {@link #CALL}, and the result has three parts: the first argument afterwards, what was returned, and what was thrown. */
         METHOD,
         /** Gives or throws the last two parts of a {@link #METHOD}, which are its inputs. */
-        ANSWER
+        ANSWER,
+        /** It gets its number when one of its inputs is chosen, and that is its only input and its result then. */
+        FIRST,
+        /** As {@link #FIRST}, but it fails if its second input, a timer, is chosen. */
+        WITHIN,
+        /** As {@link #GROW}. Its input stands for its result, unless that fails: the operation is then called with the exception. */
+        RECOVER,
+        /** As {@link #GROW}. Its input stands for its result, unless that is cancelled: the operation is then called. */
+        ON_CANCEL;
+
+        /** Whether tasks of this kind return tasks. */
+        public boolean grows() {
+            return this == GROW || this == RECOVER || this == ON_CANCEL;
+        }
+
+        /** Whether all that a task of this kind reads are whole results of tasks, to which it can refer later. */
+        public boolean readsWholeTasks() {
+            return grows() || chooses();
+        }
+
+        /** Whether a task of this kind waits for a recorded choice, instead of for all of its inputs. */
+        public boolean chooses() {
+            return this == FIRST || this == WITHIN || this == RECOVER || this == ON_CANCEL;
+        }
     }
 
     /** The operation of tasks that gather. */
@@ -89,6 +112,16 @@ public record OperationSpec(
     /** The operation of tasks that wait for such a thing. */
     public static OperationSpec awaiting(Awaited awaited) {
         return new OperationSpec(Kind.AWAIT, "", AwaitedCodec.noun(awaited), "", 0, new byte[0], 0L, false, new int[0]);
+    }
+
+    /** The operation of a {@link Kind#FIRST} or a {@link Kind#WITHIN}. */
+    public static OperationSpec choosing(Kind kind) {
+        return ofRuntime(kind, new int[0]);
+    }
+
+    public OperationSpec withKind(Kind other) {
+        return new OperationSpec(
+                other, className, methodName, signature, methodKind, captured, fingerprint, lambda, steps, program);
     }
 
     /** Operations of the table, run one after the other. */
@@ -127,6 +160,8 @@ public record OperationSpec(
             case GATHER -> "gather";
             case FUSED -> "fused";
             case PART -> "part";
+            case FIRST -> "first";
+            case WITHIN -> "within";
             case CONSTANT -> methodName.isEmpty() ? "constant" : methodName;
             case AWAIT -> methodName;
             default -> {

@@ -107,7 +107,7 @@ public final class SegmentCheck {
         return switch (kind) {
             case CALL -> true;
             case FOLD, GATHER -> step == 0;
-            case FUSED, CONSTANT, GROW, PART, AWAIT, METHOD, ANSWER -> false;
+            default -> false;
         };
     }
 
@@ -137,7 +137,7 @@ public final class SegmentCheck {
         }
         for (int i = 0; i < segment.taskCount() && parts.length > 0; i++) {
             OperationSpec spec = operation(segment.operations()[i]);
-            boolean grows = spec != null && spec.kind() == OperationSpec.Kind.GROW;
+            boolean grows = spec != null && spec.kind().readsWholeTasks();
             require(!grows || segment.partsOf(i).length == 0, "a task that returns tasks reads a part: ", i);
         }
     }

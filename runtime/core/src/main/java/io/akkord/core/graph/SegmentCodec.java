@@ -60,7 +60,8 @@ public final class SegmentCodec {
     }
 
     private static int versionOf(GraphSegment segment) {
-        if (segment.merged().length > 0) {
+        if (segment.merged().length > 0
+                || segment.operationTable().stream().anyMatch(row -> row.kind().chooses())) {
             return VERSION;
         }
         if (segment.inputParts().length > 0

@@ -70,9 +70,13 @@ final class PhaseLog implements StateWatcher {
         } else if (event instanceof GraphEvent.TaskCancelled cancelled) {
             touched.add(cancelled.task());
             Arrays.stream(cancelled.skipped()).forEach(touched::add);
+        } else if (event instanceof GraphEvent.TasksSkipped skipped) {
+            Arrays.stream(skipped.tasks()).forEach(touched::add);
         } else if (event instanceof GraphEvent.TasksRevived revived) {
             Arrays.stream(revived.tasks()).forEach(touched::add);
-        } else if (event instanceof GraphEvent.GraphCompleted || event instanceof GraphEvent.GraphRestated) {
+        } else if (event instanceof GraphEvent.GraphResumed
+                || event instanceof GraphEvent.GraphCompleted
+                || event instanceof GraphEvent.GraphRestated) {
             for (int task = 0; task < known; task++) {
                 touched.add(task);
             }

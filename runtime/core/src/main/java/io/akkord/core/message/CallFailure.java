@@ -1,5 +1,6 @@
 package io.akkord.core.message;
 
+import io.akkord.api.GraphCancelledException;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.TaskCancelledException;
 import java.util.List;
@@ -20,6 +21,16 @@ public record CallFailure(String key, String node, int attempt, List<String> inp
             Failure.of(
                     TaskCancelledException.class.getName(),
                     "the tasks were cancelled, or their time was over, in this try of the task that asks for them or in an earlier one"));
+
+    /** What tells a body that it is to clean up. */
+    public static final CallFailure INTERRUPTED = new CallFailure(
+            "",
+            "",
+            0,
+            List.of(),
+            Failure.of(
+                    GraphCancelledException.class.getName(),
+                    "the task was cancelled; it may still compute what it needs to clean up"));
 
     public static CallFailure refusal(String why) {
         return new CallFailure("", "", 0, List.of(), Failure.of(GraphRejectedException.class.getName(), why));

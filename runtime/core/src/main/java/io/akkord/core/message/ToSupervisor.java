@@ -26,7 +26,8 @@ public sealed interface ToSupervisor
                 ToSupervisor.HeldBack,
                 ToSupervisor.Limited,
                 ToSupervisor.Diverged,
-                ToSupervisor.RetryWanted {
+                ToSupervisor.RetryWanted,
+                ToSupervisor.Exposed {
 
     /**
      * What a worker has of the graph, in answer to {@link ToWorker.OpenGraph}; completions that were not recorded go
@@ -135,4 +136,7 @@ public sealed interface ToSupervisor
 
     /** A try has failed and the retry policy allows another. The attempt has ended; the supervisor begins the next one. */
     record RetryWanted(Failed failed) implements ToSupervisor {}
+
+    /** A body has exposed an encoded value to the clients of its graph. */
+    record Exposed(int task, int attempt, String name, byte[] value) implements ToSupervisor {}
 }

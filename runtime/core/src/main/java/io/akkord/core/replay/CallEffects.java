@@ -57,12 +57,19 @@ public record CallEffects(CompiledGraph graph, CallTable calls, WaitTable waits,
                 .toArray();
     }
 
-    /** A list only passes a value on. */
+    /** Whether a task only lets its input stand for its result, so that its readers read that input themselves. */
+    boolean standsAside(int task) {
+        OperationSpec.Kind kind = graph.operation(task).kind();
+        return kind.chooses() && kind.grows();
+    }
+
+    /** A list and a choice only pass a value on. */
     private boolean isDelivered(int task) {
         for (int edge = graph.firstDependent(task); edge >= 0; edge = graph.nextDependent(edge)) {
             int reader = graph.dependent(edge);
-            if (progress.hasRun(reader)
-                    && (graph.operation(reader).kind() != OperationSpec.Kind.GATHER || isDelivered(reader))) {
+            OperationSpec.Kind kind = graph.operation(reader).kind();
+            boolean passesOn = kind == OperationSpec.Kind.GATHER || kind.chooses();
+            if (progress.hasRun(reader) && (!passesOn || isDelivered(reader))) {
                 return true;
             }
         }

@@ -39,6 +39,11 @@ public final class CallMarks {
         limits.put(call, dueMillis);
     }
 
+    /** The caller has failed and is retried, so the time of this call begins again if it runs again. */
+    public void unlimit(int call) {
+        limits.remove(call);
+    }
+
     public void suspend(int call, boolean isSuspended) {
         suspended.set(call, isSuspended);
     }

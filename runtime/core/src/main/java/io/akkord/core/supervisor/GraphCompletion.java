@@ -6,10 +6,12 @@ import io.akkord.core.supervisor.decision.Instruction;
 import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.decision.TasksByWorker;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.futures.CleanUps;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.PendingReleases;
 import io.akkord.core.supervisor.status.ResultLookup;
 import io.akkord.core.supervisor.status.TaskResult;
+import java.util.Optional;
 
 /** What follows when tasks have ended: results go that nobody needs, attempts stop that nobody wants, the graph ends. */
 final class GraphCompletion {
@@ -18,7 +20,10 @@ final class GraphCompletion {
     private final PendingReleases pending;
     private final Recorder recorder;
 
-    GraphCompletion(GraphView state, PendingReleases pending, Recorder recorder) {
+    private final CleanUps cleanUps;
+
+    GraphCompletion(GraphView state, PendingReleases pending, Recorder recorder, CleanUps cleanUps) {
+        this.cleanUps = cleanUps;
         this.state = state;
         this.pending = pending;
         this.recorder = recorder;
@@ -26,18 +31,26 @@ final class GraphCompletion {
 
     /** Records the end of the graph, if nothing is left to do or it fails at once. */
     void end(long wallMillis) {
-        boolean failedFast = state.failures().first() != null && state.options().failFast();
+        boolean failedFast = state.failures().first() != null
+                && state.options().failFast()
+                && state.cleanUps().cancellation().isEmpty()
+                && !cleanUps.areUnderWay();
         if (!failedFast
                 && (!state.isSealed()
                         || state.unfinished() > 0
                         || state.counts().reruns() > 0)) {
             return;
         }
-        boolean completed = state.failures().first() == null;
-        recorder.record(new GraphEvent.GraphCompleted(
-                completed ? GraphStatus.State.COMPLETED : GraphStatus.State.FAILED,
-                completed ? "" : firstFailure(ResultLookup.failed(state)),
-                wallMillis));
+        Optional<String> failure =
+                Optional.ofNullable(state.failures().first()).map(any -> firstFailure(ResultLookup.failed(state)));
+        GraphStatus.State outcome = failure.isEmpty() ? GraphStatus.State.COMPLETED : GraphStatus.State.FAILED;
+        recorder.record(state.cleanUps()
+                .cancellation()
+                .map(reason -> new GraphEvent.GraphCompleted(
+                        GraphStatus.State.CANCELLED,
+                        reason + failure.map(text -> "; " + text).orElse(""),
+                        wallMillis))
+                .orElseGet(() -> new GraphEvent.GraphCompleted(outcome, failure.orElse(""), wallMillis)));
         state.waits()
                 .unreadSignals()
                 .ifPresent(unread -> recorder.instruct(new Instruction.Warn("it has ended, and " + unread)));

@@ -5,6 +5,7 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.admin.Condition;
 import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
 import io.akkord.core.liveness.WorkerInfo;
@@ -20,6 +21,8 @@ import io.akkord.core.supervisor.dispatch.SlotShare;
 import io.akkord.core.supervisor.dispatch.Speculation;
 import io.akkord.core.supervisor.dispatch.Stealing;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.futures.Choices;
+import io.akkord.core.supervisor.futures.CleanUps;
 import io.akkord.core.supervisor.futures.FutureChanges;
 import io.akkord.core.supervisor.limits.LimitGate;
 import io.akkord.core.supervisor.state.GraphState;
@@ -54,7 +57,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GraphScheduler {
 
-    private record Cancellation(String reason, long wallMillis) {}
+    private record Cancellation(String reason, long wallMillis, boolean cleansUp) {}
 
     private final GraphState truth;
     private final GraphView state;
@@ -81,6 +84,8 @@ public final class GraphScheduler {
     private final BodyCalls calls;
     private final Inbox inbox;
     private final FutureChanges futures;
+    private final CleanUps cleanUps;
+    private final Choices choices;
     private final WaitGate waits;
     private final ScheduleRuns runs;
     private final Passivation passivation;
@@ -91,6 +96,7 @@ public final class GraphScheduler {
     private String node = "";
     private long startedMillis;
     private boolean begun;
+    private boolean resumed;
     private long epochsSeen;
     private Optional<GraphEvent.EventsLost> lost = Optional.empty();
     private String pause = "";
@@ -114,8 +120,10 @@ public final class GraphScheduler {
         this.dispatcher = new Dispatcher(
                 state, sessions, recorder, reports, stealing, changedCode, links, List.of(waits, limits), settings);
         this.speculation = new Speculation(state, sessions, dispatcher);
-        this.futures = new FutureChanges(state, recorder, reports, waits);
-        this.calls = new BodyCalls(state, sessions, recorder, dispatcher, reports, futures, waits);
+        this.cleanUps = new CleanUps(state, recorder, reports, waits);
+        this.choices = new Choices(state, truth.pending(), recorder, waits, cleanUps);
+        this.futures = new FutureChanges(state, recorder, reports, waits, cleanUps);
+        this.calls = new BodyCalls(state, sessions, recorder, dispatcher, reports, futures, cleanUps, waits);
         dispatcher.pauseWhile(
                 task -> waits.retries().isPausing(task) || calls.divergences().isStopped(task));
         this.inbox = new Inbox(
@@ -132,7 +140,7 @@ public final class GraphScheduler {
                 waits.retries());
         this.submission = new Submission(state, recorder);
         this.missing = new MissingWorkers(state, arrivals, settings);
-        this.ending = new GraphCompletion(state, truth.pending(), recorder);
+        this.ending = new GraphCompletion(state, truth.pending(), recorder, cleanUps);
         this.hindrances = new GraphBlockers(
                 state,
                 new StallReason(state, sessions, settings),
@@ -255,6 +263,7 @@ public final class GraphScheduler {
         SubmissionReply reply = submission.extend(sequence, parts, digest);
         if (state.submission().lastExtension() > before) {
             futures.extended();
+            choices.extended();
         }
         return reply;
     }
@@ -275,15 +284,50 @@ public final class GraphScheduler {
         submission.seal(sequence);
     }
 
-    /** A client asks for the end; decided on by {@link #decide}. */
+    /** A client asks for the end at once; decided on by {@link #decide}. */
     public void cancel(String reason, long wallMillis) {
-        cancellation = new Cancellation(reason, wallMillis);
+        cancellation = new Cancellation(reason, wallMillis, false);
+    }
+
+    /** As {@link #cancel}, but the graph cleans up first. */
+    public void requestCancel(String reason, long wallMillis) {
+        if (cancellation == null) {
+            cancellation = new Cancellation(reason, wallMillis, true);
+        }
+    }
+
+    /**
+     * Resumes the graph if it has failed; the refusal, if it cannot be resumed. Workers have forgotten it, so this life decides
+     * nothing more, and the next one goes on.
+     */
+    public Optional<String> retry(String by, long wallMillis) {
+        if (state.outcome() != GraphStatus.State.FAILED) {
+            return Optional.of("the graph has not failed, so there is nothing to retry");
+        }
+        if (recorder.version() < ClusterVersion.CHECKED_REPLAY) {
+            return Optional.of(ClusterVersion.lacking("the retry of a graph"));
+        }
+        return futures.retryGraph(() -> {
+            if (!begun) {
+                beginEpoch();
+            }
+            recorder.record(new GraphEvent.GraphResumed(by, wallMillis));
+            resumed = true;
+        });
+    }
+
+    /** Whether this life has ended by a {@link #retry}. */
+    public boolean hasResumed() {
+        return resumed;
     }
 
     /** Decides on everything that has arrived since the last call. */
     public Decision decide(long nowNanos, long wallMillis) {
+        if (resumed) {
+            return recorder.take();
+        }
         if (cancellation != null) {
-            submission.cancel(cancellation.reason(), cancellation.wallMillis());
+            cancel(cancellation);
             cancellation = null;
         }
         if (state.isSubmitted() && !state.isEnded()) {
@@ -295,6 +339,19 @@ public final class GraphScheduler {
             closeGraph();
         }
         return recorder.take();
+    }
+
+    private void cancel(Cancellation request) {
+        boolean mayCleanUp = request.cleansUp()
+                && state.isSubmitted()
+                && !state.isEnded()
+                && recorder.version() >= ClusterVersion.CHECKED_REPLAY;
+        if (mayCleanUp
+                && cleanUps.cancelGraph(request.reason(), request.wallMillis(), calls.divergences()::isStopped)) {
+            submission.seal(state.submission().lastExtension() + 1);
+        } else {
+            submission.cancel(request.reason(), request.wallMillis());
+        }
     }
 
     /**
@@ -334,9 +391,7 @@ public final class GraphScheduler {
         limits.advance(dispatcher, nowNanos);
         waits.advance(wallMillis);
         runs.advance(wallMillis);
-        for (int call : truth.pending().drainAdvanced()) {
-            calls.advance(call);
-        }
+        follow(wallMillis);
         leaving.advance(nowNanos);
         ending.end(wallMillis);
         ending.settle();
@@ -344,8 +399,27 @@ public final class GraphScheduler {
             dispatcher.dispatch(nowNanos);
             speculation.copyStragglers(nowNanos);
         }
+        if (state.hasChoices() && !state.isEnded()) {
+            follow(wallMillis);
+        }
         ending.settle();
         passivation.advance(wallMillis);
+    }
+
+    /** Decides what follows from the tasks that have ended, until nothing more does. */
+    private void follow(long wallMillis) {
+        boolean hasChosen;
+        do {
+            hasChosen = choices.advance();
+            for (int call : truth.pending().drainAdvanced()) {
+                calls.advance(call);
+            }
+            calls.interrupt();
+            cleanUps.advance();
+            if (hasChosen) {
+                waits.advance(wallMillis);
+            }
+        } while (hasChosen);
     }
 
     /** From now on the facts and messages of this {@link io.akkord.core.graph.ClusterVersion} may be used. */
@@ -386,6 +460,16 @@ public final class GraphScheduler {
     /** Where single tasks stand. */
     public TaskProgress progress() {
         return new TaskProgress(state, sessions);
+    }
+
+    /** The last value that was exposed under a name. */
+    public Optional<byte[]> exposed(String name) {
+        return state.exposed().get(name);
+    }
+
+    /** The epoch in which the graph ended; 0 before. */
+    public long endedEpoch() {
+        return state.endedEpoch();
     }
 
     /** Where results are. */

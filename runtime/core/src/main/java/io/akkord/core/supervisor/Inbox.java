@@ -121,6 +121,8 @@ final class Inbox {
             calls.limited(session, limited, wallMillis);
         } else if (message instanceof ToSupervisor.Diverged diverged) {
             calls.diverged(session, diverged);
+        } else if (message instanceof ToSupervisor.Exposed exposed) {
+            calls.exposed(session, exposed);
         } else if (message instanceof ToSupervisor.RetryWanted retry) {
             retries.wanted(session.worker, retry.failed(), wallMillis);
         } else if (message instanceof ToSupervisor.Kept kept) {

@@ -3,6 +3,7 @@ package io.akkord.core.supervisor;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.graph.growth.LateTasks;
 import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
@@ -161,7 +162,10 @@ final class Submission {
      * What was done meanwhile, by workers, in the checkpoint store and outside, would pass for that of other tasks.
      */
     void endIfRenumbered(long wallMillis) {
-        if (IntStream.range(0, state.tasks().count()).anyMatch(this::mayGrow)) {
+        LateTasks late = state.lateTasks();
+        if (IntStream.range(0, state.tasks().count()).anyMatch(this::mayGrow)
+                || Arrays.stream(late.all())
+                        .anyMatch(vertex -> late.choice(vertex).isPresent())) {
             endAsRenumbered(wallMillis);
         }
     }

@@ -1,5 +1,6 @@
 package io.akkord.execution.allow;
 
+import io.akkord.api.EntityGraph;
 import io.akkord.execution.kotlin.KotlinClasses;
 import io.akkord.execution.naming.StableNames;
 import java.lang.reflect.Modifier;
@@ -22,7 +23,7 @@ import java.util.Set;
  * </ul>
  *
  * <p>Public methods of the JDK's numbers, of {@code Math} and of {@code String} are always allowed, such as {@code
- * Integer::sum}. {@code io.akkord.table.**} and {@code io.akkord.stream.**} include bags, and {@code io.akkord.bag.**} those classes of the
+ * Integer::sum}, and so is the loop of an entity, whose methods are checked like any operation. {@code io.akkord.table.**} and {@code io.akkord.stream.**} include bags, and {@code io.akkord.bag.**} those classes of the
  * storage that travel, all of which obey {@code akkord.files.allow}. So does {@code io.akkord.learn.**}, which includes
  * tables, but of arrays and images only values and arithmetic: their other operations reach any local file.
  *
@@ -63,6 +64,7 @@ public final class AllowList {
     private AllowList(List<String> entries, boolean everything) {
         this.everything = everything;
         entries.forEach(this::add);
+        classes.add(EntityGraph.class.getName());
     }
 
     /** Allows all: for sessions inside one process, where the program already runs what it likes. */

@@ -111,7 +111,9 @@ final class Instructions {
     }
 
     private static String hex(ByteBuffer code, int from, int to) {
-        return HexFormat.of().formatHex(code.array(), from, to);
+        byte[] bytes = new byte[to - from];
+        code.get(from, bytes);
+        return HexFormat.of().formatHex(bytes);
     }
 
     private static int next(ByteBuffer code, int at) {

@@ -1,10 +1,12 @@
 package io.akkord.execution.call;
 
 import io.akkord.api.AkkordException;
+import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.OperationRefusedException;
+import io.akkord.api.Results;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.core.await.OutsideValues;
@@ -30,12 +32,34 @@ record Actions(Caller caller, OwnGraph graph) {
 
     /** Does something to a graph. */
     void on(GraphId target, String verb, Runnable action) {
-        // A transient graph does not survive what causes a replay, and the rounds of a stream have a protocol of their
-        // own.
-        if (target.isTransient() || StandingGraphs.streamOf(target.value()).isPresent()) {
+
+        if (!isRecorded(target)) {
             action.run();
         } else {
             once(verb, target.value(), () -> Task.literal(true), key -> action.run());
+        }
+    }
+
+    /** A transient graph does not survive what causes a replay, and the rounds of a stream have a protocol of their own. */
+    private static boolean isRecorded(GraphId target) {
+        return !target.isTransient() && StandingGraphs.streamOf(target.value()).isEmpty();
+    }
+
+    /** Starts a child graph, which is cancelled if the body is. */
+    void submit(GraphId child, Runnable submission, Supplier<GraphHandle<?>> handle) {
+        on(child, "submit", submission);
+        if (isRecorded(child)
+                && !StandingGraphs.isEntity(child.value())
+                && caller.replay().isPresent()) {
+            caller.onCancel(() -> on(child, "cancel", () -> cancelChild(handle.get())));
+        }
+    }
+
+    private void cancelChild(GraphHandle<?> child) {
+        try {
+            Results.await(child.cancel("its parent " + graph.id() + " was cancelled"));
+        } catch (GraphNotFoundException deleted) {
+            // There is nothing left to cancel.
         }
     }
 
@@ -67,7 +91,7 @@ record Actions(Caller caller, OwnGraph graph) {
             return;
         }
         Call marker = earlier.orElseGet(() -> caller.newCall(segment, tasks));
-        graph.answer(marker);
+        caller.answer(marker, null);
         String name = marker.id().attempt() + "-" + marker.id().nth();
         replay.<List<String>>recorded("refusal " + name, 0).ifPresent(Actions::refuse);
         if (earlier.isEmpty() || !replay.hasCarriedOut(marker)) {

@@ -4,6 +4,7 @@ import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.TaskStatus;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
@@ -39,5 +40,10 @@ abstract class BodyHandle<T> implements GraphHandle<T> {
     @Override
     public CompletionStage<GraphStatus> acceptChanged(String by) {
         return graph().acceptChanged(by);
+    }
+
+    @Override
+    public <S> CompletionStage<Optional<S>> exposed(String name, Class<S> type) {
+        return graph().exposed(name, type);
     }
 }

@@ -120,7 +120,7 @@ public final class BodySession implements Session {
         if (options.id().isPresent()) {
             GraphId id = options.id().get();
             GraphId child = options.durability() == Durability.NONE && !id.isTransient() ? new GraphId("~" + id) : id;
-            actions.on(child, "submit", () -> outer().submit(graph, options));
+            actions.submit(child, () -> outer().submit(graph, options), () -> outer().attach(child));
             return new OtherGraphHandle<>(
                     actions,
                     child,
@@ -170,7 +170,8 @@ public final class BodySession implements Session {
 
     @Override
     public void signal(GraphId other, String name, Object value, String idempotencyKey) {
-        actions.signal(other, name, value, unique -> outer().signal(other, name, value, idempotencyKey));
+        // The key alone says which signal it is, also for a replay.
+        actions.signal(other, name, idempotencyKey, unique -> outer().signal(other, name, value, idempotencyKey));
     }
 
     @Override
@@ -202,6 +203,11 @@ public final class BodySession implements Session {
     @Override
     public UUID randomUUID() {
         return UUID.fromString(caller.draw("random", () -> UUID.randomUUID().toString()));
+    }
+
+    @Override
+    public void expose(String name, Object value) {
+        caller.expose(name, value);
     }
 
     @Override

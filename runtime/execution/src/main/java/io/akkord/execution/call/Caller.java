@@ -1,6 +1,7 @@
 package io.akkord.execution.call;
 
 import io.akkord.api.AkkordException;
+import io.akkord.api.GraphCancelledException;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
@@ -8,6 +9,7 @@ import io.akkord.api.Task;
 import io.akkord.api.TaskCancelledException;
 import io.akkord.api.TaskFailedException;
 import io.akkord.api.WaitTimeoutException;
+import io.akkord.core.await.ExposedValues;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.GraphSegment;
@@ -22,11 +24,13 @@ import io.akkord.execution.code.GraphCode;
 import io.akkord.execution.operation.OperationEncoder;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -45,6 +49,7 @@ final class Caller {
 
     private final @Nullable Replay replay;
     private final Map<CallId, Integer> asked = new HashMap<>();
+    private final Queue<Runnable> children = new ArrayDeque<>();
     private @Nullable TaskFailedException lastFailure;
     private boolean ended;
 
@@ -88,6 +93,28 @@ final class Caller {
         } catch (TaskFailedException failure) {
             lastFailure = failure;
             throw failure;
+        } catch (GraphCancelledException interrupted) {
+            while (!children.isEmpty()) {
+                children.remove().run();
+            }
+            throw interrupted;
+        }
+    }
+
+    /** Has something done before the body learns that it was cancelled. */
+    void onCancel(Runnable cancelChild) {
+        children.add(cancelChild);
+    }
+
+    /** A replay does not expose the values that an earlier try has replaced since. */
+    void expose(String name, Object value) {
+        requireRunning();
+        if (replay == null) {
+            throw new GraphRejectedException(ClusterVersion.lacking("exposed values"));
+        }
+        byte[] encoded = ExposedValues.encode(name, value, encoder());
+        if (!replay.isBehind()) {
+            graph.expose(name, encoded);
         }
     }
 

@@ -165,6 +165,12 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
                 .get();
     }
 
+    @Override
+    public void expose(String name, byte[] value) {
+        requireNotUnwound();
+        worker.tell(row, new ToSupervisor.Exposed(row.task(), row.attempt(), name, value));
+    }
+
     private ToSupervisor.Called message(Call call) {
         return new ToSupervisor.Called(call.id(), row.attempt(), call.tasks());
     }

@@ -68,8 +68,23 @@ final class OtherGraphHandle<T> extends BodyHandle<T> {
 
     @Override
     public CompletionStage<GraphStatus> cancel(String reason) {
+        return once("cancel", graph -> graph.cancel(reason));
+    }
+
+    @Override
+    public CompletionStage<GraphStatus> terminate(String reason) {
+        return once("terminate", graph -> graph.terminate(reason));
+    }
+
+    @Override
+    public CompletionStage<GraphStatus> retry(String by) {
+        return once("retry", graph -> graph.retry(by));
+    }
+
+    private CompletionStage<GraphStatus> once(
+            String verb, Function<GraphHandle<?>, CompletionStage<GraphStatus>> action) {
         try {
-            actions.on(id, "cancel", () -> Results.await(graph().cancel(reason)));
+            actions.on(id, verb, () -> Results.await(action.apply(graph())));
         } catch (AkkordException refusal) {
             return CompletableFuture.failedStage(refusal);
         }

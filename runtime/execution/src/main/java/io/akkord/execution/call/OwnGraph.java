@@ -35,4 +35,7 @@ public interface OwnGraph {
 
     /** Adds the tasks, and does not wait for them. */
     void submit(Call call);
+
+    /** Gives an encoded value of the running body to the clients of the graph. */
+    void expose(String name, byte[] value);
 }

@@ -133,6 +133,11 @@ final class Replay {
         }
     }
 
+    /** Whether an earlier try has made further calls from this point on. */
+    boolean isBehind() {
+        return unreported.nextSetBit(reached + 1) >= 0;
+    }
+
     /** Whether the action of a marker was carried out: a try has gone on to a later call, or has completed the task. */
     boolean hasCarriedOut(Call marker) {
         return history.check() == ToWorker.ReplayCheck.NEVER

@@ -13,19 +13,32 @@ import java.util.function.IntPredicate;
 final class BlockingTasks {
     private BlockingTasks() {}
 
-    /** @param vertices as in {@link io.akkord.core.graph.growth.LateTasks} */
+    /** The tasks among {@link #withLate}. */
     static BitSet of(List<Integer> vertices, GrowingGraph growth, IntPredicate isOfKind) {
         BitSet found = new BitSet();
+        withLate(vertices, growth, isOfKind, call -> true).stream()
+                .filter(each -> each >= 0)
+                .forEach(found::set);
+        return found;
+    }
+
+    /**
+     * Finds them with the late tasks on the way.
+     *
+     * @param vertices as in {@link io.akkord.core.graph.growth.LateTasks}
+     * @param counts whether a call is looked into
+     */
+    static Set<Integer> withLate(
+            List<Integer> vertices, GrowingGraph growth, IntPredicate isOfKind, IntPredicate counts) {
         Set<Integer> seen = new HashSet<>();
         Deque<Integer> open = new ArrayDeque<>(vertices);
         while (!open.isEmpty()) {
             int at = open.remove();
             if ((at < 0 || isOfKind.test(at)) && seen.add(at)) {
                 growth.inputs(at).forEach(open::add);
-                growth.answers(at).forEach(open::add);
+                growth.calls().by(at).filter(counts).map(growth::answerOf).forEach(open::add);
             }
         }
-        seen.stream().filter(each -> each >= 0).forEach(found::set);
-        return found;
+        return seen;
     }
 }

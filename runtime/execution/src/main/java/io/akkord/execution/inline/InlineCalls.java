@@ -2,6 +2,7 @@ package io.akkord.execution.inline;
 
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphRejectedException;
+import io.akkord.core.await.ExposedValues;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.message.EarlierCall;
@@ -22,6 +23,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -45,6 +47,7 @@ final class InlineCalls implements OwnGraph {
     private final CallTable calls;
     private final InlineWaits waits;
     private final CallEffects effects;
+    private final ExposedValues exposed = new ExposedValues();
 
     /** Tells the graph from earlier ones with its id. */
     private final long incarnation = INCARNATIONS.incrementAndGet();
@@ -193,10 +196,10 @@ final class InlineCalls implements OwnGraph {
             return tasks.answer(call);
         }
         int caller = calls.id(call).task();
-        if (tasks.graph.options(caller).impure()) {
+        if (tasks.graph.options(caller).effect()) {
             throw new GraphRejectedException(
                     "an inline session has no thread for a task that waits for a timer, a signal or another graph, and"
-                            + " this one cannot begin again later, as it is not pure; return the tasks by flatMap, or use Akkord.local()");
+                            + " this one cannot be replayed later, as it is an effect; make it impure() and its steps effects, or use Akkord.local()");
         }
         unwound.put(caller, call);
         throw new Unwinding();
@@ -247,6 +250,41 @@ final class InlineCalls implements OwnGraph {
                 runner.wake(calls.id(call).task());
             }
         }
+    }
+
+    @Override
+    public void expose(String name, byte[] value) {
+        exposed.refusal(name).ifPresent(why -> {
+            throw new GraphRejectedException(why);
+        });
+        exposed.put(name, value);
+    }
+
+    ExposedValues exposed() {
+        return exposed;
+    }
+
+    CallEffects effects() {
+        return effects;
+    }
+
+    /** Whether a task waits, and has had effects. */
+    boolean mayCleanUp(int task) {
+        return isUnwound(task) && calls.by(task).anyMatch(effects::isBinding);
+    }
+
+    /** The call that a task waits for will tell it of its cancellation, once the task is woken; gives that call. */
+    int interrupt(int task) {
+        int call = Objects.requireNonNull(unwound.remove(task));
+        Optional.ofNullable(alarms.remove(call)).ifPresent(Runnable::run);
+        tasks.interruptCall(call);
+        return call;
+    }
+
+    /** Whether a retry includes a call. It does not if the body has answered the call's failure with an effect. */
+    boolean mayRunAgain(int call) {
+        return !tasks.hasFailed(call)
+                || calls.by(calls.id(call).task()).noneMatch(later -> later > call && effects.isBinding(later));
     }
 
     boolean isUnwound(int task) {

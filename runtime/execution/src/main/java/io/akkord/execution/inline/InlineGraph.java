@@ -1,6 +1,7 @@
 package io.akkord.execution.inline;
 
 import io.akkord.api.AkkordException;
+import io.akkord.api.EntityGraph;
 import io.akkord.api.GraphCancelledException;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
@@ -10,6 +11,7 @@ import io.akkord.api.Results;
 import io.akkord.api.Schedule;
 import io.akkord.api.TaskStatus;
 import io.akkord.api.WaitTimeoutException;
+import io.akkord.core.await.ExposedValues;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentComparison;
 import io.akkord.core.graph.growth.NamedTask;
@@ -135,7 +137,24 @@ final class InlineGraph {
             throw new GraphRejectedException("the graph " + (open ? "has ended" : "is sealed")
                     + " and runs nothing again; submit the task to another one");
         }
-        turns.run(() -> runner.retry(name));
+        turns.run(() -> runner.retry(List.of(tasks.vertex(name))));
+    }
+
+    /** Resumes a graph that has failed. */
+    GraphStatus retry() {
+        turns.run(() -> {
+            if (status().state() != GraphStatus.State.FAILED) {
+                throw new GraphRejectedException("the graph has not failed, so there is nothing to retry");
+            }
+            runner.retry(tasks.toRetry(outputNames()));
+        });
+        return status();
+    }
+
+    /** The last value that was exposed under a name, once the graph has run as far as it can. */
+    <S> Optional<S> exposed(String name, Class<S> type) {
+        return turns.call(() -> runner.exposed().get(name))
+                .map(value -> ExposedValues.cast(name, world.codec.decode(value), type));
     }
 
     /** Cancels a task that waits and has its number; whether it is cancelled now. */
@@ -150,12 +169,24 @@ final class InlineGraph {
     }
 
     /** Ends the graph if it waits or is open; what runs in another thread comes that far first. */
+    CompletionStage<GraphStatus> terminate(String reason) {
+        return cancel(reason, false);
+    }
+
+    /** As {@link #terminate}, but what has to clean up does so first. */
     CompletionStage<GraphStatus> cancel(String reason) {
+        return cancel(reason, true);
+    }
+
+    private CompletionStage<GraphStatus> cancel(String reason, boolean cleansUp) {
         CompletableFuture<GraphStatus> done = new CompletableFuture<>();
         post(() -> {
-            if (!hasEnded()) {
+            if (!hasEnded() && !(cleansUp && cancelled.isPresent())) {
                 cancelled = Optional.of(reason);
-                runner.stop();
+                open = false;
+                if (!cleansUp || !runner.cancelAll()) {
+                    runner.stop();
+                }
             }
             promises.add(new Promise<>(() -> Optional.of(CompletableFuture.completedStage(status())), done));
         });
@@ -235,7 +266,7 @@ final class InlineGraph {
 
     /** What becomes of the task of an output's name, a key or a client's number. */
     CompletionStage<Object> result(String name) {
-        return promise(() -> outcome(name));
+        return EntityGraph.isAnswer(name) ? share(name) : promise(() -> outcome(name));
     }
 
     /** As {@link #result}, for another graph: a key that is not there may still come. */
@@ -246,12 +277,12 @@ final class InlineGraph {
     private Optional<CompletionStage<Object>> outcome(String name) {
         NamedTask found = tasks.find(name);
         if (found instanceof NamedTask.Known known && tasks.isKept(known.task())) {
-            return tasks.hasEnded(known.task())
+            return tasks.hasEnded(known.task()) && !(cancelled.isPresent() && tasks.isContained(known.task()))
                     ? Optional.of(tasks.result(known.task()))
                     : unfinished(tasks.graph.key(known.task()));
         }
         if (found instanceof NamedTask.Late late) {
-            return late.failed().isPresent()
+            return late.failed().isPresent() && cancelled.isEmpty()
                     ? Optional.of(tasks.result(late.failed().getAsInt()))
                     : unfinished(name);
         }
@@ -268,6 +299,9 @@ final class InlineGraph {
     /** The values of all outputs by name, or the first failure. */
     CompletionStage<Map<String, Object>> outputs() {
         return promise(() -> {
+            if (cancelled.isPresent()) {
+                return unfinished("its result");
+            }
             AkkordException failure = runner.isStopped() ? tasks.firstFailure() : tasks.failureOfClient();
             if (failure != null) {
                 return failed(failure);
@@ -277,7 +311,7 @@ final class InlineGraph {
     }
 
     private <T> Optional<CompletionStage<T>> unfinished(String what) {
-        if (cancelled.isPresent()) {
+        if (cancelled.isPresent() && hasEnded()) {
             return failed(new GraphCancelledException("graph " + id + " was cancelled: " + cancelled.get()));
         }
         return hasEnded()
@@ -292,8 +326,12 @@ final class InlineGraph {
     /** Waits for no turn. */
     GraphStatus status() {
         Optional<String> failure = Optional.ofNullable(tasks.firstFailure()).map(Throwable::getMessage);
-        if (cancelled.isPresent()) {
-            return tasks.status(id, GraphStatus.State.CANCELLED, withUnread(cancelled));
+        if (cancelled.isPresent() && hasEnded()) {
+            return tasks.status(
+                    id,
+                    GraphStatus.State.CANCELLED,
+                    withUnread(cancelled.map(
+                            reason -> reason + failure.map(text -> "; " + text).orElse(""))));
         }
         if (hasEnded()) {
             return tasks.status(

@@ -8,6 +8,7 @@ import io.akkord.api.TaskStatus;
 import io.akkord.execution.call.OutputNames;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -80,5 +81,20 @@ final class InlineHandle<T> implements GraphHandle<T>, OutputNames {
     @Override
     public CompletionStage<GraphStatus> cancel(String reason) {
         return graph.cancel(reason);
+    }
+
+    @Override
+    public CompletionStage<GraphStatus> terminate(String reason) {
+        return graph.terminate(reason);
+    }
+
+    @Override
+    public CompletionStage<GraphStatus> retry(String by) {
+        return CompletableFuture.supplyAsync(graph::retry, Runnable::run);
+    }
+
+    @Override
+    public <S> CompletionStage<Optional<S>> exposed(String name, Class<S> type) {
+        return CompletableFuture.supplyAsync(() -> graph.exposed(name, type), Runnable::run);
     }
 }

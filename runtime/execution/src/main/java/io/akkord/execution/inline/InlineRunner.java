@@ -6,6 +6,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.TaskCancelledException;
 import io.akkord.api.TaskFailedException;
+import io.akkord.core.await.ExposedValues;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.GraphSegment;
@@ -17,11 +18,13 @@ import io.akkord.execution.result.ResultSnapshot;
 import io.akkord.execution.task.TaskBodies;
 import io.akkord.execution.task.TaskBody;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -44,6 +47,7 @@ final class InlineRunner {
     private final InlineWaits waits;
     private final InlineCalls calls;
     private final InlineLimits limits;
+    private final InlineChoices choices;
 
     /** Tasks that run, have ended or are laid aside. */
     private final BitSet begun = new BitSet();
@@ -65,6 +69,7 @@ final class InlineRunner {
         bodies.useVersion(ClusterVersion.NEWEST);
         this.waits = waits;
         this.calls = new InlineCalls(id, world, tasks, waits, this);
+        this.choices = new InlineChoices(tasks, this, calls, waits);
         this.limits = new InlineLimits(world.coordination, graph);
     }
 
@@ -87,6 +92,7 @@ final class InlineRunner {
         failFast = failsFast;
         int first = graph.taskCount();
         add(growth.sent(segment));
+        choices.settle();
         return first;
     }
 
@@ -107,7 +113,9 @@ final class InlineRunner {
                 task = begun.nextClearBit(task + 1)) {
             if (wanted.test(task)) {
                 begin(task);
-                stopped |= !calls.isInCall() && ((failFast && tasks.firstFailure() != null) || givenUp.getAsBoolean());
+                stopped |= !calls.isInCall()
+                        && ((failFast && tasks.firstFailure() != null && !choices.isCleaningUp())
+                                || givenUp.getAsBoolean());
             }
         }
     }
@@ -126,18 +134,50 @@ final class InlineRunner {
                 new TaskCancelledException(
                         "task " + graph.key(task) + " was cancelled; retry the future to have it run"),
                 true);
+        choices.cancelled(task);
         ended(task);
     }
 
-    void retry(String name) {
-        for (int task : tasks.revive(name)) {
+    /** Ends a task that nothing needs any more. */
+    void skip(int task) {
+        begun.set(task);
+        tasks.contain(task);
+        AkkordException why = growth.inputs(task)
+                .mapToObj(tasks::failure)
+                .filter(TaskFailedException.class::isInstance)
+                .findFirst()
+                .orElseGet(() -> new TaskCancelledException(
+                        "task " + graph.key(task) + " was skipped, as nothing needs it any more"));
+        tasks.fail(task, why, false);
+        waits.returnSignals(
+                IntStream.of(task).filter(waits.table()::holdsSignal).toArray());
+        ended(task);
+    }
+
+    /** Cancels all tasks; whether some have to clean up. */
+    boolean cancelAll() {
+        failFast = false;
+        return choices.cancelAll();
+    }
+
+    /** Runs again what holds up these vertices. */
+    void retry(List<Integer> vertices) {
+        Set<Integer> obstacles = BlockingTasks.withLate(vertices, growth, tasks::isHalted, calls::mayRunAgain);
+        choices.revive(obstacles);
+        stopped = false;
+        for (int task : tasks.revive(obstacles)) {
             begun.clear(task);
         }
+    }
+
+    ExposedValues exposed() {
+        return calls.exposed();
     }
 
     void add(NextSegment added) {
         tasks.add(added);
         bodies.define(added.segment().firstOperation(), added.segment().operationTable());
+        Arrays.stream(added.held()).forEach(choices::offer);
     }
 
     private void begin(int task) {
@@ -147,6 +187,9 @@ final class InlineRunner {
             int input = graph.input(place);
             AkkordException inherited = tasks.failure(input);
             if (inherited != null) {
+                if (tasks.isContained(input) && !tasks.isRequested(task)) {
+                    tasks.contain(task);
+                }
                 tasks.fail(task, inherited, false);
                 ended(task);
                 return;
@@ -181,6 +224,9 @@ final class InlineRunner {
             succeed(task, outcome.value());
         } else {
             int tries = tasks.restarts(task) + outcome.tries();
+            if (choices.contains(task, thrown)) {
+                tasks.contain(task);
+            }
             tasks.fail(
                     task,
                     new TaskFailedException(graph.key(task), InlineSession.NODE, tries, inputKeys(task), thrown),
@@ -194,6 +240,7 @@ final class InlineRunner {
         if (growth.grows(task)) {
             add(growth.grew(task, world.codec.encode(tasks.value(task))));
         }
+        choices.offer(task);
     }
 
     private void ended(int task) {
@@ -203,6 +250,7 @@ final class InlineRunner {
         if (!behind.isEmpty()) {
             Objects.requireNonNullElse(behind.remove(task), List.<Integer>of()).forEach(this::wake);
         }
+        choices.settle();
         calls.ended(task);
     }
 

@@ -173,7 +173,7 @@ public class InlineSession implements Session {
 
     @Override
     public void delete(GraphId id) {
-        graphs.find(id).ifPresent(graph -> graph.cancel("it was deleted"));
+        graphs.find(id).ifPresent(graph -> graph.terminate("it was deleted"));
         graphs.forget(id);
     }
 
@@ -232,7 +232,7 @@ public class InlineSession implements Session {
     @Override
     public void close() {
         for (InlineGraph graph : graphs.all()) {
-            graph.cancel("its session is closed");
+            graph.terminate("its session is closed");
             graphs.forget(graph.id());
         }
     }

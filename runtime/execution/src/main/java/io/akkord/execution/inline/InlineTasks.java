@@ -1,6 +1,7 @@
 package io.akkord.execution.inline;
 
 import io.akkord.api.AkkordException;
+import io.akkord.api.GraphCancelledException;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.TaskCancelledException;
@@ -24,9 +25,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,6 +53,9 @@ final class InlineTasks implements CallEffects.Progress {
     private final BitSet threw = new BitSet();
     /** Those of them that bodies have submitted. */
     private final BitSet failedSubmitted = new BitSet();
+
+    /** Tasks that have ended without a value, but concern neither the graph nor a call. */
+    private final BitSet contained = new BitSet();
 
     /** The first of each call that has one. */
     private final Map<Integer, AkkordException> failedCalls = new HashMap<>();
@@ -91,7 +97,20 @@ final class InlineTasks implements CallEffects.Progress {
     }
 
     boolean isKept(int task) {
-        return keepsAll || graph.isOutput(task) || graph.hasKey(task) || answers.get(task);
+        return keepsAll || graph.hasKey(task) || isRequested(task);
+    }
+
+    boolean isRequested(int task) {
+        return graph.isOutput(task) || answers.get(task);
+    }
+
+    /** The task is about to fail without failing its graph or its call. */
+    void contain(int task) {
+        contained.set(task);
+    }
+
+    boolean isContained(int task) {
+        return contained.get(task);
     }
 
     void succeed(int task, @Nullable ResultSnapshot value) {
@@ -108,6 +127,9 @@ final class InlineTasks implements CallEffects.Progress {
         threw.set(task, isOwn);
         ended.set(task);
         failed++;
+        if (contained.get(task)) {
+            return;
+        }
         if (!isOfClient(task)) {
             failedCalls.putIfAbsent(growth.calls().of(task), failure);
             failedSubmitted.set(
@@ -129,18 +151,28 @@ final class InlineTasks implements CallEffects.Progress {
         return restarts.getOrDefault(task, 0);
     }
 
-    /** Takes back what threw of a task and of all that it needs, and what could not run without; gives these. */
-    int[] revive(String name) {
-        BitSet obstacles = BlockingTasks.of(List.of(vertex(name)), growth, task -> failures[task] != null);
+    /** The outputs, and the submissions and other tasks whose failures are those of the graph. */
+    List<Integer> toRetry(List<String> outputs) {
+        IntStream submissions = failedSubmitted.stream().map(growth.calls()::of).map(growth::answerOf);
+        IntStream own = threw.stream()
+                .filter(task -> isOfClient(task) && !contained.get(task) && state(task) == TaskStatus.State.FAILED);
+        return Stream.of(outputs.stream().mapToInt(this::vertex), submissions, own)
+                .flatMap(IntStream::boxed)
+                .toList();
+    }
+
+    /** Takes back the failures of these vertices, and of what could not run without them; gives the tasks. */
+    int[] revive(Set<Integer> obstacles) {
         int[] again = IntStream.range(0, graph.taskCount())
-                .filter(task ->
-                        failures[task] != null && (obstacles.get(task) || (isOfClient(task) && !threw.get(task))))
+                .filter(task -> failures[task] != null
+                        && (obstacles.contains(task) || (isOfClient(task) && !threw.get(task) && !contained.get(task))))
                 .toArray();
         for (int task : again) {
             if (state(task) == TaskStatus.State.FAILED) {
                 restarts.merge(task, 1, Integer::sum);
             }
             threw.clear(task);
+            contained.clear(task);
             failedSubmitted.clear(task);
             ended.clear(task);
             failedCalls.remove(growth.calls().of(task));
@@ -148,7 +180,7 @@ final class InlineTasks implements CallEffects.Progress {
             failed--;
         }
         firstFailure = threw.stream()
-                .filter(task -> isOfClient(task) && state(task) == TaskStatus.State.FAILED)
+                .filter(task -> isOfClient(task) && !contained.get(task) && state(task) == TaskStatus.State.FAILED)
                 .mapToObj(task -> Objects.requireNonNull(failures[task]))
                 .findFirst()
                 .orElse(null);
@@ -222,6 +254,13 @@ final class InlineTasks implements CallEffects.Progress {
     void cancelCall(int call) {
         failedCalls.put(
                 call, new TaskCancelledException(CallFailure.CANCELLED.cause().message()));
+    }
+
+    /** The call tells its body that it is to clean up. */
+    void interruptCall(int call) {
+        failedCalls.put(
+                call,
+                new GraphCancelledException(CallFailure.INTERRUPTED.cause().message()));
     }
 
     boolean hasFailed(int call) {

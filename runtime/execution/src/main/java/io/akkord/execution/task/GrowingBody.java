@@ -47,9 +47,26 @@ record GrowingBody(TaskBody call, ValueCodec codec, IntSupplier version) impleme
         for (int i = 0; i < inputs.length; i++) {
             given[i] = Input.of(inputs[i], codec);
         }
-        if (!(call.run(literals, inputs) instanceof Task<?> task)) {
+        return compile(call.run(literals, inputs), given);
+    }
+
+    /** Calls the function with arguments that are no results of tasks. */
+    byte[] runWith(@Nullable Object[] arguments) throws Throwable {
+        return compile(call.run(new byte[0], arguments), new Input[0]);
+    }
+
+    /** What a task returns whose only input stands for its result. */
+    static byte[] inputAsResult(ValueCodec codec) {
+        Object input = new Object();
+        GraphCompiler compiler = new GraphCompiler(new OperationEncoder(codec), GraphOptions.DEFAULT);
+        compiler.refer(input);
+        return SegmentCodec.encode(compiler.extend(Map.of(STAND_IN, Task.literal(input))));
+    }
+
+    private byte[] compile(@Nullable Object returned, Input[] given) {
+        if (!(returned instanceof Task<?> task)) {
             throw new GraphRejectedException(
-                    "the operation of a flatMap returned null; return a task, such as Task.literal(value)");
+                    "the operation of a flatMap, a recover or an onCancel returned null; return a task, such as Task.literal(value)");
         }
         GraphCompiler compiler =
                 new GraphCompiler(new OperationEncoder(codec, ProgramCode.NONE, version), GraphOptions.DEFAULT);

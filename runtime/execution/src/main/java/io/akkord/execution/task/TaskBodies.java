@@ -129,8 +129,14 @@ public final class TaskBodies {
             case CONSTANT, PART -> new Bodies.Constant(codec);
             case AWAIT -> new AwaitingBody(codec, stored);
             case FUSED -> new Bodies.Fused(steps(spec), codec);
-            case GROW -> new GrowingBody(new Bodies.Call(code.resolve(spec), codec), codec, () -> version);
+            case GROW -> growing(spec);
+            case FIRST, WITHIN -> new ChoiceBodies.First();
+            case RECOVER, ON_CANCEL -> new ChoiceBodies.Handling(() -> growing(spec), codec);
         };
+    }
+
+    private GrowingBody growing(OperationSpec spec) {
+        return new GrowingBody(new Bodies.Call(code.resolve(spec), codec), codec, () -> version);
     }
 
     private FusedStep[] steps(OperationSpec fused) {

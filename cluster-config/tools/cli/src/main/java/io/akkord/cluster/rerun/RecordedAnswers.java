@@ -55,4 +55,8 @@ record RecordedAnswers(GraphId id, CallTable calls, ValueCodec codec, Function<C
         throw new InputsGoneException(
                 "the task uses its session for more than its own graph, which needs a cluster; debug it with Akkord.inline()");
     }
+
+    /** A task that is run again for debugging changes nothing in its graph. */
+    @Override
+    public void expose(String name, byte[] value) {}
 }

@@ -1,7 +1,10 @@
 package io.akkord.core.graph.compiler;
 
+import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Operation;
 import io.akkord.api.Task;
+import io.akkord.api.internal.Choice;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.OperationSpec;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -39,6 +42,9 @@ final class OperationTable {
 
     /** Row of the task's operation. */
     int rowOf(Task<?> task) {
+        if (task.choice().isPresent()) {
+            return rowOf(task, task.choice().get());
+        }
         return switch (task.kind()) {
             case CALL -> rowOf(task, called);
             case FOLD -> rowOf(task, folded);
@@ -49,6 +55,16 @@ final class OperationTable {
             case AWAIT -> intern(OperationSpec.awaiting(task.awaited().orElseThrow()));
             case LITERAL -> intern(OperationSpec.GIVEN);
         };
+    }
+
+    private int rowOf(Task<?> task, Choice choice) {
+        if (encoder.clusterVersion() < ClusterVersion.CHECKED_REPLAY) {
+            throw new GraphRejectedException(ClusterVersion.lacking("first, within, recover or onCancel"));
+        }
+        OperationSpec.Kind kind = OperationSpec.Kind.valueOf(choice.name());
+        return intern(task.operation()
+                .map(handler -> encoder.operation(handler, Task.Kind.GROW).withKind(kind))
+                .orElseGet(() -> OperationSpec.choosing(kind)));
     }
 
     private int rowOfGathering() {

@@ -3,6 +3,7 @@ package io.akkord.core.graph.compiler;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Task;
 import io.akkord.api.TaskOptions;
+import io.akkord.api.internal.Choice;
 import io.akkord.core.graph.AwaitedCodec;
 import io.akkord.core.graph.OperationSpec;
 import java.util.Collections;
@@ -63,7 +64,11 @@ final class TaskDrafter implements TaskWalk.Visitor {
             arguments.addLiteral(AwaitedCodec.encode(task.awaited().orElseThrow()));
         }
         for (int position = 0; position < inputs.size(); position++) {
-            addArgument(inputs.get(position), operation, position);
+            if (task.choice().isPresent() && (position == 0 || task.choice().get() != Choice.RECOVER)) {
+                arguments.addTask(asTask(inputs.get(position)));
+            } else {
+                addArgument(inputs.get(position), operation, position);
+            }
         }
         if (task.kind() == Task.Kind.METHOD && !inputs.isEmpty()) {
             requireOwnObject(task);
@@ -124,7 +129,7 @@ final class TaskDrafter implements TaskWalk.Visitor {
             return registry.find(task);
         }
         int known = registry.findValue(task);
-        return known >= 0 ? known : draftGiven(task, encode(task, () -> "the literal of which a part is read"));
+        return known >= 0 ? known : draftGiven(task, encode(task, () -> "a literal that is used as a task"));
     }
 
     private void addArgument(Task<?> input, int operation, int position) {

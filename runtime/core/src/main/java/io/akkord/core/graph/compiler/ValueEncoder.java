@@ -2,6 +2,7 @@ package io.akkord.core.graph.compiler;
 
 import io.akkord.api.Operation;
 import io.akkord.api.Task;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import java.util.function.Supplier;
@@ -29,6 +30,11 @@ public interface ValueEncoder {
     /** Whether the graph is to mark a task of this operation if equal ones were merged into it, as it may produce effects. */
     default boolean marksMerged(OperationSpec operation) {
         return false;
+    }
+
+    /** The {@link ClusterVersion} whose formats may be used. */
+    default int clusterVersion() {
+        return ClusterVersion.NEWEST;
     }
 
     /** The code that goes with what was encoded so far; asked for the first segment of a graph. */

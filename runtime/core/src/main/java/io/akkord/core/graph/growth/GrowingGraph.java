@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Not safe for use by several threads.
  */
-public final class GrowingGraph {
+public final class GrowingGraph implements Vertices {
 
     private final CompiledGraph graph;
     private final TableRows rows = new TableRows();
@@ -37,6 +37,7 @@ public final class GrowingGraph {
     private final LongList answers = new LongList();
 
     private @Nullable SenderNumbers client;
+    private boolean hasChoices;
 
     /** @param graph that the segments are appended to, right after they were given */
     public GrowingGraph(CompiledGraph graph) {
@@ -99,7 +100,7 @@ public final class GrowingGraph {
     }
 
     private static boolean isGrowing(OperationSpec spec) {
-        return spec.kind() == OperationSpec.Kind.GROW;
+        return spec.kind().readsWholeTasks();
     }
 
     private void requireNewKeys(List<String> keys) {
@@ -161,6 +162,35 @@ public final class GrowingGraph {
         return draft.toNext();
     }
 
+    /**
+     * What a choice has become, as the next segment of the graph, with all that waited for nothing else.
+     *
+     * @throws IllegalArgumentException if it has been made before; nothing has changed then
+     */
+    public NextSegment decided(Decided decision) {
+        SegmentDraft draft = new SegmentDraft(graph, rows);
+        numbering.decide(decision, draft);
+        return draft.toNext();
+    }
+
+    @Override
+    public boolean hasChoices() {
+        return hasChoices;
+    }
+
+    @Override
+    public IntStream readers(int vertex) {
+        IntStream numbered = IntStream.iterate(
+                        vertex < 0 ? -1 : graph.firstDependent(vertex), edge -> edge >= 0, graph::nextDependent)
+                .map(graph::dependent);
+        return IntStream.concat(numbered, lateReaders(vertex));
+    }
+
+    @Override
+    public IntStream lateReaders(int vertex) {
+        return numbering.lateReaders(vertex);
+    }
+
     /** For who reads a history: appends what a client has sent. */
     public void append(GraphSegment sent) {
         graph.append(sent(sent).segment());
@@ -195,6 +225,9 @@ public final class GrowingGraph {
                     hasKey ? segment.keys().get(keyed) : null,
                     call);
             task.parent = parent;
+            OperationSpec.Kind kind = draft.kind(task.operation, graph);
+            task.choice = kind.chooses() ? kind : null;
+            hasChoices |= kind.chooses();
             task.merged = Arrays.binarySearch(segment.merged(), segment.firstTask() + i) >= 0;
             keyed += hasKey ? 1 : 0;
             numbers.addTask(numbering.add(task, draft));
@@ -236,12 +269,12 @@ public final class GrowingGraph {
         return numbering.isLate(name) ? numbering.found(numbering.lateNamed(name), fails) : new NamedTask.Unknown();
     }
 
-    /** The tasks without numbers, to read. */
+    @Override
     public LateTasks lateTasks() {
         return numbering.lateTasks();
     }
 
-    /** The {@linkplain LateTasks vertices} that one reads, once for each time. */
+    @Override
     public IntStream inputs(int vertex) {
         return vertex < 0
                 ? Arrays.stream(lateTasks().inputs(vertex))
@@ -249,12 +282,7 @@ public final class GrowingGraph {
                         .map(graph::input);
     }
 
-    /** The vertices that stand for the answers to the calls of one. */
-    public IntStream answers(int vertex) {
-        return calls.by(vertex).map(this::answerOf);
-    }
-
-    /** The vertex that stands for the answer to a call. */
+    @Override
     public int answerOf(int call) {
         return numbering.vertex(answers.get(call));
     }

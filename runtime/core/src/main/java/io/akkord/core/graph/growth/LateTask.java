@@ -1,5 +1,6 @@
 package io.akkord.core.graph.growth;
 
+import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.PartColumn;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,9 @@ final class LateTask {
     /** Whether it stands for several equal tasks. */
     boolean merged;
 
+    /** Of a choice that has not been made, the kind of its operation; otherwise null. */
+    OperationSpec.@Nullable Kind choice;
+
     /** Inputs that are still to grow, one that is used twice counted twice. */
     int missing;
 
@@ -42,6 +46,22 @@ final class LateTask {
 
     static LateTask output(long source, @Nullable String name, int call) {
         return new LateTask(OUTPUT, 0, new long[] {source}, PartColumn.NONE, new byte[0], name, call);
+    }
+
+    /** The task that a choice becomes. A clean-up belongs to the graph itself, and has no name. */
+    LateTask decided(Decided decision, OperationSpec.Kind kind) {
+        boolean cleansUp = decision.input() == Decided.CANCELLED;
+        LateTask task = new LateTask(
+                operation,
+                options,
+                decision.input() < 0 ? new long[0] : new long[] {inputs[decision.input()]},
+                PartColumn.NONE,
+                decision.literals(kind),
+                cleansUp ? null : name,
+                cleansUp ? CallTable.NONE : call);
+        task.parent = parent;
+        task.merged = merged;
+        return task;
     }
 
     boolean isOutput() {

@@ -2,22 +2,41 @@ package io.akkord.core.graph.growth;
 
 import io.akkord.core.collection.IntColumn;
 import io.akkord.core.collection.IntList;
+import io.akkord.core.graph.LiteralBlock;
+import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.message.Failure;
+import io.akkord.core.message.FailureTypes;
+import io.akkord.core.packed.PackedReader;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * A view of the tasks that have no numbers yet, for who walks through a whole graph. A <i>vertex</i> is the number of a task, or,
  * negative, the complement of the id of a late one. Ids follow from the journal as numbers do.
  */
 public final class LateTasks {
+    /** How {@code ValueCodec} marks a string. */
+    private static final int TEXT = 10;
+
     private final Map<Integer, LateTask> late;
     private final IntColumn placed;
     private final IntList lastPlaced;
     private final LongUnaryOperator follow;
 
-    LateTasks(Map<Integer, LateTask> late, IntColumn placed, IntList lastPlaced, LongUnaryOperator follow) {
+    private final Map<Integer, Long> cleanUps;
+
+    LateTasks(
+            Map<Integer, LateTask> late,
+            IntColumn placed,
+            IntList lastPlaced,
+            LongUnaryOperator follow,
+            Map<Integer, Long> cleanUps) {
+        this.cleanUps = cleanUps;
         this.late = late;
         this.placed = placed;
         this.lastPlaced = lastPlaced;
@@ -48,6 +67,39 @@ public final class LateTasks {
     /** Whether it is no task, but the request for the result of its only input. */
     public boolean isOutput(int vertex) {
         return of(vertex).isOutput();
+    }
+
+    /** Of a choice that has not been made, the kind of its operation; empty for every other vertex. */
+    public Optional<OperationSpec.Kind> choice(int vertex) {
+        return Optional.ofNullable(vertex < 0 ? late.get(~vertex) : null).map(task -> task.choice);
+    }
+
+    /** Whether a vertex is an open choice that recovers from this failure. */
+    public boolean recovers(int vertex, Failure failure) {
+        if (!choice(vertex).equals(Optional.of(OperationSpec.Kind.RECOVER))) {
+            return false;
+        }
+        PackedReader type =
+                new PackedReader(LiteralBlock.decode(of(vertex).literals).get(0).value());
+        return type.oneByte() == TEXT && FailureTypes.isA(failure, type.text());
+    }
+
+    /** The vertex that stands for the result of the clean-up of a cancelled choice; empty if none has begun. */
+    public OptionalInt cleanUpOf(int vertex) {
+        Long source = vertex < 0 ? cleanUps.get(~vertex) : null;
+        return source == null ? OptionalInt.empty() : OptionalInt.of(vertex(follow.applyAsLong(source)));
+    }
+
+    /** The same, of all clean-ups that have begun. */
+    public IntStream cleanUps() {
+        return cleanUps.values().stream()
+                .mapToInt(source -> vertex(follow.applyAsLong(source)))
+                .sorted();
+    }
+
+    /** The id that the next late task gets. */
+    public int nextId() {
+        return placed.size();
     }
 
     private LateTask of(int vertex) {

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Gives each task of a growing graph its number as soon as all that it reads has one, and keeps those that wait for that. */
@@ -30,8 +31,11 @@ final class Numbering {
     private final Map<Integer, LateTask> late = new HashMap<>();
     /** Numbers of those that were late, by the ids that they had; -1 for those that still are. */
     private final IntColumn placed = new IntColumn();
-    /** Late tasks by what they miss; one that misses it twice is there twice. */
-    private final Map<Long, IntList> waiting = new HashMap<>();
+
+    private final LateReaders readers = new LateReaders();
+
+    /** Where the results of clean-ups come from, by the ids of their cancelled choices. */
+    private final Map<Integer, Long> cleanUps = new HashMap<>();
 
     private final Map<String, Integer> lateNames = new HashMap<>();
     /** Ids of the late tasks that the last growth gave numbers. */
@@ -75,20 +79,16 @@ final class Numbering {
     /** Gives a task its number, or has it wait; where its result comes from. */
     long add(LateTask task, SegmentDraft draft) {
         int id = placed.size();
-        for (long input : task.inputs) {
-            long missed = follow(input);
-            if (!ValueSource.isKnown(missed)) {
-                task.missing++;
-                waiting.computeIfAbsent(missed, any -> new IntList(2)).add(id);
-            }
-        }
-        if (task.missing == 0) {
+        task.missing = (int) Arrays.stream(task.inputs)
+                .filter(input -> !ValueSource.isKnown(follow(input)))
+                .count();
+        if (task.missing == 0 && task.choice == null) {
             return place(task, draft);
         }
         placed.add(-1);
         late.put(id, task);
         for (long input : task.inputs) {
-            hold(follow(input), draft);
+            read(follow(input), id, draft);
         }
         if (task.name != null) {
             lateNames.putIfAbsent(task.name, id);
@@ -96,10 +96,47 @@ final class Numbering {
         return ValueSource.late(id);
     }
 
-    private static void hold(long source, SegmentDraft draft) {
+    private void read(long source, int id, SegmentDraft draft) {
+        readers.add(source, id);
         if (ValueSource.isKnown(source)) {
             draft.held().add((int) source);
         }
+    }
+
+    /** Makes a choice. A clean-up stands beside its cancelled choice, whose readers never get a value. */
+    void decide(Decided decision, SegmentDraft draft) {
+        int id = ~decision.vertex();
+        LateTask choice = late.get(id);
+        if (choice == null || choice.choice == null) {
+            throw new IllegalArgumentException("the graph has no open choice " + id);
+        }
+        LateTask task = choice.decided(decision, choice.choice);
+        choice.choice = null;
+        if (decision.input() == Decided.CANCELLED) {
+            choice.missing++;
+            lastPlaced.clear();
+            long source = place(task, draft);
+            cleanUps.put(id, source);
+            add(LateTask.output(source, null, CallTable.NONE), draft);
+        } else {
+            placeLate(id, choice, task, draft);
+            settle(ValueSource.late(id), draft);
+        }
+    }
+
+    private void placeLate(int id, LateTask waited, LateTask task, SegmentDraft draft) {
+        late.remove(id);
+        if (waited.name != null) {
+            lateNames.remove(waited.name);
+        }
+        placed.set(id, place(task, draft));
+        Arrays.stream(waited.inputs)
+                .map(this::follow)
+                .filter(ValueSource::isKnown)
+                .forEach(input -> {
+                    draft.letGo().add((int) input);
+                    readers.release((int) input);
+                });
     }
 
     private int place(LateTask task, SegmentDraft draft) {
@@ -108,7 +145,9 @@ final class Numbering {
                 .toArray();
         if (task.isOutput()) {
             if (task.name == null) {
-                calls.setAnswer(task.call, inputs[0]);
+                if (task.call != CallTable.NONE) {
+                    calls.setAnswer(task.call, inputs[0]);
+                }
                 draft.answers().add(inputs[0]);
             } else {
                 draft.output(task.name, inputs[0]);
@@ -117,7 +156,7 @@ final class Numbering {
         }
         int number = draft.task(task, inputs);
         merged.add(number, task.parent, task.merged);
-        growers.set(number, draft.grows(task.operation, graph));
+        growers.set(number, draft.kind(task.operation, graph).grows());
         if (task.call != CallTable.NONE) {
             calls.addTask(task.call, number);
         }
@@ -130,41 +169,30 @@ final class Numbering {
         Deque<Long> changed = new ArrayDeque<>(List.of(first));
         while (!changed.isEmpty()) {
             long source = changed.remove();
-            IntList waiters = waiting.remove(source);
+            IntList waiters = readers.take(source);
             if (waiters == null) {
                 continue;
             }
             long now = follow(source);
             if (!ValueSource.isKnown(now)) {
-                waiting.merge(now, waiters, Numbering::joined);
+                readers.move(waiters, now);
                 continue;
             }
             for (int i = 0; i < waiters.size(); i++) {
                 int id = waiters.get(i);
-                LateTask task = Objects.requireNonNull(late.get(id));
-                hold(now, draft);
-                if (--task.missing == 0) {
-                    late.remove(id);
-                    if (task.name != null) {
-                        lateNames.remove(task.name);
-                    }
-                    placed.set(id, place(task, draft));
+                LateTask task = late.get(id);
+                if (task == null) {
+                    // A choice that was made without this input.
+                    continue;
+                }
+                read(now, id, draft);
+                if (--task.missing == 0 && task.choice == null) {
+                    placeLate(id, task, task, draft);
                     lastPlaced.add(id);
-                    Arrays.stream(task.inputs).forEach(input -> draft.letGo().add((int) follow(input)));
                     changed.add(ValueSource.late(id));
                 }
             }
         }
-    }
-
-    /** The shorter one goes behind the longer one: a chain of any length costs no more than what waits for its end. */
-    private static IntList joined(IntList one, IntList other) {
-        IntList longer = one.size() < other.size() ? other : one;
-        IntList shorter = longer == one ? other : one;
-        for (int i = 0; i < shorter.size(); i++) {
-            longer.add(shorter.get(i));
-        }
-        return longer;
     }
 
     /** The task that has the value, or what is missing until there is one. */
@@ -224,7 +252,7 @@ final class Numbering {
                 : new NamedTask.Late(LateTasks.vertex(value), () -> firstFailed(value, fails));
     }
 
-    /** Looks through what is missing for a growing task that failed. */
+    /** Looks through what is missing for a growing task, or an input of a choice, that failed. */
     private OptionalInt firstFailed(long missing, IntPredicate fails) {
         Deque<Long> open = new ArrayDeque<>(List.of(missing));
         Set<Long> seen = new HashSet<>();
@@ -239,14 +267,27 @@ final class Numbering {
                     return OptionalInt.of(number);
                 }
             } else {
-                Arrays.stream(Objects.requireNonNull(late.get(number)).inputs).forEach(open::add);
+                LateTask task = Objects.requireNonNull(late.get(number));
+                for (long input : task.inputs) {
+                    long value = follow(input);
+                    if (task.choice != null && ValueSource.isKnown(value) && fails.test((int) value)) {
+                        return OptionalInt.of((int) value);
+                    }
+                    open.add(input);
+                }
             }
         }
         return OptionalInt.empty();
     }
 
     LateTasks lateTasks() {
-        return new LateTasks(late, placed, lastPlaced, this::follow);
+        return new LateTasks(late, placed, lastPlaced, this::follow, cleanUps);
+    }
+
+    /** The late tasks and outputs that read a vertex, once for each time. */
+    IntStream lateReaders(int vertex) {
+        long source = vertex < 0 ? ValueSource.late(~vertex) : grows(vertex) ? ValueSource.growthOf(vertex) : vertex;
+        return readers.of(source).filter(late::containsKey).map(id -> ~id);
     }
 
     int vertex(long source) {

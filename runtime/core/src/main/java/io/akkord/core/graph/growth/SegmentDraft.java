@@ -56,11 +56,11 @@ final class SegmentDraft {
         return row;
     }
 
-    boolean grows(int operationRow, CompiledGraph graph) {
+    OperationSpec.Kind kind(int operationRow, CompiledGraph graph) {
         OperationSpec spec = operationRow < firstOperation
                 ? graph.operationAt(operationRow)
                 : operationTable.get(operationRow - firstOperation);
-        return spec.kind() == OperationSpec.Kind.GROW;
+        return spec.kind();
     }
 
     int options(TaskOptions value) {

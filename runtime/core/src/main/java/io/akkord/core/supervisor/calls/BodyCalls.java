@@ -10,11 +10,13 @@ import io.akkord.core.supervisor.decision.WorkerSession;
 import io.akkord.core.supervisor.decision.WorkerSessions;
 import io.akkord.core.supervisor.dispatch.Dispatcher;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.futures.CleanUps;
 import io.akkord.core.supervisor.futures.FutureChanges;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.TaskTable;
 import io.akkord.core.supervisor.waits.WaitGate;
 import io.akkord.core.supervisor.workers.TaskReports;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -43,11 +45,12 @@ public final class BodyCalls {
             Dispatcher dispatcher,
             TaskReports reports,
             FutureChanges futures,
+            CleanUps cleanUps,
             WaitGate waits) {
         this.state = state;
         this.recorder = recorder;
         this.reports = reports;
-        this.outcomes = new CallOutcomes(state, sessions, recorder, dispatcher, futures, waits);
+        this.outcomes = new CallOutcomes(state, sessions, recorder, dispatcher, futures, cleanUps, waits);
         this.limits = new CallLimits(state, recorder, outcomes);
         this.divergences = new Divergences(state, recorder, reports, outcomes);
         waits.watch(limits);
@@ -104,6 +107,27 @@ public final class BodyCalls {
         if (isPresent(session, report.question(), report.attempt())) {
             divergences.reported(session, report);
         }
+    }
+
+    /** Before its inventory a worker also reports what attempts exposed that have completed since. */
+    public void exposed(WorkerSession session, ToSupervisor.Exposed report) {
+        int task = report.task();
+        boolean counts = task < state.tasks().count()
+                && !state.tasks().isFinal(task)
+                && (!session.adopted || state.attemptAt(task, session.worker) == report.attempt());
+        if (counts && !Arrays.equals(state.exposed().get(report.name()).orElse(null), report.value())) {
+            state.exposed()
+                    .refusal(report.name())
+                    .ifPresentOrElse(
+                            why -> reports.unsatisfiable(
+                                    task, CallFailure.refusal(why).cause()),
+                            () -> recorder.record(new GraphEvent.ValueExposed(report.name(), report.value())));
+        }
+    }
+
+    /** Tells the bodies that are to clean up, as soon as their calls allow it. */
+    public void interrupt() {
+        Arrays.stream(state.cleanUps().untold()).forEach(outcomes::answerCallOf);
     }
 
     /** The number of the call that a message is about. The message may come before its call, which is then entered here. */

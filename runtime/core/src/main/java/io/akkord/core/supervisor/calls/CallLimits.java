@@ -41,7 +41,7 @@ final class CallLimits implements Deadlines {
 
     @Override
     public long nextDueMillis() {
-        while (!limits.isEmpty() && !outcomes.isOpen(limits.element().call())) {
+        while (!limits.isEmpty() && !isInForce(limits.element())) {
             limits.remove();
         }
         return limits.isEmpty() ? Long.MAX_VALUE : limits.element().dueMillis();
@@ -54,5 +54,10 @@ final class CallLimits implements Deadlines {
             outcomes.giveUp(call);
             outcomes.answer(call);
         }
+    }
+
+    private boolean isInForce(Limit limit) {
+        return outcomes.isOpen(limit.call())
+                && state.marks().limits().getOrDefault(limit.call(), Long.MIN_VALUE) == limit.dueMillis();
     }
 }

@@ -12,12 +12,17 @@ import io.akkord.core.supervisor.decision.WorkerSession;
 import io.akkord.core.supervisor.decision.WorkerSessions;
 import io.akkord.core.supervisor.dispatch.Dispatcher;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.futures.CleanUps;
 import io.akkord.core.supervisor.futures.FutureChanges;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.TaskTable;
 import io.akkord.core.supervisor.status.ResultLookup;
 import io.akkord.core.supervisor.waits.WaitGate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** Ends calls, and tells their outcomes to the bodies that wait. Who waits is not recorded: workers say it again on each new link. */
 final class CallOutcomes {
@@ -27,6 +32,7 @@ final class CallOutcomes {
     private final Recorder recorder;
     private final Dispatcher dispatcher;
     private final FutureChanges futures;
+    private final CleanUps cleanUps;
     private final WaitGate waits;
     private final CallEffects effects;
 
@@ -36,7 +42,9 @@ final class CallOutcomes {
             Recorder recorder,
             Dispatcher dispatcher,
             FutureChanges futures,
+            CleanUps cleanUps,
             WaitGate waits) {
+        this.cleanUps = cleanUps;
         this.state = state;
         this.sessions = sessions;
         this.recorder = recorder;
@@ -90,7 +98,7 @@ final class CallOutcomes {
     void suspend(int call) {
         if (isOpen(call)) {
             recorder.record(new GraphEvent.CallSuspended(call, true));
-            cancel(call);
+            futures.suspend(state.answerOf(call));
         }
     }
 
@@ -102,17 +110,62 @@ final class CallOutcomes {
 
     /** Answers whoever waits for a call, if it has ended. */
     void answer(int call) {
-        int task = state.calls().id(call).task();
-        for (int worker : new int[] {state.tasks().worker(task), state.copies().workerOf(task)}) {
-            WorkerSession session = worker == TaskTable.NO_WORKER ? null : sessions.get(worker);
-            if (session != null && session.waitsFor.getOrDefault(task, CallTable.NONE) == call) {
+        for (WorkerSession session : attempting(state.calls().id(call).task())) {
+            if (session.waitsFor.getOrDefault(state.calls().id(call).task(), CallTable.NONE) == call
+                    && mayAnswer(call)) {
                 outcome(call).ifPresent(answer -> send(session, answer));
             }
         }
     }
 
+    /** Answers the call that a task waits for, if it has ended. */
+    void answerCallOf(int task) {
+        attempting(task).stream()
+                .map(session -> session.waitsFor.get(task))
+                .filter(Objects::nonNull)
+                .toList()
+                .forEach(this::answer);
+    }
+
+    private List<WorkerSession> attempting(int task) {
+        List<WorkerSession> found = new ArrayList<>(2);
+        for (int worker : new int[] {state.tasks().worker(task), state.copies().workerOf(task)}) {
+            WorkerSession session = worker == TaskTable.NO_WORKER ? null : sessions.get(worker);
+            if (session != null) {
+                found.add(session);
+            }
+        }
+        return found;
+    }
+
+    /**
+     * A body that is to clean up learns of that from the first call that it waits for and that gives no value. The effects of the
+     * call end before. A call whose failure an earlier try has gone on from keeps that failure.
+     */
+    private boolean mayAnswer(int call) {
+        int task = state.calls().id(call).task();
+        int answer = state.answerOf(call);
+        boolean isPast = (hasFailed(call) || state.halt(answer) == TaskTable.CANCELLED)
+                && state.calls().lastBy(task) != call;
+        if (!state.cleanUps().isUntold(task)
+                || isPast
+                || (answer >= 0 && state.tasks().isRecorded(answer))) {
+            return true;
+        }
+        cleanUps.dropCall(call);
+        if (!cleanUps.isQuiet(IntStream.of(answer))) {
+            return false;
+        }
+        recorder.record(new GraphEvent.CallInterrupted(call));
+        waits.returnSignals(effects.undelivered(call));
+        return true;
+    }
+
     private Optional<ToWorker.Answer> outcome(int call) {
         CallId id = state.calls().id(call);
+        if (state.cleanUps().throwsCancellation(call)) {
+            return Optional.of(ToWorker.Answer.of(id, CallFailure.INTERRUPTED));
+        }
         int result = state.calls().answer(call);
         if (result != CallTable.NONE && state.tasks().isDurable(result)) {
             return Optional.of(
@@ -120,6 +173,9 @@ final class CallOutcomes {
         }
         if (state.halt(state.answerOf(call)) == TaskTable.CANCELLED) {
             return Optional.of(ToWorker.Answer.of(id, CallFailure.CANCELLED));
+        }
+        if (state.cleanUps().cancellation().isPresent() && state.halt(state.answerOf(call)) != 0 && !hasFailed(call)) {
+            return Optional.of(ToWorker.Answer.of(id, CallFailure.INTERRUPTED));
         }
         return Optional.ofNullable(state.failures().ofCall(call))
                 .map(first -> ResultLookup.failed(state, first.task()))

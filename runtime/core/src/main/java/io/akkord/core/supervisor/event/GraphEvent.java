@@ -6,6 +6,7 @@ import io.akkord.api.Schedule;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.core.await.Given;
 import io.akkord.core.graph.CallId;
+import io.akkord.core.graph.growth.Decided;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.Failure;
 import java.util.List;
@@ -215,6 +216,35 @@ public sealed interface GraphEvent {
     /** Tasks that had failed, were cancelled or skipped are to run after all; named as in {@link TaskCancelled}. */
     record TasksRevived(int[] tasks) implements GraphEvent {}
 
+    /** A task that chooses between the outcomes of its inputs has done so, and gets its number. */
+    record ChoiceMade(Decided decision) implements GraphEvent {}
+
+    /** Tasks do not run, because a choice or a cancellation has left nothing that needs them; named as in {@link TaskCancelled}. */
+    record TasksSkipped(int[] tasks) implements GraphEvent {}
+
+    /** These cancelled {@code onCancel} tasks, and these bodies, are to clean up; named as in {@link TaskCancelled}. */
+    record CleanUpsRequested(int[] tasks) implements GraphEvent {}
+
+    /** This call tells its body of the cancellation, in every try. */
+    record CallInterrupted(int call) implements GraphEvent {}
+
+    /** A client has cancelled the graph, which ends when it has cleaned up. */
+    record CancelRequested(String reason, long wallMillis) implements GraphEvent {
+        public CancelRequested {
+            reason = UnicodeText.replaceLoneSurrogates(reason);
+        }
+    }
+
+    /** The graph had failed, and it runs again. {@link TasksRevived} follows. */
+    record GraphResumed(String by, long wallMillis) implements GraphEvent {
+        public GraphResumed {
+            by = UnicodeText.replaceLoneSurrogates(by);
+        }
+    }
+
+    /** A task has exposed a value to clients. */
+    record ValueExposed(String name, byte[] value) implements GraphEvent {}
+
     /** Tasks began to wait, each until a wall time at the latest. */
     record TimersSet(int[] tasks, long[] dueMillis) implements GraphEvent {}
 
@@ -277,7 +307,7 @@ public sealed interface GraphEvent {
         }
     }
 
-    /** The end: nothing more will run. */
+    /** The end: nothing more will run, unless a graph that has failed is {@linkplain GraphResumed resumed}. */
     record GraphCompleted(GraphStatus.State outcome, String message, long wallMillis) implements GraphEvent {
         public GraphCompleted {
             message = UnicodeText.replaceLoneSurrogates(message);

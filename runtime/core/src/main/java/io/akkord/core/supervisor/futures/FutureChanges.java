@@ -3,6 +3,7 @@ package io.akkord.core.supervisor.futures;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.TaskNames;
+import io.akkord.core.supervisor.decision.RecordedProgress;
 import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
@@ -12,7 +13,6 @@ import io.akkord.core.supervisor.status.ResultLookup;
 import io.akkord.core.supervisor.waits.WaitGate;
 import io.akkord.core.supervisor.workers.TaskReports;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -25,12 +25,19 @@ import java.util.stream.IntStream;
  * cancelled itself. So what was only skipped is revived as soon as a future needs it that nothing else holds up.
  */
 public final class FutureChanges {
+    /** Why a retry is refused. */
+    public static final String CLEANED_UP =
+            "a part that would have to run again was cancelled and has been cleaned up; submit the work anew, under another name";
+
     private final GraphView state;
     private final Recorder recorder;
     private final TaskReports reports;
     private final WaitGate waits;
 
-    public FutureChanges(GraphView state, Recorder recorder, TaskReports reports, WaitGate waits) {
+    private final CleanUps cleanUps;
+
+    public FutureChanges(GraphView state, Recorder recorder, TaskReports reports, WaitGate waits, CleanUps cleanUps) {
+        this.cleanUps = cleanUps;
         this.waits = waits;
         this.state = state;
         this.recorder = recorder;
@@ -49,15 +56,23 @@ public final class FutureChanges {
         }
     }
 
+    /** As {@link #cancel(int)}, but without clean-up, because the task may be {@linkplain #resume resumed}. */
+    public void suspend(int vertex) {
+        if (mayBeCancelled(vertex)) {
+            halt(vertex, Skipping.with(state, vertex));
+        }
+    }
+
     private void cancel(int vertex, int[] skipped) {
+        boolean wasOpen = state.halt(vertex) == 0;
+        halt(vertex, skipped);
+        cleanUps.cancelled(IntStream.concat(IntStream.of(vertex).filter(any -> wasOpen), Arrays.stream(skipped)));
+    }
+
+    private void halt(int vertex, int[] skipped) {
         recorder.record(new GraphEvent.TaskCancelled(vertex, skipped));
         reports.dropHalted();
-        waits.returnSignals(IntStream.concat(IntStream.of(vertex), Arrays.stream(skipped))
-                .filter(state.waits()::holdsSignal)
-                .boxed()
-                .sorted(Comparator.reverseOrder())
-                .mapToInt(Integer::intValue)
-                .toArray());
+        waits.returnSignalsOf(IntStream.concat(IntStream.of(vertex), Arrays.stream(skipped)));
     }
 
     /** Revives what was cancelled of a call. */
@@ -86,6 +101,7 @@ public final class FutureChanges {
                 && (vertex < 0
                         || !(isRecorded(vertex)
                                 || Skipping.isCommitted(state, vertex)
+                                || state.cleanUps().isInterrupted(vertex)
                                 || state.waits().holdsSignal(vertex)))
                 && FailureOrigin.of(state, vertex).stream()
                         .allMatch(origin -> origin != vertex && state.halt(origin) == TaskTable.CANCELLED);
@@ -98,6 +114,9 @@ public final class FutureChanges {
                     + " and runs nothing again; submit the task to another one");
         }
         Set<Integer> obstacles = upstream(vertex(name));
+        if (obstacles.stream().anyMatch(cleanUps::isCleanedUp)) {
+            return Optional.of(CLEANED_UP);
+        }
         if (revive(obstacles)) {
             Readers readers = new Readers(state);
             Set<Integer> behind = reach(stream(obstacles).flatMap(readers::of), readers::of);
@@ -110,6 +129,30 @@ public final class FutureChanges {
         return Optional.empty();
     }
 
+    /**
+     * Resumes a graph that has failed, with all that its failures have held up; the refusal, if it cannot be resumed.
+     *
+     * @param resumption records that the graph runs again
+     */
+    public Optional<String> retryGraph(Runnable resumption) {
+        Readers readers = new Readers(state);
+        int[] origins = IntStream.range(0, state.tasks().count())
+                .filter(task -> state.halt(task) == TaskTable.FAILED && state.failsGraph(task))
+                .toArray();
+        if (origins.length == 0) {
+            return Optional.of("no task of the graph has failed, so there is nothing to retry: " + state.message());
+        }
+        IntStream wanted = stream(reach(Arrays.stream(origins), readers::of))
+                .filter(each -> readers.isRequested(each) || isRecorded(each));
+        Set<Integer> obstacles = upstream(IntStream.concat(Arrays.stream(origins), wanted));
+        if (obstacles.stream().anyMatch(cleanUps::isCleanedUp)) {
+            return Optional.of(CLEANED_UP);
+        }
+        resumption.run();
+        revive(obstacles);
+        return Optional.empty();
+    }
+
     /** A result that could not be made again may be needed at any time, by lineage. */
     private boolean isRecorded(int vertex) {
         return vertex >= 0 && state.tasks().isRecorded(vertex);
@@ -117,7 +160,8 @@ public final class FutureChanges {
 
     /** For those of the wanted that nothing holds up; in three passes, however much they share. */
     private void reviveSkipped(int[] wanted, Readers readers) {
-        IntStream origins = stream(upstream(Arrays.stream(wanted))).filter(each -> FailureOrigin.is(state, each));
+        IntStream origins = stream(upstream(Arrays.stream(wanted)))
+                .filter(each -> FailureOrigin.is(state, each) || cleanUps.isCleanedUp(each));
         Set<Integer> heldUp = reach(origins, readers::of);
         revive(upstream(Arrays.stream(wanted).filter(each -> !heldUp.contains(each))));
     }
@@ -137,6 +181,9 @@ public final class FutureChanges {
     /** Whether any of them was halted. */
     private boolean revive(Set<Integer> vertices) {
         int[] halted = stream(vertices).filter(each -> state.halt(each) != 0).toArray();
+        if (Arrays.stream(halted).anyMatch(cleanUps::isCleanedUp)) {
+            return false;
+        }
         if (halted.length > 0) {
             reports.dropHalted();
             recorder.record(new GraphEvent.TasksRevived(halted));
@@ -152,16 +199,24 @@ public final class FutureChanges {
     }
 
     /**
-     * A call that has failed runs again only if its caller has failed too, and has never given a value that rests on it. One that is
-     * suspended waits for a try that asks for it.
+     * A call that has failed runs again only if its caller has failed too, has never given a value that rests on it, and has not
+     * answered the failure with an effect, such as a compensation. One that is suspended waits for a try that asks for it.
      */
     private IntStream answers(int caller) {
         boolean anew = state.halt(caller) == TaskTable.FAILED && !isRecorded(caller);
+        int lastBinding = anew
+                ? state.calls()
+                        .by(caller)
+                        .filter(RecordedProgress.effects(state)::isBinding)
+                        .max()
+                        .orElse(0)
+                : Integer.MAX_VALUE;
         return state.calls()
                 .by(caller)
                 .filter(call -> !state.marks().isSuspended(call) && !hasReturnedValue(call))
-                .map(state::answerOf)
-                .filter(answer -> anew || FailureOrigin.of(state, answer).isEmpty());
+                .filter(call -> call >= lastBinding
+                        || FailureOrigin.of(state, state.answerOf(call)).isEmpty())
+                .map(state::answerOf);
     }
 
     /** Whether a recorded wait of a call has returned its signal, which the call would then deliver a second time. */

@@ -1,43 +1,27 @@
 package io.akkord.core.supervisor.futures;
 
-import io.akkord.core.collection.IntList;
-import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.growth.LateTasks;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.TaskTable;
-import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.stream.IntStream;
 
-/** Who reads which vertex, late tasks included, at one moment. Making it takes time in proportion to the late tasks. */
+/** Who reads which vertex, late tasks included. */
 final class Readers {
     private final GraphView state;
     private final LateTasks late;
-    private final Map<Integer, IntList> lateReaders = new HashMap<>();
 
     Readers(GraphView state) {
         this.state = state;
         this.late = state.lateTasks();
-        for (int reader : late.all()) {
-            for (int input : late.inputs(reader)) {
-                lateReaders.computeIfAbsent(input, any -> new IntList(2)).add(reader);
-            }
-        }
     }
 
     private IntStream lateOnes(int vertex) {
-        IntList readers = lateReaders.get(vertex);
-        return readers == null ? IntStream.empty() : Arrays.stream(readers.toArray());
+        return state.lateReaders(vertex);
     }
 
     /** The tasks that read it. */
     IntStream of(int vertex) {
-        CompiledGraph graph = state.graph();
-        IntStream numbered = IntStream.iterate(
-                        vertex < 0 ? -1 : graph.firstDependent(vertex), edge -> edge >= 0, graph::nextDependent)
-                .map(graph::dependent);
-        return IntStream.concat(numbered, lateOnes(vertex).filter(reader -> !late.isOutput(reader)));
+        return state.readers(vertex).filter(reader -> reader >= 0 || !late.isOutput(reader));
     }
 
     /** Whether it stands for a future. */

@@ -8,6 +8,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds what does not run when a task is cancelled: first all that depends on it, then, by counting references down, all that only
@@ -22,6 +24,14 @@ final class Skipping {
 
     /** Tasks of calls that a failure has ended: they count as readers no more, but their other inputs go on. */
     private final IntList halted = new IntList();
+
+    /** Null unless the tasks are given up for good. Then it says which are bodies that may clean up. */
+    private @Nullable IntPredicate cleansUp;
+
+    private final IntList bodies = new IntList();
+
+    /** What is given up for good: the vertices that are skipped, and the bodies that go on to clean up. */
+    record GivenUp(int[] skipped, int[] bodies) {}
 
     private Skipping(GraphView state) {
         this.state = state;
@@ -50,6 +60,25 @@ final class Skipping {
         return Arrays.stream(rest.found.toArray()).sorted().toArray();
     }
 
+    /**
+     * Gives up vertices that have lost a reader, if it was their last one.
+     *
+     * @param regardless whether they are given up although they are requested or read
+     */
+    static GivenUp from(GraphView state, int[] vertices, boolean regardless, IntPredicate cleansUp) {
+        Skipping rest = new Skipping(state);
+        rest.cleansUp = cleansUp;
+        for (int vertex : vertices) {
+            if (regardless) {
+                rest.abandon(vertex);
+            } else {
+                rest.readLess(vertex, 0);
+            }
+        }
+        rest.addUnread();
+        return new GivenUp(Arrays.stream(rest.found.toArray()).sorted().toArray(), rest.bodies.toArray());
+    }
+
     private void addUnread() {
         int next = 0;
         while (next < found.size() || !halted.isEmpty()) {
@@ -73,7 +102,8 @@ final class Skipping {
 
     private void abandon(int vertex) {
         add(vertex);
-        if (vertex >= 0 && state.halt(vertex) != 0 && state.calls().of(vertex) != CallTable.NONE && seen.add(vertex)) {
+        boolean passes = cleansUp != null || (vertex >= 0 && state.calls().of(vertex) != CallTable.NONE);
+        if (passes && state.halt(vertex) != 0 && seen.add(vertex)) {
             halted.add(vertex);
         }
     }
@@ -81,8 +111,8 @@ final class Skipping {
     private void add(int vertex) {
         boolean open =
                 vertex < 0 ? state.halt(vertex) == 0 : !state.tasks().isFinal(vertex) && !isCommitted(state, vertex);
-        if (open && seen.add(vertex)) {
-            found.add(vertex);
+        if (open && !state.cleanUps().isInterrupted(vertex) && seen.add(vertex)) {
+            (vertex >= 0 && cleansUp != null && cleansUp.test(vertex) ? bodies : found).add(vertex);
         }
     }
 

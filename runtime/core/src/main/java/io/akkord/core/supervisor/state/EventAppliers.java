@@ -2,6 +2,7 @@ package io.akkord.core.supervisor.state;
 
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.supervisor.event.GraphEvent;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +66,17 @@ final class EventAppliers {
         onChecked(GraphEvent.CallSuspended.class, mark -> truth.marks.suspend(mark.call(), mark.suspended()));
         onChecked(GraphEvent.CallAbandoned.class, abandoned -> truth.marks.abandon(abandoned.call()));
         onChecked(GraphEvent.CallEquated.class, equated -> truth.marks.equate(equated.call(), equated.shape()));
+        onChecked(GraphEvent.ChoiceMade.class, made -> segments.decide(made.decision()));
+        onChecked(GraphEvent.TasksSkipped.class, skipped -> failures.skip(skipped.tasks(), lineage));
+        onChecked(GraphEvent.CleanUpsRequested.class, wanted -> Arrays.stream(wanted.tasks())
+                .forEach(truth.cleanUps::request));
+        onChecked(
+                GraphEvent.CallInterrupted.class,
+                told -> truth.cleanUps.interrupt(
+                        told.call(), truth.calls().id(told.call()).task()));
+        onChecked(GraphEvent.CancelRequested.class, request -> truth.cleanUps.cancel(request.reason()));
+        onChecked(GraphEvent.GraphResumed.class, resumed -> lifecycle.resumed());
+        onChecked(GraphEvent.ValueExposed.class, exposed -> truth.exposed.put(exposed.name(), exposed.value()));
         on(GraphEvent.SignalTaken.class, taken -> truth.waits.takeSignal(taken.task()));
         on(GraphEvent.ResultTaken.class, taken -> truth.waits.take(taken.task(), taken.value()));
         on(GraphEvent.ScheduleSet.class, set -> truth.schedule.set(set.times(), set.run(), set.wallMillis()));

@@ -3,7 +3,10 @@ package io.akkord.core.supervisor.state;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.growth.CallTable;
+import io.akkord.core.graph.growth.FailureReach;
 import io.akkord.core.graph.growth.LateTasks;
+import io.akkord.core.message.Failure;
+import io.akkord.core.message.FailureTypes;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.event.GraphEvent.TaskFailed;
 
@@ -31,13 +34,35 @@ final class FailurePropagation {
         barDependents(task, lineage);
     }
 
+    /** Whether a failure stays where it is. A body that was told of its cancellation is expected to end with that. */
+    private boolean isContained(int task, Failure failure) {
+        if (truth.cleanUps.isInterrupted(task)) {
+            return FailureTypes.isCancellation(failure);
+        }
+        if (!truth.hasChoices()) {
+            return false;
+        }
+        FailureReach reach = FailureReach.of(
+                truth,
+                task,
+                each -> truth.lateTasks().recovers(each, failure),
+                each -> tasks.has(each, TaskTable.OUTPUT),
+                each -> truth.halt(each) != 0);
+        truth.pending.reach(new PendingReleases.Reached(failure, reach));
+        return !reach.escapes();
+    }
+
     private void keep(int task, TaskFailures.Entry entry) {
+        if (isContained(task, entry.failure())) {
+            truth.failures.contained.put(task, entry);
+            return;
+        }
         int call = truth.calls().of(task);
         if (call != CallTable.NONE) {
             truth.failures.ofCalls.putIfAbsent(call, new TaskFailures.OfCall(task, entry));
             truth.pending.advance(call);
         }
-        if (!truth.calls().failsGraph(task)) {
+        if (!truth.failsGraph(task)) {
             return;
         }
         truth.failures.add(task, entry);
@@ -51,7 +76,11 @@ final class FailurePropagation {
 
     void cancel(GraphEvent.TaskCancelled event, Lineage lineage) {
         halt(event.task(), TaskTable.CANCELLED, lineage);
-        for (int vertex : event.skipped()) {
+        skip(event.skipped(), lineage);
+    }
+
+    void skip(int[] vertices, Lineage lineage) {
+        for (int vertex : vertices) {
             halt(vertex, TaskTable.BARRED, lineage);
         }
     }

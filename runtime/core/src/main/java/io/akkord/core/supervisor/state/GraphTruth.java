@@ -2,6 +2,7 @@ package io.akkord.core.supervisor.state;
 
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
+import io.akkord.core.await.ExposedValues;
 import io.akkord.core.await.ScheduleState;
 import io.akkord.core.await.WaitTable;
 import io.akkord.core.graph.ClusterVersion;
@@ -11,6 +12,7 @@ import io.akkord.core.graph.growth.GrowingGraph;
 import io.akkord.core.graph.growth.LateTasks;
 import io.akkord.core.graph.growth.NamedTask;
 import io.akkord.core.replay.CallMarks;
+import io.akkord.core.replay.CleanUpTable;
 import io.akkord.core.replay.RetryTable;
 import io.akkord.core.supervisor.event.GraphEvent;
 import java.util.Objects;
@@ -38,6 +40,8 @@ final class GraphTruth implements GraphView {
     final ScheduleState schedule = new ScheduleState();
     final CallMarks marks = new CallMarks();
     final RetryTable retries = new RetryTable();
+    final CleanUpTable cleanUps = new CleanUpTable();
+    final ExposedValues exposed = new ExposedValues();
 
     /** The flags of late tasks that are not to run, by vertex. */
     final TreeMap<Integer, Integer> haltedLate = new TreeMap<>();
@@ -75,8 +79,16 @@ final class GraphTruth implements GraphView {
     /** A task has ended: its tries do not count any more, and nobody waits for what they have computed. */
     void noteEnd(int task) {
         retries.forget(task);
+        cleanUps.ended(task);
         if (!calls().isEmpty()) {
             calls().computedBy(task).forEach(pending::advance);
+        }
+    }
+
+    /** A task may have ended, so that the choices which read it can be made. */
+    void noteInputOfChoices(int task) {
+        if (hasChoices() && task >= 0) {
+            pending.offer(task);
         }
     }
 
@@ -281,5 +293,30 @@ final class GraphTruth implements GraphView {
     @Override
     public int answerOf(int call) {
         return growth.answerOf(call);
+    }
+
+    @Override
+    public IntStream readers(int vertex) {
+        return growth.readers(vertex);
+    }
+
+    @Override
+    public IntStream lateReaders(int vertex) {
+        return growth.lateReaders(vertex);
+    }
+
+    @Override
+    public boolean hasChoices() {
+        return growth.hasChoices();
+    }
+
+    @Override
+    public CleanUpTable cleanUps() {
+        return cleanUps;
+    }
+
+    @Override
+    public ExposedValues exposed() {
+        return exposed;
     }
 }

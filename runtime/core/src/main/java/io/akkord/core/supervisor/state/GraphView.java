@@ -2,25 +2,26 @@ package io.akkord.core.supervisor.state;
 
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
+import io.akkord.core.await.ExposedValues;
 import io.akkord.core.await.ScheduleState;
 import io.akkord.core.await.WaitTable;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.growth.CallTable;
-import io.akkord.core.graph.growth.LateTasks;
 import io.akkord.core.graph.growth.NamedTask;
+import io.akkord.core.graph.growth.Vertices;
 import io.akkord.core.replay.CallMarks;
+import io.akkord.core.replay.CleanUpTable;
 import io.akkord.core.replay.RetryTable;
 import io.akkord.core.supervisor.event.GraphEvent;
 import java.util.Optional;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The truth about one graph as decisions see it: read only. What it gives is live and changes with the next event that is
  * applied; nothing else may change it. For the scheduler's thread.
  */
-public interface GraphView {
+public interface GraphView extends Vertices {
 
     /** The shape of the graph so far. */
     CompiledGraph graph();
@@ -112,16 +113,20 @@ public interface GraphView {
     /** When it ended, wall time; 0 before. */
     long endedMillis();
 
-    LateTasks lateTasks();
+    /** What is being cleaned up after a cancellation. */
+    CleanUpTable cleanUps();
 
-    /** The {@linkplain LateTasks vertices} that one reads, once for each time. */
-    IntStream inputs(int vertex);
-
-    /** The vertex that stands for the answer to a call. */
-    int answerOf(int call);
+    /** The values that tasks have exposed. */
+    ExposedValues exposed();
 
     /** Why a task, late or not, does not run: {@link TaskTable#FAILED}, {@link TaskTable#BARRED}, {@link TaskTable#CANCELLED}, or 0. */
     int halt(int vertex);
+
+    /** Whether the failure of a task is one of the graph. That of a clean-up is, because nobody else would learn of it. */
+    default boolean failsGraph(int task) {
+        return !failures().isContained(task)
+                && (calls().failsGraph(task) || cleanUps().isInterrupted(task));
+    }
 
     /** Whether any task has failed or was cancelled, and not revived. */
     boolean hasHalted();

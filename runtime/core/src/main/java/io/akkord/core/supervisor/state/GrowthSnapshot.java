@@ -2,12 +2,17 @@ package io.akkord.core.supervisor.state;
 
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.GraphSegment;
+import io.akkord.core.graph.growth.Decided;
 import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
 import java.util.List;
 
 /** What the snapshot of a graph that grows from inside has behind the segments of its client. */
 final class GrowthSnapshot {
+
+    private static final int RETURNED = 0;
+    private static final int CALLED = 1;
+    private static final int DECIDED = 2;
 
     private GrowthSnapshot() {}
 
@@ -16,9 +21,13 @@ final class GrowthSnapshot {
         for (SubmittedParts.Grown grown : truth.submission.growths) {
             CallId call = grown.call();
             out.unsigned(grown.task()).bytes(grown.tasks()).unsigned(grown.after());
-            out.oneByte(call == null ? 0 : 1);
+            Decided decision = grown.decision();
             if (call != null) {
-                out.fixedLong(call.high()).fixedLong(call.low()).unsigned(call.nth());
+                out.oneByte(CALLED).fixedLong(call.high()).fixedLong(call.low()).unsigned(call.nth());
+            } else if (decision != null) {
+                out.oneByte(DECIDED).signed(decision.input());
+            } else {
+                out.oneByte(RETURNED);
             }
         }
         out.unsigned(truth.failures.ofCalls.size());
@@ -35,8 +44,11 @@ final class GrowthSnapshot {
             for (int after = in.unsignedInt(); next < after; next++) {
                 segments.append(sent.get(next));
             }
-            if (in.oneByte() == 0) {
+            int origin = in.oneByte();
+            if (origin == RETURNED) {
                 segments.grow(task, tasks);
+            } else if (origin == DECIDED) {
+                segments.decide(new Decided(~task, (int) in.signed(), tasks));
             } else {
                 segments.call(new CallId(task, in.fixedLong(), in.fixedLong(), in.unsignedInt()), tasks);
             }

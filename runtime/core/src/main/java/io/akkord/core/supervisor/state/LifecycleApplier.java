@@ -38,6 +38,13 @@ final class LifecycleApplier {
         truth.endedMillis = completed.wallMillis();
     }
 
+    void resumed() {
+        truth.outcome = null;
+        truth.endedEpoch = 0;
+        truth.message = "";
+        truth.endedMillis = 0;
+    }
+
     /** As the first event of a history it leaves nothing but the count; behind others, they are still to be deleted. */
     void pruned(GraphEvent.GraphPruned gone) {
         truth.prunable = truth.eventNumber > 1;

@@ -1,6 +1,10 @@
 package io.akkord.core.supervisor.state;
 
 import io.akkord.core.collection.IntList;
+import io.akkord.core.graph.growth.FailureReach;
+import io.akkord.core.message.Failure;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * What followed from applied facts and is to be acted on once they are recorded. Not part of the truth: a new life finds
@@ -13,12 +17,17 @@ public final class PendingReleases {
         void accept(int first, int second);
     }
 
+    /** A failure with the choices that it has reached. */
+    public record Reached(Failure failure, FailureReach choices) {}
+
     private final IntList released = new IntList();
     private final IntList releasedFrom = new IntList();
     private final IntList stopped = new IntList();
     private final IntList stoppedAt = new IntList();
     private final IntList irreplaceable = new IntList();
     private final IntList advanced = new IntList();
+    private final IntList offered = new IntList();
+    private final List<Reached> reached = new ArrayList<>();
 
     /** Nobody needs the result that a worker holds. */
     void release(int task, int holder) {
@@ -40,6 +49,28 @@ public final class PendingReleases {
     /** A call may have its answer, or have lost its caller. */
     void advance(int call) {
         advanced.add(call);
+    }
+
+    /** A task may have ended that choices read. */
+    void offer(int task) {
+        offered.add(task);
+    }
+
+    /** A failure has reached open choices. */
+    void reach(Reached failure) {
+        reached.add(failure);
+    }
+
+    /** Takes the tasks that were offered to choices since this was asked last, in their order. */
+    public int[] drainOffered() {
+        return offered.drain();
+    }
+
+    /** Takes the failures that have reached choices since this was asked last. */
+    public List<Reached> drainReached() {
+        List<Reached> all = List.copyOf(reached);
+        reached.clear();
+        return all;
     }
 
     /** Takes the results to be released since the last call: (task, holder). */
@@ -69,6 +100,8 @@ public final class PendingReleases {
         stoppedAt.clear();
         irreplaceable.clear();
         advanced.clear();
+        offered.clear();
+        reached.clear();
     }
 
     private static void drain(IntList firsts, IntList seconds, PairConsumer consumer) {

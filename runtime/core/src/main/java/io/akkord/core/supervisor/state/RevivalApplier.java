@@ -21,6 +21,7 @@ final class RevivalApplier {
         for (int vertex : event.tasks()) {
             if (vertex < 0) {
                 truth.haltedLate.remove(vertex);
+                truth.inputs(vertex).forEach(truth::noteInputOfChoices);
             } else {
                 revive(vertex);
             }
@@ -28,13 +29,15 @@ final class RevivalApplier {
         int first = truth.failures.firstTask;
         if (first >= 0 && truth.halt(first) != TaskTable.FAILED) {
             truth.failures.replaceFirst(IntStream.range(0, tasks.count)
-                    .filter(task -> truth.halt(task) == TaskTable.FAILED
-                            && truth.calls().failsGraph(task)));
+                    .filter(task -> truth.halt(task) == TaskTable.FAILED && truth.failsGraph(task)));
         }
         lineage.rerunLost();
     }
 
     private void revive(int task) {
+        if (truth.halt(task) == TaskTable.FAILED) {
+            truth.calls().by(task).forEach(truth.marks::unlimit);
+        }
         tasks.clear(task, TaskTable.CANCELLED);
         truth.failures.remove(task);
         truth.failures.ofCalls.computeIfPresent(

@@ -63,6 +63,7 @@ final class RowApplier {
             segments.grow(task, columns.inlineOf(row));
         }
         truth.noteEnd(task);
+        truth.noteInputOfChoices(task);
         lineage.closeInputs(task);
         settle(task);
     }

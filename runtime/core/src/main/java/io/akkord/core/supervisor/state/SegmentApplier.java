@@ -5,6 +5,7 @@ import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.graph.growth.Decided;
 import io.akkord.core.graph.growth.NextSegment;
 import io.akkord.core.supervisor.event.GraphEvent;
 
@@ -57,7 +58,8 @@ final class SegmentApplier {
 
     /** Adds the tasks that a task has returned. */
     void grow(int task, byte[] result) {
-        truth.submission.growths.add(new SubmittedParts.Grown(task, null, result, truth.submission.segments.size()));
+        truth.submission.growths.add(
+                new SubmittedParts.Grown(task, null, null, result, truth.submission.segments.size()));
         add(truth.growth.grew(task, result));
     }
 
@@ -67,16 +69,29 @@ final class SegmentApplier {
         if (id.hasNumber()) {
             truth.version = ClusterVersion.CHECKED_REPLAY;
         }
-        truth.submission.growths.add(new SubmittedParts.Grown(id.task(), id, tasks, truth.submission.segments.size()));
+        truth.submission.growths.add(
+                new SubmittedParts.Grown(id.task(), id, null, tasks, truth.submission.segments.size()));
+    }
+
+    /** Adds what a choice has become. */
+    void decide(Decided decision) {
+        add(truth.growth.decided(decision));
+        truth.cleanUps.begun(decision.vertex());
+        truth.submission.growths.add(new SubmittedParts.Grown(
+                ~decision.vertex(), null, decision, decision.failure(), truth.submission.segments.size()));
     }
 
     private void add(NextSegment next) {
+        if (truth.hasChoices()) {
+            truth.version = ClusterVersion.CHECKED_REPLAY;
+        }
         GraphSegment segment = next.segment();
         truth.graph.append(segment);
         truth.tasks.grow(truth.graph);
         truth.costs.grow(truth.graph.operationCount());
         for (int read : next.held()) {
             truth.tasks.openDependents[read]++;
+            truth.noteInputOfChoices(read);
         }
         for (int output : segment.outputs()) {
             request(output);

@@ -9,6 +9,7 @@ import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.message.Failure;
+import io.akkord.core.message.FailureCodec;
 import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
 import java.util.ArrayList;
@@ -145,17 +146,8 @@ final class SnapshotCodec {
         Failure failure = truth.failures.first;
         out.oneByte(failure == null ? 0 : 1);
         if (failure != null) {
-            failure(out, failure);
+            FailureCodec.write(out, failure);
         }
-    }
-
-    static void failure(PackedWriter out, Failure failure) {
-        out.text(failure.type())
-                .text(failure.message())
-                .unsigned(failure.stack().size());
-        failure.stack().forEach(out::text);
-        out.unsigned(failure.causes().size());
-        failure.causes().forEach(cause -> failure(out, cause));
     }
 
     /** Makes a state that knows nothing yet the one in the bytes. */
@@ -269,21 +261,7 @@ final class SnapshotCodec {
         truth.failures.firstAttempt = (int) in.signed();
         truth.failures.firstNode = in.text();
         if (in.oneByte() == 1) {
-            truth.failures.first = failure(in);
+            truth.failures.first = FailureCodec.read(in);
         }
-    }
-
-    static Failure failure(PackedReader in) {
-        String type = in.text();
-        String message = in.text();
-        List<String> stack = new ArrayList<>();
-        for (int n = in.unsignedInt(); n > 0; n--) {
-            stack.add(in.text());
-        }
-        List<Failure> causes = new ArrayList<>();
-        for (int n = in.unsignedInt(); n > 0; n--) {
-            causes.add(failure(in));
-        }
-        return new Failure(type, message, stack, causes);
     }
 }

@@ -1,6 +1,7 @@
 package io.akkord.core.supervisor.state;
 
 import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.message.FailureCodec;
 import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -42,6 +43,10 @@ final class SnapshotTail {
         if (version >= SnapshotCodec.WITH_REPLAY) {
             truth.marks.writeTo(out);
             truth.retries.writeTo(out);
+            truth.cleanUps.writeTo(out);
+            truth.exposed.writeTo(out);
+            out.unsigned(truth.failures.contained.size());
+            truth.failures.contained.forEach((task, entry) -> write(out.unsigned(task), entry));
         }
     }
 
@@ -55,11 +60,11 @@ final class SnapshotTail {
 
     static void write(PackedWriter out, TaskFailures.Entry entry) {
         out.unsigned(entry.attempt()).text(entry.node());
-        SnapshotCodec.failure(out, entry.failure());
+        FailureCodec.write(out, entry.failure());
     }
 
     static TaskFailures.Entry failure(PackedReader in) {
-        return new TaskFailures.Entry(in.unsignedInt(), in.text(), SnapshotCodec.failure(in));
+        return new TaskFailures.Entry(in.unsignedInt(), in.text(), FailureCodec.read(in));
     }
 
     static void read(PackedReader in, GraphTruth truth, int version) {
@@ -94,6 +99,11 @@ final class SnapshotTail {
             truth.version = ClusterVersion.CHECKED_REPLAY;
             truth.marks.readFrom(in);
             truth.retries.readFrom(in);
+            truth.cleanUps.readFrom(in);
+            truth.exposed.readFrom(in);
+            for (int n = in.unsignedInt(); n > 0; n--) {
+                truth.failures.contained.put(in.unsignedInt(), failure(in));
+            }
         }
     }
 

@@ -36,9 +36,14 @@ public final class StatusReport {
      * These are left out while it moves, as it may be about to read them.
      */
     public static Optional<String> message(GraphView state, Optional<String> waits) {
+        Optional<String> cleaning = state.cleanUps()
+                .cancellation()
+                .filter(any -> !state.isEnded())
+                .map(reason ->
+                        "it was cancelled (" + reason + ") and is cleaning up, which akkord cancel --force would stop");
         Optional<String> unread =
                 state.isEnded() || waits.isPresent() ? state.waits().unreadSignals() : Optional.empty();
-        return Stream.of(Optional.of(state.message()).filter(text -> !text.isEmpty()), waits, unread)
+        return Stream.of(Optional.of(state.message()).filter(text -> !text.isEmpty()), cleaning, waits, unread)
                 .flatMap(Optional::stream)
                 .reduce((first, second) -> first + "; " + second);
     }

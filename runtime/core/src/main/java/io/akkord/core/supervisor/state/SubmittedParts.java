@@ -2,6 +2,7 @@ package io.akkord.core.supervisor.state;
 
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.GraphSegment;
+import io.akkord.core.graph.growth.Decided;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -11,13 +12,14 @@ import org.jspecify.annotations.Nullable;
 public final class SubmittedParts {
 
     /**
-     * Tasks that a task has returned, or that its body has called for.
+     * Tasks that a task has returned, that its body has called for, or that a choice has brought.
      *
-     * @param call null for what was returned
+     * @param call null unless they were called for
+     * @param decision null unless they come of a choice
      * @param tasks as they were recorded
      * @param after how many segments had been sent before
      */
-    record Grown(int task, @Nullable CallId call, byte[] tasks, int after) {}
+    record Grown(int task, @Nullable CallId call, @Nullable Decided decision, byte[] tasks, int after) {}
 
     final List<GraphSegment> segments = new ArrayList<>();
     final List<Grown> growths = new ArrayList<>();

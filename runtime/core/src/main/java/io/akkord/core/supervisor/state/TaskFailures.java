@@ -35,6 +35,9 @@ public final class TaskFailures {
     public record OfCall(int task, Entry entry) {}
 
     final TreeMap<Integer, OfCall> ofCalls = new TreeMap<>();
+    /** Failures that concern neither the graph nor a call: they were recovered from, or nothing needed their tasks. */
+    final TreeMap<Integer, Entry> contained = new TreeMap<>();
+
     private final TreeMap<Integer, Entry> entries = new TreeMap<>();
     private int chars;
 
@@ -80,6 +83,7 @@ public final class TaskFailures {
     }
 
     void remove(int task) {
+        contained.remove(task);
         Entry gone = entries.remove(task);
         chars -= gone == null ? 0 : size(gone.failure());
     }
@@ -111,7 +115,12 @@ public final class TaskFailures {
     /** Null if the task has not failed itself, or is not kept. */
     @Nullable
     public Entry get(int task) {
-        return entries.get(task);
+        return entries.getOrDefault(task, contained.get(task));
+    }
+
+    /** Whether a task has failed without failing its graph or its call. */
+    public boolean isContained(int task) {
+        return contained.containsKey(task);
     }
 
     Entry require(int task) {

@@ -1,5 +1,6 @@
 package io.akkord.core.supervisor.status;
 
+import io.akkord.api.EntityGraph;
 import io.akkord.core.graph.growth.NamedTask;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.TaskFailures;
@@ -17,7 +18,14 @@ public final class ResultLookup {
 
     private ResultLookup() {}
 
+    /** A graph that is cleaning up gives no failure: its clients learn of the cancellation when it has ended. */
     static TaskResult find(GraphView state, String key) {
+        TaskResult result = lookUp(state, key);
+        boolean isHalted = result instanceof TaskResult.Failed || result instanceof TaskResult.Cancelled;
+        return isHalted && state.cleanUps().cancellation().isPresent() ? new TaskResult.Pending() : result;
+    }
+
+    private static TaskResult lookUp(GraphView state, String key) {
         NamedTask found = state.find(key);
         if (found instanceof NamedTask.Known known) {
             return of(state, known.task());
@@ -25,7 +33,7 @@ public final class ResultLookup {
         if (found instanceof NamedTask.Late late) {
             return halted(state, late.vertex()).orElseGet(TaskResult.Pending::new);
         }
-        return new TaskResult.Unknown(key);
+        return EntityGraph.isAnswer(key) ? new TaskResult.Pending() : new TaskResult.Unknown(key);
     }
 
     static TaskResult of(GraphView state, int task) {
@@ -84,7 +92,7 @@ public final class ResultLookup {
     /** The failure of a task; the first of its call, or of the graph, if its own is not kept. */
     public static TaskResult.Failed failed(GraphView state, int of) {
         TaskFailures.OfCall ofCall = state.failures().ofCall(state.calls().of(of));
-        if (ofCall != null) {
+        if (ofCall != null && !state.failures().isContained(of)) {
             return failed(state, ofCall.task(), ofCall.entry());
         }
         TaskFailures.Entry entry = state.failures().get(of);

@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 
 /**
  * Keeps tasks that wait for something outside of their graph from being dispatched, and records what comes for them. Then they run
@@ -44,6 +46,7 @@ public final class WaitGate implements Gate {
     private int operationsSeen;
     private int tasksSeen;
     private int nextStored = Given.FIRST_STORED;
+    private IntConsumer releases = task -> {};
 
     public WaitGate(GraphView state, Recorder recorder, TaskReports reports) {
         this.state = state;
@@ -61,6 +64,16 @@ public final class WaitGate implements Gate {
     /** These are advanced before the waits, so that a wait whose call is overdue takes no signal. */
     public void watch(Deadlines more) {
         deadlines.add(more);
+    }
+
+    /** Tells a listener of each wait that is over, in their order. */
+    public void onRelease(IntConsumer listener) {
+        releases = listener;
+    }
+
+    /** Whether a task is a wait that is over, although it may not have run yet. */
+    public boolean isReleased(int task) {
+        return guards(task) && isOver(task);
     }
 
     /** Begins the waits that can, and ends those whose time has come. */
@@ -166,6 +179,15 @@ public final class WaitGate implements Gate {
         }
     }
 
+    /** As {@link #returnSignals}, for the waits among these vertices that hold one. */
+    public void returnSignalsOf(IntStream vertices) {
+        returnSignals(vertices.filter(state.waits()::holdsSignal)
+                .map(task -> -task)
+                .sorted()
+                .map(task -> -task)
+                .toArray());
+    }
+
     /** A number under which a value may be stored. */
     public int numberToStore() {
         SortedMap<Integer, Integer> stored = state.waits().stored();
@@ -257,6 +279,7 @@ public final class WaitGate implements Gate {
         @Override
         public void release(int task) {
             over.set(task);
+            releases.accept(task);
             if (kept.get(task)) {
                 opened.add(task);
             }

@@ -6,6 +6,7 @@ import io.akkord.core.worker.state.TaskRow;
 import io.akkord.core.worker.state.WorkerGraph;
 import io.akkord.core.worker.state.WorkerPort;
 import java.util.ArrayList;
+import java.util.List;
 
 /**
  * What bodies tell their supervisor without waiting for an answer. It is said again on each new link, before the completions, until the
@@ -18,9 +19,24 @@ public final class BodyMessages {
     public static void send(WorkerPort port, TaskRow row, ToSupervisor message) {
         if (!row.gone) {
             row.hasCalled = true;
-            row.graph.told.computeIfAbsent(row, any -> new ArrayList<>()).add(message);
+            List<ToSupervisor> told = row.graph.told.computeIfAbsent(row, any -> new ArrayList<>());
+            if (message instanceof ToSupervisor.Exposed newest) {
+                forgetLast(told, newest.name());
+            }
+            told.add(message);
             port.toSupervisor(row.graph.id, message);
             row.graph.dirty = true;
+        }
+    }
+
+    /** Only the newest value of a name has to be said again. */
+    private static void forgetLast(List<ToSupervisor> told, String name) {
+        for (int at = told.size() - 1; at >= 0; at--) {
+            if (told.get(at) instanceof ToSupervisor.Exposed earlier
+                    && earlier.name().equals(name)) {
+                told.remove(at);
+                return;
+            }
         }
     }
 

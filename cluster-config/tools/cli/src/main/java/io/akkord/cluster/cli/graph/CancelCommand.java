@@ -1,5 +1,6 @@
 package io.akkord.cluster.cli.graph;
 
+import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphStatus;
 import io.akkord.cluster.cli.command.ClusterOptions;
 import io.akkord.cluster.cli.command.CommandContext;
@@ -11,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-@Command(name = "cancel", description = "End a graph; its running tasks are interrupted.")
+@Command(name = "cancel", description = "Cancel a graph. Its running tasks are interrupted, and its clean-up runs.")
 public final class CancelCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -26,6 +27,9 @@ public final class CancelCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // set by picocli
     private String reason;
 
+    @Option(names = "--force", description = "End the graph at once, without its clean-up.")
+    private boolean force;
+
     public CancelCommand(CommandContext context) {
         this.context = context;
     }
@@ -34,7 +38,8 @@ public final class CancelCommand implements Callable<Integer> {
     public Integer call() {
         try (ClusterAccess access = cluster.connect(context)) {
             Answers.status(access, graph.id());
-            GraphStatus status = Answers.of(access.session().attach(graph.id()).cancel(reason));
+            GraphHandle<?> handle = access.session().attach(graph.id());
+            GraphStatus status = Answers.of(force ? handle.terminate(reason) : handle.cancel(reason));
             StatusView.print(status, cluster.json(), context.terminal());
             return ExitCode.OK;
         }

@@ -1,0 +1,98 @@
+package io.akkord.actors.client;
+
+import io.akkord.actors.membership.AwakeClock;
+import io.akkord.actors.membership.ClusterVersions;
+import io.akkord.actors.protocol.ClientReply;
+import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.api.CurrentSession;
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphRejectedException;
+import io.akkord.api.GraphStatus;
+import io.akkord.api.StandingGraphs;
+import io.akkord.core.graph.ClusterVersion;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+/** Cancels and retries one graph. Safe for use by several threads. */
+record GraphControl(GatewayClient gateway, GraphId id, Supplier<CompletionStage<GraphStatus>> status) {
+
+    private static final Duration CLEAN_UP_PATIENCE = Duration.ofSeconds(10);
+    private static final Executor SOON = CompletableFuture.delayedExecutor(50, TimeUnit.MILLISECONDS);
+
+    CompletionStage<GraphStatus> terminate(String reason) {
+        return gateway.ask(id.value(), client -> new GraphCommand.CancelGraph(reason, client))
+                .thenApply(this::accepted);
+    }
+
+    /** A task does not wait for the clean-up, which may need its slot. */
+    CompletionStage<GraphStatus> cancel(String reason) {
+        boolean waits = !CurrentSession.isBound();
+        return hasNewestVersion()
+                .thenCompose(mayCleanUp -> mayCleanUp
+                        ? gateway.ask(id.value(), client -> new GraphCommand.RequestCancel(reason, client))
+                                .thenApply(this::accepted)
+                        : terminate(reason))
+                .thenCompose(
+                        now -> waits ? cleanedUp(now, AwakeClock.nanoTime()) : CompletableFuture.completedStage(now));
+    }
+
+    /** If that is not known, the status is asked for first, which waits for a coordinator as long as any request does. */
+    CompletionStage<Boolean> hasNewestVersion() {
+        KnownVersion version = gateway.version();
+        return version.isKnownAsNewest()
+                        || ClusterVersions.get(gateway.system()).isCoordinator()
+                ? version.confirmNewest()
+                : gateway.ask(id.value(), GraphCommand.GetStatus::new).thenCompose(any -> version.confirmNewest());
+    }
+
+    private CompletionStage<GraphStatus> cleanedUp(GraphStatus now, long since) {
+        return now.state().isFinal() || AwakeClock.isOver(CLEAN_UP_PATIENCE, since)
+                ? CompletableFuture.completedStage(now)
+                : soon(status).thenCompose(next -> cleanedUp(next, since));
+    }
+
+    CompletionStage<GraphStatus> retry(String by) {
+        if (id.isTransient() || StandingGraphs.streamOf(id.value()).isPresent()) {
+            return refused(
+                    id.isTransient()
+                            ? "graph " + id + " has no journal to resume from; submit it again"
+                            : "graph " + id + " is a round of a stream; start the stream again");
+        }
+        return hasNewestVersion()
+                .thenCompose(
+                        mayRetry -> mayRetry ? status.get() : refused(ClusterVersion.lacking("the retry of a graph")))
+                .thenCompose(now -> now.state() == GraphStatus.State.FAILED
+                        ? retry(by, now.epoch())
+                        : refused("graph " + id + " is " + now.state()
+                                + " and has not failed, so there is nothing to retry"));
+    }
+
+    private CompletionStage<GraphStatus> retry(String by, long epoch) {
+        return gateway.ask(id.value(), client -> new GraphCommand.RetryGraph(epoch, by, client))
+                .thenCompose(reply -> reply instanceof ClientReply.Status
+                        ? soon(() -> retry(by, epoch))
+                        : CompletableFuture.completedStage(accepted(reply)));
+    }
+
+    private static CompletionStage<GraphStatus> soon(Supplier<CompletionStage<GraphStatus>> request) {
+        return CompletableFuture.supplyAsync(request, SOON).thenCompose(answer -> answer);
+    }
+
+    private static CompletionStage<GraphStatus> refused(String why) {
+        return CompletableFuture.failedStage(new GraphRejectedException(why));
+    }
+
+    GraphStatus accepted(ClientReply reply) {
+        if (!(reply instanceof ClientReply.Accepted accepted)) {
+            throw ResultFetcher.exception(reply);
+        }
+        if (accepted.status().epoch() == 0) {
+            throw ResultFetcher.unknown(id);
+        }
+        return accepted.status();
+    }
+}

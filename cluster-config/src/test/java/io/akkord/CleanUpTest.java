@@ -1,0 +1,212 @@
+package io.akkord;
+
+import static io.akkord.LedgerSteps.LEDGER;
+import static io.akkord.LedgerSteps.signal;
+import static io.akkord.LedgerSteps.step;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.akkord.api.GraphCancelledException;
+import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphStatus;
+import io.akkord.api.GraphStatus.State;
+import io.akkord.api.Results;
+import io.akkord.api.Session;
+import io.akkord.api.Task;
+import io.akkord.api.TaskStatus;
+import io.akkord.api.WaitTimeoutException;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
+/** What is cancelled cleans up, the inner parts first, inline and with a journal. */
+class CleanUpTest extends OnOneSlot {
+
+    private static void fresh(Consumer<Session> check) {
+        everywhere(session -> {
+            LedgerSteps.reset();
+            check.accept(session);
+        });
+    }
+
+    private static Task<String> reservations() {
+        return step("seat").flatMap(seat -> step("room")
+                .flatMap(room -> signal("paid").onCancel(() -> step("release " + room)))
+                .onCancel(() -> step("release " + seat)));
+    }
+
+    public static String trip(String child) {
+        Session own = Session.current();
+        own.compute(step("seat"));
+        boolean paid = false;
+        try {
+            String receipt =
+                    own.submit(child, signal("paid").flatMap(LedgerSteps::step)).await();
+            paid = true;
+            return receipt;
+        } finally {
+            if (!paid) {
+                own.compute(step("release seat"));
+            }
+        }
+    }
+
+    public static String stubborn() {
+        Session own = Session.current();
+        own.compute(step("seat"));
+        try {
+            return own.compute(signal("paid"), Duration.ofDays(1));
+        } catch (GraphCancelledException cancelled) {
+            own.expose("state", "refusing");
+            return own.compute(signal("permission"));
+        }
+    }
+
+    private static GraphStatus cancelAt(String wait, GraphHandle<?> graph) {
+        Statuses.awaitMessage(graph, wait);
+        Results.await(graph.cancel("changed their mind"));
+        return Statuses.awaitEnd(graph);
+    }
+
+    @Test
+    void aCancelledGraphRunsItsCleanUpsFromTheInsideOut() {
+        fresh(session -> {
+            GraphHandle<String> graph = session.submit(reservations());
+            assertThat(cancelAt("paid", graph).state()).isEqualTo(State.CANCELLED);
+            assertThat(LEDGER).containsExactly("seat", "room", "release room", "release seat");
+            assertThatThrownBy(graph::await)
+                    .isInstanceOf(GraphCancelledException.class)
+                    .hasMessageContaining("changed their mind");
+        });
+    }
+
+    @Test
+    void nothingIsCleanedUpAfterASuccessAFailureOrATermination() {
+        fresh(session -> {
+            GraphHandle<String> paid = session.submit(reservations());
+            session.signal(paid.id(), "paid", "yes");
+            assertThat(paid.await()).isEqualTo("yes");
+            LedgerSteps.BROKEN.add("charge");
+            assertThat(session.compute(step("charge")
+                            .onCancel(() -> step("release"))
+                            .recover(IOException.class, e -> Task.literal("failed"))))
+                    .isEqualTo("failed");
+            GraphHandle<String> ended = session.submit(reservations());
+            Statuses.awaitMessage(ended, "paid");
+            assertThat(Results.await(ended.terminate("now")).state()).isEqualTo(State.CANCELLED);
+            assertThat(LEDGER).containsExactly("seat", "room", "seat", "room");
+        });
+    }
+
+    @Test
+    void aCleanUpThatFailsIsNamedInTheStatus() {
+        fresh(session -> {
+            LedgerSteps.BROKEN.add("release room");
+            assertThat(cancelAt("paid", session.submit(reservations()))
+                            .message()
+                            .orElseThrow())
+                    .contains("changed their mind", "release room");
+            assertThat(LEDGER).containsExactly("seat", "room", "release seat");
+        });
+    }
+
+    @Test
+    void theLoserOfARaceAndACallWhoseTimeIsOverCleanUp() {
+        fresh(session -> {
+            GraphHandle<String> race = session.submit(Task.first(reservations(), signal("stop")));
+            Statuses.awaitTasks(race, 6);
+            session.signal(race.id(), "stop", "stopped");
+            assertThat(race.await()).isEqualTo("stopped");
+            assertThat(Statuses.awaitEnd(race).state()).isEqualTo(State.COMPLETED);
+            assertThat(LEDGER).endsWith("release seat");
+            GraphHandle<String> limited = session.submit(Task.call(() ->
+                    Session.current().compute(signal("paid").onCancel(() -> step("expired")), Duration.ofMillis(50))));
+            assertThatThrownBy(limited::await).hasCauseInstanceOf(WaitTimeoutException.class);
+            Statuses.awaitEnd(limited);
+            assertThat(LEDGER).endsWith("expired");
+        });
+    }
+
+    @Test
+    void aMethodRunsItsFinallyBlockAndItsChildIsCancelled() {
+        fresh(session -> {
+            GraphHandle<String> graph =
+                    session.submit(Task.call(CleanUpTest::trip, "payment").impure());
+            assertThat(cancelAt("of graph payment", graph).message()).contains("changed their mind");
+            assertThat(LEDGER).containsExactly("seat", "release seat");
+            assertThat(Statuses.awaitEnd(session.attach("payment")).state()).isEqualTo(State.CANCELLED);
+        });
+    }
+
+    @Test
+    void aMethodThatAnotherHasCalledCleansUpBeforeItsCaller() {
+        fresh(session -> {
+            Task<String> outer = Task.call(() -> {
+                        try {
+                            return Session.current()
+                                    .compute(Task.call(CleanUpTest::trip, "inner")
+                                            .impure());
+                        } finally {
+                            Session.current().compute(step("close order"));
+                        }
+                    })
+                    .impure();
+            cancelAt("of graph inner", session.submit(outer));
+            assertThat(LEDGER).containsExactly("seat", "release seat", "close order");
+        });
+    }
+
+    @Test
+    void aMethodThatLosesARaceCleansUpWithoutFailingTheGraph() {
+        fresh(session -> {
+            Task<String> stop =
+                    Task.<String>first(Task.call(CleanUpTest::trip, "losing").impure(), signal("stop"));
+            GraphHandle<String> race = session.submit(stop);
+            Statuses.awaitTasks(race, 5);
+            session.signal(race.id(), "stop", "stopped");
+            assertThat(Statuses.awaitEnd(race).state()).isEqualTo(State.COMPLETED);
+            assertThat(LEDGER).containsExactly("seat", "release seat");
+        });
+    }
+
+    @Test
+    void aCleanUpThatDoesNotEndCanBeTerminated() {
+        fresh(session -> {
+            GraphHandle<String> graph =
+                    session.submit(Task.call(CleanUpTest::stubborn).impure());
+            Statuses.awaitMessage(graph, "paid");
+            graph.cancel("changed their mind");
+            Statuses.awaitMessage(graph, "permission");
+            assertThat(Results.await(graph.exposed("state", String.class))).contains("refusing");
+            assertThat(Results.await(graph.terminate("enough")).state()).isEqualTo(State.CANCELLED);
+        });
+    }
+
+    public static String slowReservation() throws InterruptedException {
+        BLOCKED.release();
+        LedgerSteps.GO_ON.acquire();
+        LEDGER.add("reserved");
+        return "seat";
+    }
+
+    @Test
+    void aCleanUpWaitsForTheEffectThatIsUnderWay() throws InterruptedException {
+        LedgerSteps.reset();
+        GraphHandle<String> graph = node.akkord()
+                .submit(Task.call(CleanUpTest::slowReservation)
+                        .effect()
+                        .flatMap(LedgerSteps::signal)
+                        .onCancel(() -> step("release")));
+        BLOCKED.acquire();
+        graph.cancel("changed their mind");
+        Statuses.awaitMessage(graph, "cleaning up");
+        assertThat(Results.await(graph.tasks()))
+                .extracting(TaskStatus::state)
+                .endsWith(TaskStatus.State.SKIPPED)
+                .hasSize(2);
+        LedgerSteps.GO_ON.release();
+        assertThat(Statuses.awaitEnd(graph).state()).isEqualTo(State.CANCELLED);
+        assertThat(LEDGER).containsExactly("reserved", "release");
+    }
+}

@@ -1,0 +1,77 @@
+package io.akkord.core.await;
+
+import io.akkord.api.AkkordException;
+import io.akkord.api.internal.UnicodeText;
+import io.akkord.core.graph.compiler.ValueEncoder;
+import io.akkord.core.packed.PackedReader;
+import io.akkord.core.packed.PackedWriter;
+import java.lang.invoke.MethodType;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The last value that the tasks of a graph have exposed under each name. One writer. */
+public final class ExposedValues {
+
+    private static final int MOST_NAMES = 100;
+    private static final int MOST_BYTES = 32 * 1024;
+
+    private final Map<String, byte[]> values = new TreeMap<>();
+
+    /** Encodes a value, and throws if it cannot be exposed. */
+    public static byte[] encode(String name, Object value, ValueEncoder encoder) {
+        if (name.isEmpty() || name.length() > 200 || !UnicodeText.isWellFormed(name)) {
+            throw new IllegalArgumentException(
+                    "the name of the exposed value is \"" + name + "\"; give 1 to 200 whole characters");
+        }
+        byte[] encoded = OutsideValues.encode(value, "the exposed value \"" + name + "\"", encoder);
+        if (encoded.length > MOST_BYTES) {
+            throw new IllegalArgumentException(
+                    "the exposed value \"" + name + "\" has " + encoded.length + " bytes, and the limit is "
+                            + MOST_BYTES + "; expose a summary, and keep the data in a checkpointed task");
+        }
+        return encoded;
+    }
+
+    /** Checks that a value which was read has the type that its reader expects. */
+    @SuppressWarnings("unchecked") // checked, a primitive type by its box
+    public static <S> S cast(String name, @Nullable Object value, Class<S> type) {
+        Class<?> boxed = MethodType.methodType(type).wrap().returnType();
+        if (!boxed.isInstance(Objects.requireNonNull(value))) {
+            throw new AkkordException("the exposed value \"" + name + "\" is a "
+                    + value.getClass().getTypeName() + ", not a " + boxed.getTypeName()
+                    + "; ask for that type, or for an interface of it");
+        }
+        return (S) value;
+    }
+
+    public Optional<byte[]> get(String name) {
+        return Optional.ofNullable(values.get(name));
+    }
+
+    /** Why there is no room for a value of this name; empty if there is. */
+    public Optional<String> refusal(String name) {
+        return values.size() < MOST_NAMES || values.containsKey(name)
+                ? Optional.empty()
+                : Optional.of("the graph exposes " + MOST_NAMES + " values, which is the limit, so it cannot expose \""
+                        + name + "\"; use fewer names");
+    }
+
+    public void put(String name, byte[] value) {
+        values.put(name, value);
+    }
+
+    public void writeTo(PackedWriter out) {
+        out.unsigned(values.size());
+        values.forEach((name, value) -> out.text(name).bytes(value));
+    }
+
+    /** Makes an empty table the one that was written. */
+    public void readFrom(PackedReader in) {
+        for (int n = in.unsignedInt(); n > 0; n--) {
+            values.put(in.text(), in.bytes());
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package io.akkord.core.replay;
+
+import io.akkord.core.packed.PackedReader;
+import io.akkord.core.packed.PackedWriter;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * What is recorded about the clean-up after cancellations. A cancelled {@code onCancel} is <em>due</em> until its clean-up task
+ * begins. A body that may clean up is <em>interrupted</em>: one of its calls throws, and it goes on from there. Only events change it.
+ */
+public final class CleanUpTable {
+
+    private final TreeSet<Integer> due = new TreeSet<>();
+    private final BitSet interruptedTasks = new BitSet();
+    private final BitSet untold = new BitSet();
+    private final BitSet interruptedCalls = new BitSet();
+    private Optional<String> cancellation = Optional.empty();
+
+    /** The reason, if the whole graph was cancelled and has had something to clean up. */
+    public Optional<String> cancellation() {
+        return cancellation;
+    }
+
+    /** The vertices whose clean-ups have not begun, the newest first. */
+    public SortedSet<Integer> due() {
+        return Collections.unmodifiableSortedSet(due);
+    }
+
+    public IntStream interruptedTasks() {
+        return interruptedTasks.stream();
+    }
+
+    public boolean isInterrupted(int vertex) {
+        return vertex >= 0 && interruptedTasks.get(vertex);
+    }
+
+    /** The interrupted tasks of which no call has thrown yet. */
+    public int[] untold() {
+        return untold.stream().toArray();
+    }
+
+    public boolean isUntold(int task) {
+        return untold.get(task);
+    }
+
+    public boolean throwsCancellation(int call) {
+        return interruptedCalls.get(call);
+    }
+
+    public void cancel(String reason) {
+        cancellation = Optional.of(reason);
+    }
+
+    /** A late vertex becomes due, and a task is interrupted. */
+    public void request(int vertex) {
+        if (vertex < 0) {
+            due.add(vertex);
+        } else {
+            interruptedTasks.set(vertex);
+            untold.set(vertex);
+        }
+    }
+
+    public void begun(int vertex) {
+        due.remove(vertex);
+    }
+
+    public void interrupt(int call, int caller) {
+        interruptedCalls.set(call);
+        untold.clear(caller);
+    }
+
+    public void ended(int task) {
+        untold.clear(task);
+    }
+
+    public void writeTo(PackedWriter out) {
+        out.ints(due.stream().mapToInt(vertex -> ~vertex).toArray());
+        Stream.of(interruptedTasks, untold, interruptedCalls)
+                .forEach(set -> out.ints(set.stream().toArray()));
+        out.oneByte(cancellation.isPresent() ? 1 : 0);
+        cancellation.ifPresent(out::text);
+    }
+
+    /** Makes an empty table the one that was written. */
+    public void readFrom(PackedReader in) {
+        Arrays.stream(in.ints()).forEach(id -> due.add(~id));
+        Stream.of(interruptedTasks, untold, interruptedCalls)
+                .forEach(set -> Arrays.stream(in.ints()).forEach(set::set));
+        cancellation = in.oneByte() == 1 ? Optional.of(in.text()) : Optional.empty();
+    }
+}
