@@ -15,6 +15,7 @@ import io.akkord.samples.learn.BoostingCommand;
 import io.akkord.samples.learn.DigitsCommand;
 import io.akkord.samples.learn.LargeTrainingCommand;
 import io.akkord.samples.learn.PhotographsCommand;
+import io.akkord.samples.orders.OrdersCommand;
 import io.akkord.samples.streams.ClicksCommand;
 import io.akkord.samples.tpch.LargeJoinCommand;
 import io.akkord.samples.tpch.TpchCommand;
@@ -29,7 +30,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "run",
         description =
-                "Run a sample: matmul, svd, stats, large-image, words, tpch, large-join, boosting, photographs, digits, large-training, crawl, search, nested, limit, clicks, drill, failover or upgrade.")
+                "Run a sample: matmul, svd, stats, large-image, words, tpch, large-join, boosting, photographs, digits, large-training, crawl, search, nested, limit, orders, clicks, drill, failover or upgrade.")
 final class RunCommand implements Runnable {
 
     @Spec
@@ -53,6 +54,7 @@ final class RunCommand implements Runnable {
                 .add("search", () -> new SearchCommand(terminal))
                 .add("nested", () -> new NestedCommand(terminal))
                 .add("limit", () -> new LimitCommand(terminal))
+                .add("orders", () -> new OrdersCommand(terminal))
                 .add("clicks", () -> new ClicksCommand(terminal))
                 .add("drill", () -> new DrillCommand(terminal))
                 .add("failover", () -> new FailoverCommand(terminal))

@@ -35,6 +35,7 @@ class ContributionsTest {
                         "clicks",
                         "drill",
                         "failover",
+                        "orders",
                         "upgrade",
                         "svd",
                         "stats");

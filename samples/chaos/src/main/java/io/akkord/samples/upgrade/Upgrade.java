@@ -4,6 +4,7 @@ import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.cluster.postgres.PostgresServer;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.replay.GraphJournal;
+import io.akkord.samples.drill.CompiledProgram;
 import io.akkord.samples.drill.Deadline;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +18,10 @@ record Upgrade(Build former, Build newer, Layout layout, Operator operator, Dead
     private static final String SCHEMA = "upgrade";
 
     Outcome run() throws Exception {
-        Path jar = LoadProgram.jarIn(layout.root().resolve("program"));
+        Path jar = CompiledProgram.jar(
+                layout.root().resolve("program"),
+                "load.UpgradeLoad",
+                CompiledProgram.source(Upgrade.class, "UpgradeLoad"));
         Outcome outcome = new Outcome(former, newer, layout);
         try (PostgresServer server = PostgresServer.startWithoutSync()) {
             PostgresAccess database = createJournal(server);

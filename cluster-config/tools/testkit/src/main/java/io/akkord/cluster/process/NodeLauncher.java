@@ -22,6 +22,7 @@ final class NodeLauncher {
     private final Ground ground;
     private final Path temporary;
     private final AtomicInteger workerNumber = new AtomicInteger();
+    private List<String> program = List.of();
 
     NodeLauncher(Plan plan, Ground ground) {
         this.plan = plan;
@@ -34,6 +35,10 @@ final class NodeLauncher {
         return IntStream.range(0, plan.coordinators())
                 .mapToObj(number -> ground.coordinator(number).address())
                 .toList();
+    }
+
+    void install(Path jar) {
+        program = List.of("--classpath", jar.toString());
     }
 
     String clientHost() {
@@ -65,6 +70,7 @@ final class NodeLauncher {
                 joined(coordinators),
                 "--slots",
                 Integer.toString(plan.slots())));
+        arguments.addAll(program);
         if (!plan.allow().isEmpty()) {
             arguments.addAll(List.of("--allow", String.join(",", plan.allow())));
         }

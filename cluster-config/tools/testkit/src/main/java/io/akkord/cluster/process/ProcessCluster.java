@@ -168,6 +168,11 @@ public final class ProcessCluster implements AutoCloseable {
         return ClusterClient.connect(host.withFallback(SettingsFiles.load()), addresses());
     }
 
+    /** The workers that start from now on have this jar of a program on their class path. */
+    public void install(Path jar) {
+        launcher.install(jar);
+    }
+
     /** Starts one more worker and waits until it is up. */
     public NodeProcess addWorker() {
         addWorkers(1);

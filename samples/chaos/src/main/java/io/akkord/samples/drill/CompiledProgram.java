@@ -1,4 +1,4 @@
-package io.akkord.samples.upgrade;
+package io.akkord.samples.drill;
 
 import io.akkord.api.AkkordException;
 import java.io.ByteArrayOutputStream;
@@ -11,23 +11,27 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.spi.ToolProvider;
 
-/** Makes the jar of the load. It is kept as a source, since a class of this build would not be sent to the workers of this build. */
-final class LoadProgram {
+/** Compiles the program of a drill into a jar. It is kept as a source, because every node has the classes of this build already. */
+public final class CompiledProgram {
 
-    private static final String NAME = "UpgradeLoad";
+    private CompiledProgram() {}
 
-    private LoadProgram() {}
+    /** The source of a class, which is a resource beside the drill. */
+    public static String source(Class<?> drill, String simpleName) throws IOException {
+        try (InputStream text = Objects.requireNonNull(drill.getResourceAsStream(simpleName + ".java"))) {
+            return new String(text.readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
 
     /** @param folder a new one */
-    static Path jarIn(Path folder) throws IOException {
-        Path source = Files.createDirectories(folder).resolve(NAME + ".java");
-        try (InputStream text = Objects.requireNonNull(LoadProgram.class.getResourceAsStream(NAME + ".java"))) {
-            Files.copy(text, source);
-        }
+    public static Path jar(Path folder, String mainClass, String text) throws IOException {
+        Path source =
+                Files.createDirectories(folder).resolve(mainClass.substring(mainClass.lastIndexOf('.') + 1) + ".java");
+        Files.writeString(source, text);
         String classes = folder.resolve("classes").toString();
-        Path jar = folder.resolve("load.jar");
+        Path jar = folder.resolve("program.jar");
         run("javac", "-proc:none", "-source", "17", "-target", "17", "-d", classes, source.toString());
-        run("jar", "--create", "--file", jar.toString(), "--main-class", "load." + NAME, "-C", classes, ".");
+        run("jar", "--create", "--file", jar.toString(), "--main-class", mainClass, "-C", classes, ".");
         return jar;
     }
 

@@ -1,0 +1,5 @@
+/** The drill {@code akkord run orders}: sagas on a cluster whose processes are killed and whose code is changed. Only the launcher imports it. */
+@NullMarked
+package io.akkord.samples.orders;
+
+import org.jspecify.annotations.NullMarked;
