@@ -90,5 +90,12 @@
       <artifactId>akkord-logging</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- For the annotations of the Spring service; an application brings Spring Boot in its own version. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-autoconfigure</artifactId>
+      <version>${spring-boot-3.version}</version>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
 </project>

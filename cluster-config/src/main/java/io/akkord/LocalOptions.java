@@ -1,5 +1,8 @@
 package io.akkord;
 
+import io.akkord.execution.instance.ProgramInstances;
+import io.akkord.execution.instance.NamedInstances;
+import io.akkord.cluster.settings.LocalPlan;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
@@ -10,17 +13,20 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How {@link Akkord#local(LocalOptions)} runs. Each option is a setting, and wins over {@code application.conf} and system
+ * How {@link Akkord#local(LocalOptions)} runs. Each option except for the instances is a setting, and wins over {@code application.conf} and system
  * properties; values are checked when the session starts. Immutable.
  */
 public final class LocalOptions {
 
     /** All as the settings say. */
-    public static final LocalOptions DEFAULT = new LocalOptions(ConfigFactory.empty());
+    public static final LocalOptions DEFAULT = new LocalOptions(ConfigFactory.empty(), new NamedInstances());
 
     private final Config settings;
 
-    private LocalOptions(Config settings) {
+    private final NamedInstances instances;
+
+    private LocalOptions(Config settings, NamedInstances instances) {
+        this.instances = instances;
         this.settings = settings;
     }
 
@@ -48,6 +54,17 @@ public final class LocalOptions {
     }
 
     /**
+     * Registers an object whose methods may be operations, as in {@code Task.call(payments::charge, order)}. Such a task calls the
+     * object itself and not a copy, possibly in several threads at once. The journal stores only the name, so a later run of the
+     * program must register its object under the same name; until one does, the graph waits. Worker processes have no instances.
+     *
+     * @throws IllegalArgumentException if the name is blank, or if the name or the object is registered already
+     */
+    public LocalOptions withInstance(String name, Object instance) {
+        return new LocalOptions(settings, instances.with(name, instance));
+    }
+
+    /**
      * Any other setting.
      *
      * @param key such as {@code akkord.local.resume}
@@ -61,7 +78,7 @@ public final class LocalOptions {
         if (!(value instanceof List<?> list ? list.stream().allMatch(LocalOptions::isPlain) : isPlain(value))) {
             throw new SettingsException(key + " cannot be the object " + value + "; give it as a text");
         }
-        return new LocalOptions(settings.withValue(key, ConfigValueFactory.fromAnyRef(value, "LocalOptions")));
+        return new LocalOptions(settings.withValue(key, ConfigValueFactory.fromAnyRef(value, "LocalOptions")), instances);
     }
 
     private static boolean isPlain(Object value) {
@@ -72,6 +89,15 @@ public final class LocalOptions {
     }
 
     Config load() {
-        return settings.withFallback(SettingsFiles.load());
+        Config all = settings.withFallback(SettingsFiles.load());
+        if (!instances.isEmpty() && new LocalPlan(all).processes() > 0) {
+            throw new SettingsException("instances exist in this JVM only, and akkord.local.processes runs all tasks in"
+                    + " other JVMs; use withThreads, or make the operations static methods");
+        }
+        return all;
+    }
+
+    ProgramInstances instances() {
+        return instances.isEmpty() ? ProgramInstances.NONE : instances;
     }
 }

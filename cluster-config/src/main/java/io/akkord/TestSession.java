@@ -1,5 +1,6 @@
 package io.akkord;
 
+import io.akkord.execution.instance.NamedInstances;
 import io.akkord.execution.inline.InlineFaults;
 import io.akkord.execution.inline.InlineSession;
 import io.akkord.execution.inline.VirtualClock;
@@ -27,8 +28,11 @@ public final class TestSession extends InlineSession {
     private final VirtualClock clock;
     private final InlineFaults faults;
 
-    private TestSession(VirtualClock clock, InlineFaults faults) {
-        super(ProgramClasses.ofThisThread(), clock, faults);
+    private final NamedInstances instances;
+
+    private TestSession(VirtualClock clock, InlineFaults faults, NamedInstances instances) {
+        super(ProgramClasses.ofThisThread(instances), clock, faults);
+        this.instances = instances;
         this.clock = clock;
         this.faults = faults;
     }
@@ -40,7 +44,18 @@ public final class TestSession extends InlineSession {
 
     /** A session whose time begins here. */
     public static TestSession startAt(Instant time) {
-        return new TestSession(new VirtualClock(time), new InlineFaults());
+        return new TestSession(new VirtualClock(time), new InlineFaults(), new NamedInstances());
+    }
+
+    /**
+     * Registers an object whose methods may be operations, as {@link LocalOptions#withInstance} does. It stands for a Spring bean.
+     *
+     * @return this session
+     * @throws IllegalArgumentException if the name is blank, or if the name or the object is registered already
+     */
+    public TestSession withInstance(String name, Object instance) {
+        instances.add(name, instance);
+        return this;
     }
 
     /** The session's time; {@code akkord::now} is an {@link java.time.InstantSource}. */

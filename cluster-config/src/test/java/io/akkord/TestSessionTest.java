@@ -115,6 +115,20 @@ class TestSessionTest {
     }
 
     @Test
+    void aRegisteredInstanceIsCalledItselfAndIsNeverCopied() {
+        List<String> ledger = new ArrayList<>();
+        akkord.withInstance("ledger", ledger);
+
+        akkord.compute(Task.call(() -> ledger.add("tea")).effect());
+
+        assertThat(ledger).containsExactly("tea");
+        assertThatThrownBy(() -> akkord.compute(Task.call(List::size, ledger)))
+                .hasMessageContaining("\"ledger\", and a task would work on a copy");
+        assertThatThrownBy(() -> akkord.withInstance("ledger", new Object())).hasMessageContaining("a name of its own");
+        assertThatThrownBy(() -> akkord.withInstance("other", ledger)).hasMessageContaining("register each object once");
+    }
+
+    @Test
     void thousandsOfGraphsThatWaitForEachOtherAllEnd() {
         GraphHandle<String> last = akkord.submit(Task.awaiting("word", String.class));
         GraphId first = last.id();

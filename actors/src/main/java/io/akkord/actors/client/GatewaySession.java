@@ -243,7 +243,7 @@ public final class GatewaySession implements ClusterSession {
     }
 
     private <T> Submitted<T> start(Graph graph, GraphOptions options, Function<Map<String, Object>, T> shape) {
-        GraphId id = names.of(options, "g-");
+        GraphId id = asked(names.of(options, "g-"));
         if (options.id().isPresent()) {
             wake(id);
         }
@@ -269,6 +269,12 @@ public final class GatewaySession implements ClusterSession {
         return new Submitted<>(handle, accepted);
     }
 
+    /** The graph runs also while the application starts or stops, as the caller may wait for it. */
+    private GraphId asked(GraphId id) {
+        codec.instances().gate().askedFor(id.value());
+        return id;
+    }
+
     /** The graph's supervisor begins, and reads its journal, while the graph is compiled here. */
     private void wake(GraphId id) {
         gateway.tell(id.value(), new GraphCommand.GetStatus(gateway.system().ignoreRef()));
@@ -286,12 +292,12 @@ public final class GatewaySession implements ClusterSession {
 
     @Override
     public GraphHandle<Map<String, Object>> attach(GraphId id) {
-        return new ClusterGraphHandle<>(gateway, fetcher, id, outputs -> outputs, Optional.empty(), Map.of());
+        return new ClusterGraphHandle<>(gateway, fetcher, asked(id), outputs -> outputs, Optional.empty(), Map.of());
     }
 
     @Override
     public OpenGraph open(GraphOptions options) {
-        GraphId id = names.of(options, "open-");
+        GraphId id = asked(names.of(options, "open-"));
         return new ClusterOpenGraph(gateway, fetcher, submitter, calls, encoders.get(), id, names.life(id), options);
     }
 

@@ -52,7 +52,13 @@ final class BodyEnds {
             core.inputGone(run.row(), gone.task());
         } else if (error instanceof SuspendedException suspended) {
             waits(run, suspended.after(run.row().ranNanos() + run.endNanos() - run.beganNanos()));
-        } else if (run.isPastDeadline()) {
+        } else if (!host.gated().takes(run.row(), error, run.isRecalled())) {
+            countFailure(run, error);
+        }
+    }
+
+    private void countFailure(BodyRun run, @Nullable Throwable error) {
+        if (run.isPastDeadline()) {
             late(run);
         } else {
             Throwable thrown = error == null ? new IllegalStateException("the run has no outcome") : error;

@@ -47,6 +47,7 @@ public final class BodyRun extends TaskRun {
     private volatile long beganNanos;
     private volatile long beganAwakeNanos;
     private volatile boolean pastDeadline;
+    private volatile boolean recalled;
     private volatile boolean leaked;
     private boolean settled;
 
@@ -149,10 +150,14 @@ public final class BodyRun extends TaskRun {
 
     private Encoded compute(TaskRow task) throws Throwable {
         String graph = task.graphId();
+        host.gated().requireAdmitted(graph);
         TaskBodies bodies = host.bodies(graph).orElseThrow(() -> new CancellationException("the graph has ended"));
         bodies.code().enter();
         TaskBody body = bodies.body(task.operation());
         Object value = calls.run(task, body);
+        if (recalled) {
+            throw new CancellationException("the application shuts down");
+        }
         tidy();
         Encoded result = encoder.encode(task, value, body);
         settle();
@@ -297,6 +302,16 @@ public final class BodyRun extends TaskRun {
     @Nullable
     Outcome outcome() {
         return untold;
+    }
+
+    /** Interrupts the body for a shutdown. However it ends, its task runs again. */
+    void recall() {
+        recalled = true;
+        cancel();
+    }
+
+    boolean isRecalled() {
+        return recalled;
     }
 
     /** Marks the run as one that took too long, before it is cancelled. */

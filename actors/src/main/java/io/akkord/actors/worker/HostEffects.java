@@ -1,5 +1,8 @@
 package io.akkord.actors.worker;
 
+import io.akkord.execution.instance.GatedTasks;
+import java.time.Duration;
+import io.akkord.core.coordination.Precedence;
 import akka.actor.typed.ActorRef;
 import io.akkord.actors.protocol.WorkerCommand;
 import io.akkord.api.Limit;
@@ -21,7 +24,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The dataflow's effects: messages through the attached actor, everything else through the host. */
-final class HostEffects implements WorkerPort {
+final class HostEffects implements WorkerPort, GatedTasks.Host {
 
     private final WorkerHost host;
     private final InputFetches fetches;
@@ -99,8 +102,8 @@ final class HostEffects implements WorkerPort {
     }
 
     @Override
-    public Permit permit(List<Limit> limits) {
-        return host.permits().client().permit(limits, () -> shell().self().tell(new WorkerMessage.Flush()));
+    public Permit permit(List<Limit> limits, Precedence precedence) {
+        return host.permits().client().permit(limits, precedence, () -> shell().self().tell(new WorkerMessage.Flush()));
     }
 
     @Override
@@ -229,5 +232,25 @@ final class HostEffects implements WorkerPort {
     @Override
     public void closeGraph(String graph) {
         host.forgetGraph(graph);
+    }
+
+    @Override
+    public void locked(Runnable change) {
+        host.locked(change);
+    }
+
+    @Override
+    public void recallAll() {
+        host.supply().assignment().runs().stream().filter(run -> !run.isReported()).forEach(BodyRun::recall);
+    }
+
+    @Override
+    public Duration leaveTimeout() {
+        return host.settings().worker().leaveTimeout();
+    }
+
+    @Override
+    public Duration interruptGrace() {
+        return host.settings().worker().interruptGrace();
     }
 }

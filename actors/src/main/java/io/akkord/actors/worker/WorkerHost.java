@@ -1,5 +1,6 @@
 package io.akkord.actors.worker;
 
+import io.akkord.execution.instance.GatedTasks;
 import akka.actor.typed.ActorRef;
 import io.akkord.actors.measure.TransferTally;
 import io.akkord.actors.membership.SleeplessClock;
@@ -76,6 +77,7 @@ public final class WorkerHost implements AutoCloseable {
     private final WorkerCore core;
     private final SlotSupply supply;
     private final StuckBodies stuck;
+    private final GatedTasks gated;
     private final LeaseTimes leases = new LeaseTimes(SleeplessClock::nanoTime);
     private final Optional<EmptySlots> emptySlots;
     private long lastIncarnation;
@@ -123,6 +125,7 @@ public final class WorkerHost implements AutoCloseable {
         this.stuck = new StuckBodies(worker.stuckLimit());
         this.supply = new SlotSupply(this, core, worker.slots());
         this.emptySlots = worker.runTasks() ? Optional.empty() : Optional.of(new EmptySlots(results, codec));
+        this.gated = GatedTasks.behind(codec.instances().gate(), core, port);
     }
 
     private static Thread readerThread(Runnable body) {
@@ -228,6 +231,10 @@ public final class WorkerHost implements AutoCloseable {
     /** Until when coordinators certainly count this worker as alive. */
     public LeaseTimes leases() {
         return leases;
+    }
+
+    GatedTasks gated() {
+        return gated;
     }
 
     StuckBodies stuck() {

@@ -1,5 +1,8 @@
 package io.akkord.spring;
 
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.context.annotation.Role;
 import io.akkord.Akkord;
 import io.akkord.api.Session;
 import io.akkord.cluster.classpath.JacksonVersion;
@@ -27,30 +30,53 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Gives an application a {@link Session}, unless it makes one itself, and Actuator its health. Spring closes the session after the
- * web server has answered its last request, and after the beans that use it.
+ * web server has answered its last request, and after the beans that use it. Methods of singleton beans may be operations, and
+ * tasks run only while the context is up.
  */
 @AutoConfiguration
 public final class AkkordAutoConfiguration {
 
     static final String HEALTH_ENABLED = "management.health.akkord.enabled";
 
+    @Bean
+    @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
+    static SpringBeans akkordBeans(ConfigurableListableBeanFactory factory) {
+        return new SpringBeans(factory);
+    }
+
+    @Bean
+    @Lazy(false)
+    TaskLifecycle akkordLifecycle(SpringBeans beans) {
+        return new TaskLifecycle(beans);
+    }
+
     /** Never lazy: unfinished graphs go on from the start. */
     @Bean
     @Lazy(false)
     @ConditionalOnMissingBean
-    Session akkordSession(ConfigurableEnvironment environment, ListableBeanFactory beans) {
+    Session akkordSession(
+            ConfigurableEnvironment environment, ListableBeanFactory factory, SpringBeans beans, TaskLifecycle lifecycle) {
         JacksonVersion.require();
-        Class<?> program = program(beans);
+        Class<?> program = program(factory);
         ProgramClasses.know(program);
+        beans.noteExisting();
         SpringSettings settings = new SpringSettings(environment);
+        if (settings.mode() == Mode.WORKER) {
+            lifecycle.joinBy(() -> AkkordNode.start(settings.ofWorker(), "worker"));
+        }
+        return InjectedSession.of(ProgramClasses.startWith(beans, () -> open(settings, program)));
+    }
+
+    private static Session open(SpringSettings settings, Class<?> program) {
         return switch (settings.mode()) {
             case INLINE -> Akkord.inline();
             case LOCAL -> AkkordNode.startLocal(settings.config()).sessionOf(program);
             case CLUSTER -> ClusterClient.connect(settings.config(), List.of()).sessionOf(program);
+            case WORKER -> ClusterClient.connect(settings.ofClientBesideWorker(), List.of()).sessionOf(program);
         };
     }
 
-    private static Class<?> program(ListableBeanFactory beans) {
+private static Class<?> program(ListableBeanFactory beans) {
         return Stream.of(beans.getBeanNamesForAnnotation(SpringBootConfiguration.class))
                 .map(beans::getType)
                 .filter(Objects::nonNull)

@@ -6,7 +6,10 @@ import java.util.Locale;
 enum Mode {
     INLINE,
     LOCAL,
-    CLUSTER;
+    CLUSTER,
+
+    /** In a cluster, of which the application is also a worker. */
+    WORKER;
 
     static final String KEY = "akkord.mode";
 

@@ -50,6 +50,21 @@ final class SpringSettings {
                 .withFallback(ConfigFactory.parseMap(DEFAULTS, "the starter"));
     }
 
+    /** The worker joins the coordinators that the session uses. */
+    Config ofWorker() {
+        Config config = config();
+        return config.hasPath(CLUSTER)
+                ? config.withFallback(config.getValue(CLUSTER).atPath("akkord.join"))
+                : config;
+    }
+
+    /** The ports that are set belong to the worker. */
+    Config ofClientBesideWorker() {
+        return config().withoutPath("akkord.port")
+                .withoutPath("akkord.transfer.port")
+                .withoutPath("akkord.http.port");
+    }
+
     private void bind(Setting setting, Consumer<Object> found) {
         String key = setting.path();
         if (setting instanceof Setting.Texts) {

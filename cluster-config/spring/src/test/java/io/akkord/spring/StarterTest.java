@@ -43,7 +43,7 @@ class StarterTest {
 
     @Test
     void propertiesAreSettingsHoweverSpringLetsThemBeWritten() {
-        StandardEnvironment environment = environment(Map.of(
+        StandardEnvironment environment = Contexts.environment(Map.of(
                 "akkord.worker.slots",
                 2,
                 "akkord.worker.leaveTimeout",
@@ -78,24 +78,24 @@ class StarterTest {
 
     @Test
     void anAddressMeansAClusterUnlessAModeIsGiven() {
-        assertThat(new SpringSettings(environment(Map.of())).mode()).isEqualTo(Mode.LOCAL);
-        assertThat(new SpringSettings(environment(Map.of("akkord.cluster", "127.0.0.1:1"))).mode())
+        assertThat(new SpringSettings(Contexts.environment(Map.of())).mode()).isEqualTo(Mode.LOCAL);
+        assertThat(new SpringSettings(Contexts.environment(Map.of("akkord.cluster", "127.0.0.1:1"))).mode())
                 .isEqualTo(Mode.CLUSTER);
-        assertThat(new SpringSettings(environment(Map.of("akkord.cluster", "127.0.0.1:1", "akkord.mode", "inline")))
+        assertThat(new SpringSettings(Contexts.environment(Map.of("akkord.cluster", "127.0.0.1:1", "akkord.mode", "inline")))
                         .mode())
                 .isEqualTo(Mode.INLINE);
     }
 
     @Test
     void aMisspeltPropertyEndsTheStart() {
-        assertThatThrownBy(context(Map.of("akkord.worker.slot", 2, "akkord.directory", directory.toString()))::refresh)
+        assertThatThrownBy(Contexts.of(Map.of("akkord.worker.slot", 2, "akkord.directory", directory.toString()))::refresh)
                 .hasMessageContaining(
                         "akkord.worker.slot (Spring's properties) is not a setting. Maybe you mean akkord.worker.slots");
     }
 
     @Test
     void anInlineSessionComputesAndIsHealthy() {
-        try (var spring = context(Map.of("akkord.mode", "inline"))) {
+        try (var spring = Contexts.of(Map.of("akkord.mode", "inline"))) {
             spring.refresh();
             assertThat(spring.getBean(Session.class).compute(Task.call(String::length, "four")))
                     .isEqualTo(4);
@@ -106,7 +106,7 @@ class StarterTest {
 
     @Test
     void aSessionOfTheApplicationsOwnIsTheOnlyOneAndIsChecked() {
-        try (var spring = context(Map.of())) {
+        try (var spring = Contexts.of(Map.of())) {
             Session own = answering(() -> CompletableFuture.failedFuture(new ClusterUnavailableException("gone")));
             spring.getBeanFactory().registerSingleton("own", own);
             spring.refresh();
@@ -147,28 +147,5 @@ class StarterTest {
                 Session.class.getClassLoader(),
                 new Class<?>[] {Session.class},
                 (self, method, arguments) -> graphs.get());
-    }
-
-    private static AnnotationConfigApplicationContext context(Map<String, Object> properties) {
-        var spring = new AnnotationConfigApplicationContext();
-        spring.setEnvironment(environment(properties));
-        spring.register(AkkordAutoConfiguration.class);
-        spring.setClassLoader(new ClassLoader(StarterTest.class.getClassLoader()) {
-            @Override
-            protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-                if (name.startsWith("org.springframework.boot.health.")) {
-                    throw new ClassNotFoundException(name + " is of Spring Boot 4");
-                }
-                return super.loadClass(name, resolve);
-            }
-        });
-        return spring;
-    }
-
-    private static StandardEnvironment environment(Map<String, Object> properties) {
-        StandardEnvironment environment = new StandardEnvironment();
-        environment.getPropertySources().remove("systemEnvironment");
-        environment.getPropertySources().addFirst(new MapPropertySource("test", properties));
-        return environment;
     }
 }

@@ -21,7 +21,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** A session that ends, when it is closed, what was started for it. */
-public final class OwningSession implements Session {
+public final class OwningSession implements ForwardingSession {
 
     private final Supplier<Session> session;
     private final Runnable end;
@@ -38,7 +38,7 @@ public final class OwningSession implements Session {
         this.end = end;
     }
 
-    /** The one for which it stands now. */
+    @Override
     public Session inner() {
         return session.get();
     }

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Who of those that wait for places gets them, in one pass from the oldest on. Nobody overtakes at a counter that an earlier one found
+ * Who of those that wait for places gets them, in one pass from the first in line on. Nobody overtakes at a counter that an earlier one found
  * full. That one also reserves a place of its other counters, or it might never find all free at once; but not while it waits for a rate,
  * which may take long. Who waits for a body that waits itself keeps nobody back: it may be the later one that this body waits for.
  */

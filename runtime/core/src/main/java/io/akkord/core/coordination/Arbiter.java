@@ -71,6 +71,9 @@ public final class Arbiter {
         startNanos = sleeplessNanos.getAsLong();
         startMillis = Math.max(wallMillis, state.rates.latestMillis());
         state.leases.values().forEach(lease -> lease.heardMillis = millis(nowNanos));
+        if (!state.leases.isEmpty()) {
+            asks.regroup();
+        }
         record(new CoordinationStarted(state.epoch() + 1, node, Math.max(state.token, wallMillis * TOKENS_A_MILLI)));
     }
 
@@ -163,9 +166,9 @@ public final class Arbiter {
         return new Reply(lease.number, lease.version(), lease.sentNanos + leaseTime.toNanos(), answers);
     }
 
-    /** When to decide again although nothing arrives, as a rate has room then; empty if nobody could wait for that. */
+    /** When to decide again although nothing arrives, as a rate has room or a line has formed again by then; empty if nobody could wait for that. */
     public Optional<Duration> nextDecision() {
-        long free = state.rates.nextFreeMillis();
+        long free = Math.min(state.rates.nextFreeMillis(), asks.regroupedMillis());
         return asks.isEmpty() || free == Long.MAX_VALUE
                 ? Optional.empty()
                 : Optional.of(Duration.ofMillis(Math.max(1, free - rateMillis())));

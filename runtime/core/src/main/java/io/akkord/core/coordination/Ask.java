@@ -9,7 +9,7 @@ import java.util.List;
  *
  * @param name of the variable or queue
  * @param value encoded; empty for none
- * @param expected what a {@link Kind#SWAP} must find
+ * @param expected what a {@link Kind#SWAP} must find; for a {@link Kind#PERMIT}, its encoded {@link Precedence}
  * @param fence token of a lock that must be held; 0 for none
  * @param needs places that are given all at once or not at all
  */
@@ -51,6 +51,14 @@ public record Ask(Kind kind, String name, byte[] value, byte[] expected, long fe
 
     public static Ask permit(List<Limit> limits) {
         return places(Kind.PERMIT, limits.stream().map(Need::of).toList());
+    }
+
+    public static Ask permit(List<Limit> limits, Precedence precedence) {
+        return permit(limits).expecting(precedence.encode());
+    }
+
+    Precedence precedence() {
+        return kind == Kind.PERMIT ? Precedence.decode(expected) : Precedence.NONE;
     }
 
     public static Ask lock(String name) {

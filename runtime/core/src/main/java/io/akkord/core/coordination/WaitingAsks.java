@@ -1,5 +1,6 @@
 package io.akkord.core.coordination;
 
+import java.util.Comparator;
 import io.akkord.core.coordination.Answer.Outcome;
 import io.akkord.core.coordination.CoordinationEvent.AskAnswered;
 import io.akkord.core.coordination.CoordinationEvent.AskForgotten;
@@ -15,7 +16,10 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
-/** The asks without an answer, in the order in which this life first heard of them; and what becomes of those that have one. */
+/**
+ * The asks without an answer, and what becomes of those that have one. They are served by their {@link Precedence}; one that names no
+ * time is as old as this life's knowledge of it.
+ */
 final class WaitingAsks {
 
     /** Who was silent for longer may be dead, and would take an item or a place with it: it keeps its turn and gets nothing. */
@@ -23,12 +27,17 @@ final class WaitingAsks {
 
     private record Key(Lease lease, long ask) {}
 
-    private record Waiter(long number, Phase phase, Ask ask) {}
+    private record Waiter(long number, Phase phase, Ask ask, Precedence precedence) {}
+
+    private static final Comparator<Waiter> ORDER = Comparator.<Waiter, Boolean>comparing(
+                    waiter -> waiter.ask().value().length == 0)
+            .thenComparing(Waiter::precedence);
 
     private final CoordinationState state;
     private final Consumer<CoordinationEvent> recorder;
     private final LongSupplier rateMillis;
     private final Map<Key, Waiter> line = new LinkedHashMap<>();
+    private final Regrouping regrouping = new Regrouping();
 
     /** @param recorder applies each fact at once */
     WaitingAsks(CoordinationState state, Consumer<CoordinationEvent> recorder, LongSupplier rateMillis) {
@@ -62,8 +71,27 @@ final class WaitingAsks {
         } else if (ask != null && entry.phase().hasBegun()) {
             begun(lease, entry, ask.needs());
         } else if (ask != null) {
-            line.put(key, new Waiter(entry.number(), entry.phase(), ask));
+            line.put(key, new Waiter(entry.number(), entry.phase(), ask, waiter == null ? arrive(ask) : waiter.precedence()));
         }
+    }
+
+    private Precedence arrive(Ask ask) {
+        Precedence given = ask.precedence();
+        if (given.submittedMillis() == 0) {
+            return new Precedence(given.priority(), rateMillis.getAsLong());
+        }
+        regrouping.heard(given.submittedMillis(), rateMillis.getAsLong());
+        return given;
+    }
+
+    /** Tasks that were waiting for places will ask again, in no particular order. */
+    void regroup() {
+        regrouping.begin(rateMillis.getAsLong());
+    }
+
+    /** When places are granted again, by the clock of rates; {@link Long#MAX_VALUE} if they are now. */
+    long regroupedMillis() {
+        return regrouping.endMillis(rateMillis.getAsLong());
     }
 
     /** For the asks of which this life has heard only the numbers. */
@@ -105,6 +133,9 @@ final class WaitingAsks {
 
     /** Nobody knows whether the owner has used the rates that it was granted, so they count. */
     void end(Lease lease) {
+        if (line.entrySet().stream().anyMatch(each -> each.getKey().lease() == lease && hasAge(each.getValue()))) {
+            regroup();
+        }
         withdraw(lease, Set.of());
         lease.answers.values().forEach(answered -> useRates(answered.holds()));
         recorder.accept(new LeaseEnded(lease.owner));
@@ -116,15 +147,25 @@ final class WaitingAsks {
             return;
         }
         Admission admission = new Admission(state);
-        for (boolean writes : new boolean[] {true, false}) {
-            line.entrySet()
-                    .removeIf(next -> (next.getValue().ask().value().length > 0) == writes
-                            && millis - next.getKey().lease().heardMillis <= SILENT_MILLIS
-                            && serve(next.getKey().lease(), next.getValue(), admission));
+        boolean regroups = regroupedMillis() != Long.MAX_VALUE;
+        List<Map.Entry<Key, Waiter>> ordered = line.entrySet().stream()
+                .filter(next -> millis - next.getKey().lease().heardMillis <= SILENT_MILLIS)
+                .filter(next -> !(regroups && hasAge(next.getValue())))
+                .map(next -> Map.entry(next.getKey(), next.getValue()))
+                .sorted(Map.Entry.comparingByValue(ORDER))
+                .toList();
+        for (Map.Entry<Key, Waiter> next : ordered) {
+            if (serve(next.getKey().lease(), next.getValue(), admission)) {
+                line.remove(next.getKey());
+            }
         }
     }
 
-    private boolean serve(Lease lease, Waiter entry, Admission admission) {
+    private static boolean hasAge(Waiter waiter) {
+        return waiter.ask().precedence().submittedMillis() != 0;
+    }
+
+private boolean serve(Lease lease, Waiter entry, Admission admission) {
         Optional<Answer> answer = answer(entry.number(), entry.ask(), admission);
         if (answer.isEmpty() && entry.phase() != Phase.LAST_TRY) {
             return false;

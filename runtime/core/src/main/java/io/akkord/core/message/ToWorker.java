@@ -149,8 +149,12 @@ public sealed interface ToWorker
         }
     }
 
-    /** The tasks that follow are run by the rules of this {@link io.akkord.core.graph.ClusterVersion}. */
-    record UseVersion(int version) implements ToWorker {}
+    /**
+     * The tasks that follow are run by the rules of this {@link io.akkord.core.graph.ClusterVersion}.
+     *
+     * @param submittedMillis when the graph was submitted, which is the age of its tasks in the line of a limit
+     */
+    record UseVersion(int version, long submittedMillis) implements ToWorker {}
 
     /**
      * What earlier tries of a task have left in the journal. It precedes the task's dispatch, unless there is nothing.

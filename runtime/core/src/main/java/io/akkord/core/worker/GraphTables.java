@@ -31,6 +31,7 @@ final class GraphTables {
             sources.defineWorkers(graph, define.workers());
         } else if (message instanceof ToWorker.UseVersion use) {
             graph.version = use.version();
+            graph.submittedMillis = use.submittedMillis();
             port.useVersion(graph.id, use.version());
         } else if (message instanceof ToWorker.EarlierTries earlier) {
             graph.earlierTries.put(earlier.task(), earlier);

@@ -241,11 +241,19 @@ public final class WorkerCore {
         BodyMessages.send(port, row, message);
     }
 
-    /** The body of a started task has called for the end of the process, which waits for nobody who never comes back. */
+    /** The body of a started task has called for the end of the process, or was ended by a shutdown. Its task is given back. */
     public void exiting(TaskRow row) {
         settle();
         if (bodyEnds.ended(row, graphs.get(row.graph.id))) {
             givingBack.giveUp(row);
+        }
+    }
+
+    /** A started task could not begin its body. It has no slot until {@link #retry}, and no try is counted. */
+    public void postponed(TaskRow row) {
+        settle();
+        if (bodyEnds.ended(row, graphs.get(row.graph.id))) {
+            row.state = TaskRow.State.BACKING_OFF;
         }
     }
 

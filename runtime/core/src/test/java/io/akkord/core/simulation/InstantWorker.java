@@ -1,5 +1,6 @@
 package io.akkord.core.simulation;
 
+import io.akkord.core.coordination.Precedence;
 import io.akkord.api.Limit;
 import io.akkord.core.coordination.Permit;
 import io.akkord.core.graph.OperationSpec;
@@ -150,7 +151,7 @@ final class InstantWorker implements WorkerPort {
     public void releasePart(String graph, int task, int part) {}
 
     @Override
-    public Permit permit(List<Limit> limits) {
+    public Permit permit(List<Limit> limits, Precedence precedence) {
         throw new UnsupportedOperationException("its tasks have no limits");
     }
 }

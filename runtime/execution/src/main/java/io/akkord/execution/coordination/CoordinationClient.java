@@ -1,5 +1,6 @@
 package io.akkord.execution.coordination;
 
+import io.akkord.core.coordination.Precedence;
 import io.akkord.api.AkkordException;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.Coordination;
@@ -69,14 +70,14 @@ public final class CoordinationClient {
      *
      * @param news is run after each reply from now on, instead of what was given before
      */
-    public Permit permit(List<Limit> limits, Runnable news) {
+    public Permit permit(List<Limit> limits, Precedence precedence, Runnable news) {
         listener = news;
-        return new TicketPermit(this, ask(Ask.permit(limits)));
+        return new TicketPermit(this, ask(Ask.permit(limits, precedence)));
     }
 
     /** Waits for the places of one try, which has begun then. */
-    public synchronized Permit awaitPermit(List<Limit> limits) throws InterruptedException {
-        Permit permit = new TicketPermit(this, ask(Ask.permit(limits)));
+    public synchronized Permit awaitPermit(List<Limit> limits, int priority) throws InterruptedException {
+        Permit permit = new TicketPermit(this, ask(Ask.permit(limits, new Precedence(priority, 0))));
         try {
             while (!permit.isHeld()) {
                 requireService();

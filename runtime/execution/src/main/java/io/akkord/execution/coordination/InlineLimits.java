@@ -37,7 +37,7 @@ public final class InlineLimits {
         STACK.get().stream()
                 .filter(waiter -> waiter.in().client.equals(client))
                 .forEach(waiter -> waits(waiter, options));
-        Permit permit = client.awaitPermit(options.limits());
+        Permit permit = client.awaitPermit(options.limits(), options.priority());
         STACK.get().push(new Running(this, task, permit));
         try {
             return body.run();

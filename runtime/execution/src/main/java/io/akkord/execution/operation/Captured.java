@@ -1,5 +1,10 @@
 package io.akkord.execution.operation;
 
+import io.akkord.api.OperationRefusedException;
+import io.akkord.core.graph.InstanceReferences;
+import io.akkord.core.graph.ClusterVersion;
+import java.util.function.BooleanSupplier;
+import java.lang.invoke.SerializedLambda;
 import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
 import io.akkord.execution.value.Immutability;
@@ -17,27 +22,47 @@ final class Captured {
 
     private Captured() {}
 
-    static byte[] encode(ValueCodec codec, @Nullable Object[] arguments, String shown) {
+    /** @param mayRefer whether the cluster can read references to instances */
+    static byte[] encode(ValueCodec codec, SerializedLambda lambda, String shown, BooleanSupplier mayRefer) {
         PackedWriter out = new PackedWriter();
-        for (int i = 0; i < arguments.length; i++) {
-            Object argument = arguments[i];
-            String type = argument == null ? "null" : argument.getClass().getSimpleName();
-            out.bytes(codec.encode(argument, shown + ": captured argument " + i + " (" + type + ")"));
+        for (int i = 0; i < lambda.getCapturedArgCount(); i++) {
+            String instance = CapturedInstances.nameOf(codec.instances(), lambda, i, shown);
+            if (instance == null) {
+                Object argument = lambda.getCapturedArg(i);
+                String type = argument == null ? "null" : argument.getClass().getSimpleName();
+                out.bytes(codec.encode(argument, shown + ": captured argument " + i + " (" + type + ")"));
+            } else if (mayRefer.getAsBoolean()) {
+                out.bytes(InstanceReferences.encode(instance));
+            } else {
+                throw new OperationRefusedException(shown + " uses the bean or instance \"" + instance
+                        + "\", which needs cluster version " + ClusterVersion.CHECKED_REPLAY
+                        + "; run \"akkord upgrade\" when all nodes are of this release");
+            }
         }
         return out.toBytes();
     }
 
-    /** The function with its captured arguments as its first ones. */
-    static MethodHandle bind(MethodHandle function, ValueCodec codec, byte[] captured, boolean shares) {
+    /**
+     * The function with its captured arguments as its first ones.
+     *
+     * @param needsTarget whether the function is an instance method that a proxy cannot intercept
+     */
+    static MethodHandle bind(
+            MethodHandle function, ValueCodec codec, byte[] captured, boolean shares, BooleanSupplier needsTarget) {
         PackedReader in = new PackedReader(captured);
         MethodHandle bound = function;
-        while (!in.atEnd()) {
-            bound = bindOne(bound, codec, codec.decode(in.bytes()), shares);
+        for (int i = 0; !in.atEnd(); i++) {
+            byte[] argument = in.bytes();
+            String instance = InstanceReferences.decode(argument).orElse(null);
+            bound = instance == null
+                    ? bindOne(bound, codec, codec.decode(argument), shares)
+                    : bound.bindTo(CapturedInstances.find(
+                            codec.instances(), instance, bound.type().parameterType(0), i == 0 && needsTarget.getAsBoolean()));
         }
         return bound;
     }
 
-    /**
+/**
      * The function with its first argument. If that could be changed each call gets a copy, so that what one call does to it no
      * other one sees.
      *

@@ -24,6 +24,9 @@ final class Fingerprints {
     /** There is no class file, or it does not matter. */
     static final long NONE = 0;
 
+    /** Of an operation that has captured instances and has no code of the user's. */
+    static final long OF_NO_CODE = 2;
+
     private static final ClassValue<Fingerprints> KNOWN = new ClassValue<>() {
         @Override
         protected Fingerprints computeValue(Class<?> type) {

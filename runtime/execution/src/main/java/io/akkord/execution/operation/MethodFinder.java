@@ -1,5 +1,6 @@
 package io.akkord.execution.operation;
 
+import java.lang.reflect.Modifier;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.naming.StableNames;
@@ -43,6 +44,15 @@ final class MethodFinder {
      */
     boolean isOwn(OperationSpec spec) {
         return names.isOfLibrary(spec.className()) && !spec.className().startsWith("io.akkord.api.");
+    }
+
+    /** Whether it is an instance method that no subclass can override. */
+    boolean isPrivateOrFinal(OperationSpec spec) {
+        if (!ReceiverCheck.isInstanceMethod(spec.methodKind())) {
+            return false;
+        }
+        int modifiers = lookupIn(classOf(spec)).revealDirect(find(spec)).getModifiers();
+        return Modifier.isPrivate(modifiers) || Modifier.isFinal(modifiers);
     }
 
     /** The class, loaded but not initialised. */

@@ -1,5 +1,6 @@
 package io.akkord.execution.operation;
 
+import io.akkord.core.graph.InstanceReferences;
 import io.akkord.api.Operation;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Task;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * Names the user's functions. A static, constructor or unbound instance method reference goes by class, method and
  * signature; a lambda likewise, by the name that the compiler gave its body; what they captured is encoded with them. A
  * record or enum constant that implements an operation goes by its class and value. Anonymous classes, and lambdas or
- * references bound to ordinary objects, are refused with advice.
+ * references bound to ordinary objects, are refused with advice. A captured {@linkplain ProgramInstances instance} goes by its name.
  *
  * <p>Safe for use by several threads.
  */
@@ -93,7 +94,7 @@ public final class OperationEncoder implements ValueEncoder {
                 };
         LambdaSource source = LambdaSource.of(operation);
         OperationSpec spec = withClassFingerprint(operation, source, row);
-        if (spec.fingerprint() == Fingerprints.NONE || !writesCodeFingerprints()) {
+        if (spec.fingerprint() == Fingerprints.NONE || spec.fingerprint() == Fingerprints.OF_NO_CODE || !writesCodeFingerprints()) {
             return spec;
         }
         return spec.withFingerprint(source.codeFingerprint(() -> classOf(operation, spec.className())
@@ -128,29 +129,21 @@ public final class OperationEncoder implements ValueEncoder {
         String method = lambda.getImplMethodName();
         boolean named = !Fingerprints.isLambda(method);
         String shown = "operation " + className + "." + method;
-        ReceiverCheck.requireFree(lambda, shown, named);
-        return new OperationSpec(
-                kind,
-                names.first(className),
+        ReceiverCheck.requireFree(lambda, codec.instances(), shown, named);
+        byte[] captured = Captured.encode(codec, lambda, shown, this::writesCodeFingerprints);
+        OperationSpec spec = new OperationSpec(kind, names.first(className),
                 method,
                 names.firstIn(lambda.getImplMethodSignature()),
                 lambda.getImplMethodKind(),
-                captured(lambda, shown),
-                fingerprint(operation, className),
-                !named,
-                new int[0]);
+                captured, fingerprint(operation, className),
+                !named, new int[0]);
+        // Workers check the instances of an operation only if it has a fingerprint, which a method of the JDK has not.
+        return spec.fingerprint() == Fingerprints.NONE && !InstanceReferences.in(spec).isEmpty()
+                ? spec.withFingerprint(Fingerprints.OF_NO_CODE)
+                : spec;
     }
 
-    private byte[] captured(SerializedLambda lambda, String shown) {
-        int count = lambda.getCapturedArgCount();
-        @Nullable Object[] arguments = new Object[count];
-        for (int i = 0; i < count; i++) {
-            arguments[i] = lambda.getCapturedArg(i);
-        }
-        return Captured.encode(codec, arguments, shown);
-    }
-
-    private static long fingerprint(Operation operation, String className) {
+private static long fingerprint(Operation operation, String className) {
         return classOf(operation, className).map(Fingerprints::of).orElse(Fingerprints.NONE);
     }
 

@@ -1,5 +1,6 @@
 package io.akkord.execution.operation;
 
+import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.graph.CodeFingerprint;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.execution.allow.AllowList;
@@ -78,7 +79,7 @@ public final class OperationResolver {
     private MethodHandle method(OperationSpec spec, boolean forOneTask) {
         MethodHandle handle = methods.find(spec.lambda() ? Fingerprints.renamed(methods.classOf(spec), spec) : spec);
         try {
-            return Captured.bind(handle, codec, spec.captured(), forOneTask || methods.isOwn(spec));
+            return Captured.bind(handle, codec, spec.captured(), forOneTask || methods.isOwn(spec), () -> spec.lambda() ? ReceiverCheck.isInstanceMethod(spec.methodKind()) : methods.isPrivateOrFinal(spec));
         } catch (IllegalArgumentException | ClassCastException e) {
             throw new OperationMissingException(
                     "operation " + spec.displayName() + ": its captured arguments do not fit " + handle.type()
@@ -134,11 +135,14 @@ public final class OperationResolver {
 
     /**
      * The fingerprint of the code on this node; 0 if the operation has no code of the user's, or it is not to be had:
-     * running it then says why.
+     * running it then says why. {@link InstanceReferences#MISSING} if this node lacks an instance that the operation has captured.
      */
     public long presentFingerprint(OperationSpec spec) {
         if (spec.fingerprint() == Fingerprints.NONE) {
             return Fingerprints.NONE;
+        }
+        if (!InstanceReferences.in(spec).stream().allMatch(codec.instances()::has)) {
+            return InstanceReferences.MISSING;
         }
         try {
             return Fingerprints.present(methods.classOf(spec), spec);

@@ -1,5 +1,7 @@
 package io.akkord.execution.operation;
 
+import io.akkord.execution.instance.ProgramInstances;
+import java.util.function.Supplier;
 import java.lang.ref.WeakReference;
 import java.net.URL;
 import java.util.ArrayList;
@@ -17,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Safe for use by several threads.
  */
-public final class ProgramClasses extends ClassLoader {
+public final class ProgramClasses extends ClassLoader implements ProgramInstances.Source {
 
     /** The last one first; weak, as a program may be unloaded. */
     private static final List<WeakReference<ClassLoader>> KNOWN = new CopyOnWriteArrayList<>();
@@ -26,20 +28,42 @@ public final class ProgramClasses extends ClassLoader {
         registerAsParallelCapable();
     }
 
-    private ProgramClasses(ClassLoader context) {
-        super("akkord-program", context);
+    private final ProgramInstances instances;
+
+    private ProgramClasses(@Nullable ClassLoader context, ProgramInstances instances) {
+        super("akkord-program", context == null ? ProgramClasses.class.getClassLoader() : context);
+        this.instances = instances;
     }
 
     /** The classes that this thread sees, and those of programs that are known by then or later. */
     public static ClassLoader ofThisThread() {
         ClassLoader context = Thread.currentThread().getContextClassLoader();
-        if (context instanceof ProgramClasses) {
-            return context;
-        }
-        return new ProgramClasses(context == null ? ProgramClasses.class.getClassLoader() : context);
+        return context instanceof ProgramClasses ? context : new ProgramClasses(context, ProgramInstances.NONE);
     }
 
-    /** A class of a program: what its loader has can be found from now on. */
+    /** As {@link #ofThisThread()}, for a session or a worker that has these instances. */
+    public static ClassLoader ofThisThread(ProgramInstances instances) {
+        return new ProgramClasses(Thread.currentThread().getContextClassLoader(), instances);
+    }
+
+    /** Starts a node or a client, whose session and worker get these instances with the classes of this thread. */
+    public static <T> T startWith(ProgramInstances instances, Supplier<T> start) {
+        Thread thread = Thread.currentThread();
+        ClassLoader before = thread.getContextClassLoader();
+        thread.setContextClassLoader(ofThisThread(instances));
+        try {
+            return start.get();
+        } finally {
+            thread.setContextClassLoader(before);
+        }
+    }
+
+    @Override
+    public ProgramInstances instances() {
+        return instances;
+    }
+
+/** A class of a program: what its loader has can be found from now on. */
     public static void know(Class<?> type) {
         ClassLoader loader = type.getClassLoader();
         if (loader != null && !loaders().contains(loader) && !asksUs(loader)) {

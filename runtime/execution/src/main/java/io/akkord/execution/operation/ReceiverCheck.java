@@ -1,5 +1,6 @@
 package io.akkord.execution.operation;
 
+import io.akkord.execution.instance.ProgramInstances;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.execution.kotlin.KotlinClasses;
 import java.lang.invoke.MethodHandleInfo;
@@ -10,14 +11,20 @@ final class ReceiverCheck {
 
     private ReceiverCheck() {}
 
-    static void requireFree(SerializedLambda lambda, String shown, boolean named) {
-        boolean instanceMethod = lambda.getImplMethodKind() != MethodHandleInfo.REF_invokeStatic
-                && lambda.getImplMethodKind() != MethodHandleInfo.REF_newInvokeSpecial;
-        if (!instanceMethod || lambda.getCapturedArgCount() == 0) {
+    static boolean hasReceiver(SerializedLambda lambda) {
+        return isInstanceMethod(lambda.getImplMethodKind()) && lambda.getCapturedArgCount() > 0;
+    }
+
+    static boolean isInstanceMethod(int kind) {
+        return kind != MethodHandleInfo.REF_invokeStatic && kind != MethodHandleInfo.REF_newInvokeSpecial;
+    }
+
+    static void requireFree(SerializedLambda lambda, ProgramInstances instances, String shown, boolean named) {
+        if (!hasReceiver(lambda)) {
             return;
         }
-        Object receiver = lambda.getCapturedArg(0);
-        if (receiver == null || isValue(receiver.getClass())) {
+Object receiver = lambda.getCapturedArg(0);
+        if (receiver == null || isValue(receiver.getClass()) || instances.nameOf(receiver) != null) {
             return;
         }
         String type = receiver.getClass().getSimpleName();
@@ -26,7 +33,8 @@ final class ReceiverCheck {
                         ? shown + " is bound to an object of the ordinary class " + type
                                 + " and cannot travel; make " + type
                                 + " " + KotlinClasses.valueKindFor(receiver.getClass())
-                                + ", or pass the object as an argument"
+                                + ", or a singleton bean, or register the object with withInstance. To work on a copy,"
+ + " pass the object as an argument"
                         : shown + " uses `this`, an object of the ordinary class " + type
                                 + ", and cannot travel; copy the fields that it uses into local variables first, or make"
                                 + " it a static method");

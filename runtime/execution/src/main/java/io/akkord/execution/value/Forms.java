@@ -101,6 +101,7 @@ final class Forms {
         if (value == null) {
             out.oneByte(Tags.NULL);
         } else {
+            out.requireNoInstance(value);
             FORMS.get(value.getClass()).write(out, value);
         }
     }

@@ -1,5 +1,6 @@
 package io.akkord.execution.value;
 
+import io.akkord.execution.instance.ProgramInstances;
 import io.akkord.api.Operation;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.execution.allow.AllowList;
@@ -51,15 +52,17 @@ public final class ValueCodec {
     private final ClassFinder present;
 
     private final @Nullable Function<Operation, byte[]> naming;
+    private final ProgramInstances instances;
 
     /**
      * A codec that makes objects only of the classes that the list allows, found by the loader. Encoding needs neither.
      */
     public ValueCodec(AllowList allowed, ClassLoader loader) {
-        this(new ClassFinder(allowed, loader), new ClassFinder(AllowList.everything(), loader), null);
+        this(new ClassFinder(allowed, loader), new ClassFinder(AllowList.everything(), loader), null, ProgramInstances.of(loader));
     }
 
-    private ValueCodec(ClassFinder classes, ClassFinder present, @Nullable Function<Operation, byte[]> naming) {
+    private ValueCodec(ClassFinder classes, ClassFinder present, @Nullable Function<Operation, byte[]> naming, ProgramInstances instances) {
+        this.instances = instances;
         this.classes = classes;
         this.present = present;
         this.naming = naming;
@@ -67,7 +70,12 @@ public final class ValueCodec {
 
     /** A codec whose {@code encode} also takes a {@link io.akkord.api.Portable} that has not travelled yet. */
     public ValueCodec naming(Function<Operation, byte[]> functions) {
-        return new ValueCodec(classes, present, functions);
+        return new ValueCodec(classes, present, functions, instances);
+    }
+
+    /** The instances of the codec's class loader. {@code encode} refuses them, because a task would get a copy. */
+    public ProgramInstances instances() {
+        return instances;
     }
 
     /**
@@ -92,6 +100,7 @@ public final class ValueCodec {
     public byte[] encode(@Nullable Object value, Supplier<String> path) {
         ValueWriter out = ValueWriter.keeping(Integer.MAX_VALUE);
         out.nameFunctionsBy(naming);
+        out.refuse(instances);
         try {
             write(out, value, path);
         } catch (ValueWriter.TooLarge e) {

@@ -1,5 +1,6 @@
 package io.akkord.execution.value;
 
+import io.akkord.execution.instance.ProgramInstances;
 import io.akkord.api.Blob;
 import io.akkord.api.Operation;
 import io.akkord.api.Portable;
@@ -48,6 +49,7 @@ final class ValueWriter implements ByteSink {
     private @Nullable List<Class<?>> types;
     private @Nullable List<Outline.Gap> gaps;
     private @Nullable Function<Operation, byte[]> naming;
+    private ProgramInstances refused = ProgramInstances.NONE;
 
     private ValueWriter(int capacity, int limit, @Nullable ByteSink drain) {
         this.bytes = new byte[capacity];
@@ -128,6 +130,7 @@ final class ValueWriter implements ByteSink {
     Outline apart(@Nullable Object value, long pending) {
         ValueWriter own = keeping((int) Math.max(0, (drain == null ? limit - size : MAX_ARRAY - 2 * SLACK) - pending));
         own.depth = depth;
+        own.refused = refused;
         try {
             Forms.write(own, value);
             if (own.overLimit()) {
@@ -278,6 +281,18 @@ final class ValueWriter implements ByteSink {
 
     void nameFunctionsBy(@Nullable Function<Operation, byte[]> names) {
         naming = names;
+    }
+
+    void refuse(ProgramInstances instances) {
+        refused = instances;
+    }
+
+    void requireNoInstance(Object value) {
+        String name = refused == ProgramInstances.NONE ? null : refused.nameOf(value);
+        if (name != null) {
+            throw new Unencodable("it is the bean or instance \"" + name + "\", and a task would work on a copy of it;"
+                    + " make its method the operation, as in Task.call(bean::method, ...), or use it in a lambda");
+        }
     }
 
     void function(Portable<?> function) {

@@ -1,5 +1,6 @@
 package io.akkord.simulation.cluster;
 
+import io.akkord.core.coordination.Precedence;
 import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.api.Limit;
@@ -86,7 +87,7 @@ public final class SimPort implements WorkerPort {
     }
 
     @Override
-    public Permit permit(List<Limit> limits) {
+    public Permit permit(List<Limit> limits, Precedence precedence) {
         return world.limit().ask(worker, limits.get(0));
     }
 

@@ -1,5 +1,6 @@
 package io.akkord.simulation.mutant;
 
+import io.akkord.core.coordination.Precedence;
 import io.akkord.api.Limit;
 import io.akkord.core.coordination.Permit;
 import io.akkord.core.graph.OperationSpec;
@@ -121,7 +122,7 @@ class ForwardingPort implements WorkerPort {
     }
 
     @Override
-    public Permit permit(List<Limit> limits) {
-        return to.permit(limits);
+    public Permit permit(List<Limit> limits, Precedence precedence) {
+        return to.permit(limits, precedence);
     }
 }

@@ -1,5 +1,6 @@
 package io.akkord.samples.waiting;
 
+import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.TestSession;
@@ -41,6 +42,20 @@ class WaitingExamplesTest {
         assertThat(akkord.compute(Approval.of("order 8", outbox.toString()))).isEqualTo("expired");
 
         assertThat(Duration.between(ordered, akkord.now())).hasDays(7);
+    }
+
+    @Test
+    void aSubscriptionThatIsCancelledInItsThirdMonthIsChargedThreeTimesWhateverDied() {
+        Map<String, Integer> charges = new HashMap<>();
+        Subscriptions service = new Subscriptions(akkord, (customer, cents, key) -> "receipt " + charges.put(key, cents));
+        akkord.withInstance("subscriptions", service).killWorkerIn(key -> true);
+
+        GraphHandle<Integer> months = service.subscribe("ada");
+        akkord.advance(Duration.ofDays(70));
+        service.cancel("ada");
+
+        assertThat(months.await()).isEqualTo(3);
+        assertThat(charges.values()).containsExactly(990, 990, 990);
     }
 
     @Test

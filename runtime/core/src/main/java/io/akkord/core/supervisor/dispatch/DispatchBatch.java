@@ -165,7 +165,7 @@ final class DispatchBatch {
         }
         if (session.version < recorder.version()) {
             session.version = recorder.version();
-            recorder.send(worker, new ToWorker.UseVersion(session.version));
+            recorder.send(worker, new ToWorker.UseVersion(session.version, state.submittedMillis()));
         }
     }
 }

@@ -1,5 +1,8 @@
 package io.akkord.core.supervisor.limits;
 
+import java.util.PriorityQueue;
+import java.util.Comparator;
+import java.util.Queue;
 import io.akkord.api.Limit;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.growth.CallTable;
@@ -34,10 +37,18 @@ public final class LimitGate implements Gate {
     private static final int LINES_AT_ONCE = 32;
     private static final long SECOND = 1_000_000_000L;
 
+    /** At most so many tasks of a line pass out of turn, because those that have passed have a lower priority. */
+    private static final int MOST_OUT_OF_TURN = 256;
+
+    private record Waiter(int task, int priority, long arrival) {
+        static final Comparator<Waiter> ORDER =
+                Comparator.comparingInt(Waiter::priority).reversed().thenComparingLong(Waiter::arrival);
+    }
+
     /** The tasks with the same limits. */
     private static class Line {
         final Set<Integer> passed = new HashSet<>();
-        final Deque<Integer> waiting = new ArrayDeque<>();
+        final Queue<Waiter> waiting = new PriorityQueue<>(Waiter.ORDER);
 
         boolean isEmpty() {
             return passed.isEmpty() && waiting.isEmpty();
@@ -59,6 +70,7 @@ public final class LimitGate implements Gate {
     private final Set<Line> changed = new LinkedHashSet<>();
     private final Set<Group> changedGroups = new LinkedHashSet<>();
     private int knownRows;
+    private long arrivals;
     private boolean used;
     private long lookedNanos;
 
@@ -101,17 +113,28 @@ public final class LimitGate implements Gate {
         if (group.waiting.isEmpty() && hasRoom(group)) {
             return passesLine(task);
         }
-        group.waiting.add(task);
+        group.waiting.add(new Waiter(task, priority(task), arrivals++));
         return false;
     }
 
     private boolean passesLine(int task) {
         Line line = line(task);
-        if (line.waiting.isEmpty() && line.passed.size() < room()) {
+        if ((line.waiting.isEmpty() || line.waiting.element().priority() < priority(task))
+ && hasRoom(line, priority(task), room())) {
             return pass(task);
         }
-        line.waiting.add(task);
+        line.waiting.add(new Waiter(task, priority(task), arrivals++));
         return false;
+    }
+
+    private int priority(int task) {
+        return state.graph().options(task).priority();
+    }
+
+    private boolean hasRoom(Line line, int priority, int room) {
+        return line.passed.size() < room
+                || (line.passed.size() < room + MOST_OUT_OF_TURN
+                        && line.passed.stream().filter(task -> priority(task) >= priority).count() < room);
     }
 
     /** False if it has passed before. */
@@ -159,8 +182,8 @@ public final class LimitGate implements Gate {
     public int[] drainOpened() {
         IntList opened = new IntList();
         for (Line line : changed) {
-            for (int room = room(); !line.waiting.isEmpty() && line.passed.size() < room; ) {
-                int task = line.waiting.remove();
+            for (int room = room(); !line.waiting.isEmpty() && hasRoom(line, line.waiting.element().priority(), room); ) {
+                int task = line.waiting.remove().task();
                 if (!state.tasks().isFinal(task) && pass(task)) {
                     opened.add(task);
                 }
@@ -174,7 +197,7 @@ public final class LimitGate implements Gate {
 
     private void moveUp(Group group, IntList opened) {
         while (!group.waiting.isEmpty() && hasRoom(group)) {
-            int task = group.waiting.remove();
+            int task = group.waiting.remove().task();
             if (!state.tasks().isFinal(task) && passesLine(task)) {
                 opened.add(task);
             }

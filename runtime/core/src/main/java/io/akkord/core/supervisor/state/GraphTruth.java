@@ -256,6 +256,11 @@ final class GraphTruth implements GraphView {
     }
 
     @Override
+    public long submittedMillis() {
+        return submittedMillis;
+    }
+
+    @Override
     public boolean isSubmitted() {
         return options != null;
     }

@@ -149,6 +149,9 @@ public interface GraphView extends Vertices {
 
     boolean isSubmitted();
 
+    /** When the graph was submitted, in milliseconds since 1970. */
+    long submittedMillis();
+
     default boolean isEnded() {
         return outcome() != null;
     }

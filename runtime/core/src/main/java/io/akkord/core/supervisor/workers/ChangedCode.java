@@ -1,5 +1,6 @@
 package io.akkord.core.supervisor.workers;
 
+import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.graph.CodeFingerprint;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.message.ToSupervisor;
@@ -78,6 +79,10 @@ public final class ChangedCode {
 
     /** What the graph's status says. */
     public Optional<String> message() {
+        return changedCode().or(() -> MissingInstances.message(state, sessions, rowsOf(inTheWay)));
+    }
+
+    private Optional<String> changedCode() {
         List<String> all = describe(rowsOf(inTheWay), present());
         return all.isEmpty()
                 ? Optional.empty()
@@ -124,8 +129,11 @@ public final class ChangedCode {
     private Map<Integer, NavigableSet<Long>> present() {
         Map<Integer, NavigableSet<Long>> present = new TreeMap<>();
         for (WorkerSession session : sessions.all()) {
-            session.changedCode.forEach((row, fingerprint) ->
-                    present.computeIfAbsent(row, r -> new TreeSet<>()).add(fingerprint));
+            session.changedCode.forEach((row, fingerprint) -> {
+                if (fingerprint != InstanceReferences.MISSING) {
+                    present.computeIfAbsent(row, r -> new TreeSet<>()).add(fingerprint);
+                }
+            });
         }
         return present;
     }

@@ -1,5 +1,10 @@
 package io.akkord.core.worker.slots;
 
+import java.util.TreeSet;
+import io.akkord.core.coordination.Precedence;
+import java.util.NavigableSet;
+import java.util.Comparator;
+import java.util.ArrayList;
 import io.akkord.api.Limit;
 import io.akkord.core.coordination.Permit;
 import io.akkord.core.message.ToSupervisor;
@@ -18,18 +23,25 @@ import java.util.function.Predicate;
 
 /**
  * Ready tasks that wait for their limits; they have no slot meanwhile. Of those with the same limits as many ask as there are slots, the
- * rest in their order behind them, so that a worker takes no places that it cannot use.
+ * rest by their {@link Precedence} behind them, so that a worker takes no places that it cannot use. A task that goes before one
+ * which is still asking takes over its turn.
  */
 public final class Permits {
 
     /** A task that has found no slot for so long gives its places to whoever waits, and asks again. */
     private static final long UNUSED_NANOS = 1_000_000_000L;
 
+    /** @param arrival orders tasks of equal precedence */
+    private record Waiter(TaskRow row, Precedence precedence, long arrival) {
+        static final Comparator<Waiter> ORDER =
+                Comparator.comparing(Waiter::precedence).thenComparingLong(Waiter::arrival);
+    }
+
     private static final class Line {
         /** They have asked for a permit, and may have it, or run by it. */
-        final Set<TaskRow> asking = new LinkedHashSet<>();
+        final Map<TaskRow, Waiter> asking = new LinkedHashMap<>();
 
-        final Set<TaskRow> behind = new LinkedHashSet<>();
+        final NavigableSet<Waiter> behind = new TreeSet<>(Waiter.ORDER);
     }
 
     private final WorkerPort port;
@@ -38,6 +50,11 @@ public final class Permits {
     private final Map<List<Limit>, Line> lines = new LinkedHashMap<>();
     private final Map<WorkerGraph, Set<TaskRow>> waiting = new LinkedHashMap<>();
     private final Set<WorkerGraph> untold = new LinkedHashSet<>();
+
+    /** They have given up an unused permit, and ask behind the others until the next {@link #yieldUnused}. */
+    private final List<TaskRow> yielding = new ArrayList<>();
+
+    private long arrivals;
 
     Permits(WorkerPort port, int slots, Consumer<TaskRow> ready) {
         this.port = port;
@@ -52,9 +69,11 @@ public final class Permits {
         }
 
         Line line = lines.computeIfAbsent(row.options().limits(), limits -> new Line());
-        if (!line.asking.contains(row)) {
+        if (!line.asking.containsKey(row)) {
             row.permit = null;
-            line.behind.add(row);
+            Waiter waiter = new Waiter(row, row.precedence(), arrivals++);
+            line.behind.add(waiter);
+            displaceFor(waiter, line);
             moveUp(line);
         }
         waiting.computeIfAbsent(row.graph, graph -> new LinkedHashSet<>()).add(row);
@@ -68,22 +87,39 @@ public final class Permits {
         return permit != null && (permit.isInUse() ? row.waited != null : permit.isHeld());
     }
 
+    private void displaceFor(Waiter newcomer, Line line) {
+        if (line.asking.size() < slots) {
+            return;
+        }
+        line.asking.values().stream()
+                .filter(other -> other.precedence().compareTo(newcomer.precedence()) > 0 && isUnanswered(other.row()))
+                .max(Waiter.ORDER)
+                .ifPresent(last -> {
+                    Objects.requireNonNull(last.row().permit).leave();
+                    last.row().permit = null;
+                    line.asking.remove(last.row());
+                    line.behind.add(last);
+                });
+    }
+
+    private boolean isUnanswered(TaskRow row) {
+        return waiting.getOrDefault(row.graph, Set.of()).contains(row) && !hasPermit(row);
+    }
+
     private void moveUp(Line line) {
-        for (Iterator<TaskRow> next = line.behind.iterator();
-                next.hasNext() && line.asking.size() < slots;
-                next.remove()) {
-            TaskRow row = next.next();
-            if (!row.gone) {
-                row.permit = port.permit(row.options().limits());
-                line.asking.add(row);
+        while (!line.behind.isEmpty() && line.asking.size() < slots) {
+            Waiter next = Objects.requireNonNull(line.behind.pollFirst());
+            if (!next.row().gone) {
+                next.row().permit = port.permit(next.row().options().limits(), next.precedence());
+                line.asking.put(next.row(), next);
             }
         }
     }
 
-    /** A task has left its slot, or will never have one. */
+/** A task has left its slot, or will never have one. */
     public void left(TaskRow row) {
         Line line = row.permit == null ? null : lines.get(row.options().limits());
-        if (line != null && line.asking.remove(row)) {
+        if (line != null && line.asking.remove(row) != null) {
             Objects.requireNonNull(row.permit).leave();
             moveUp(line);
             if (line.asking.isEmpty()) {
@@ -119,7 +155,7 @@ public final class Permits {
 
     private List<TaskRow> asking(Predicate<TaskRow> which) {
         return lines.values().stream()
-                .flatMap(line -> line.asking.stream())
+                .flatMap(line -> line.asking.keySet().stream())
                 .filter(which)
                 .toList();
     }
@@ -148,13 +184,22 @@ public final class Permits {
 
     /** To be called about once a second. */
     public void yieldUnused() {
+        asking(row -> yielding.contains(row) && row.state == TaskRow.State.READY && !hasPermit(row)).forEach(row -> askAgain(row, row.precedence()));
+        yielding.clear();
         for (TaskRow row : asking(this::isUnused)) {
-            Objects.requireNonNull(row.permit).leave();
-            row.permit = port.permit(row.options().limits());
+            askAgain(row, row.precedence().yielding());
+            if (!row.precedence().equals(Precedence.NONE)) {
+                yielding.add(row);
+            }
         }
     }
 
-    private boolean isUnused(TaskRow row) {
+    private void askAgain(TaskRow row, Precedence precedence) {
+        Objects.requireNonNull(row.permit).leave();
+        row.permit = port.permit(row.options().limits(), precedence);
+    }
+
+private boolean isUnused(TaskRow row) {
         return row.state == TaskRow.State.READY
                 && port.nanos() - row.readyNanos > UNUSED_NANOS
                 && !waiting.getOrDefault(row.graph, Set.of()).contains(row)

@@ -1,5 +1,6 @@
 package io.akkord.core.worker.state;
 
+import io.akkord.core.coordination.Precedence;
 import io.akkord.api.EffectToken;
 import io.akkord.api.TaskOptions;
 import io.akkord.core.coordination.Permit;
@@ -169,6 +170,13 @@ public final class TaskRow {
     /** Whether each try needs a permit. */
     public boolean isLimited() {
         return !options.limits().isEmpty();
+    }
+
+    /** Its position in the line of a limit. Before {@link ClusterVersion#CHECKED_REPLAY} all tasks are equal. */
+    public Precedence precedence() {
+        return version < ClusterVersion.CHECKED_REPLAY
+                ? Precedence.NONE
+                : new Precedence(options.priority(), graph.submittedMillis);
     }
 
     /** Whether nothing else may run here meanwhile. */

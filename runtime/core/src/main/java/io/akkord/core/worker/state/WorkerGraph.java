@@ -45,6 +45,9 @@ public final class WorkerGraph {
     /** The {@link ClusterVersion} that the supervisor has named on its present link. */
     public int version = ClusterVersion.OLDEST;
 
+    /** When the graph was submitted; 0 if the supervisor has not said. */
+    public long submittedMillis;
+
     /** By task, until its dispatch arrives. */
     public final Map<Integer, ToWorker.EarlierTries> earlierTries = new HashMap<>();
     /** Tasks that were dispatched here and have not ended. */

@@ -1,5 +1,6 @@
 package io.akkord.core.worker.state;
 
+import io.akkord.core.coordination.Precedence;
 import io.akkord.api.Limit;
 import io.akkord.core.coordination.Permit;
 import io.akkord.core.graph.OperationSpec;
@@ -95,5 +96,5 @@ public interface WorkerPort {
     void closeGraph(String graph);
 
     /** Asks for the places of one try; the dataflow is flushed when it may have them. */
-    Permit permit(List<Limit> limits);
+    Permit permit(List<Limit> limits, Precedence precedence);
 }

@@ -1,5 +1,6 @@
 package io.akkord.cluster.console.run;
 
+import io.akkord.cluster.node.ForwardingSession;
 import io.akkord.actors.client.ClusterAdmin;
 import io.akkord.actors.client.ClusterSession;
 import io.akkord.api.GraphId;
@@ -9,7 +10,6 @@ import io.akkord.cluster.cli.command.JournalOptions;
 import io.akkord.cluster.cli.graph.ListCommand;
 import io.akkord.cluster.cli.node.NodesCommand;
 import io.akkord.cluster.cli.output.Json;
-import io.akkord.cluster.node.OwningSession;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.replay.HistoryVerifier;
 import io.akkord.persistence.schema.GraphEventSchema;
@@ -33,7 +33,10 @@ public final class RunningCluster implements GraphSource {
 
     /** @throws SettingsException if the session has no cluster, not even one in this process */
     public static RunningCluster of(Session session) {
-        Session inner = session instanceof OwningSession owning ? owning.inner() : session;
+        Session inner = session;
+        while (inner instanceof ForwardingSession forwarding) {
+            inner = forwarding.inner();
+        }
         if (inner instanceof ClusterSession cluster) {
             return new RunningCluster(() -> cluster);
         }

@@ -1,0 +1,39 @@
+package io.akkord.spring;
+
+import io.akkord.cluster.node.ForwardingSession;
+import io.akkord.api.Session;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import io.akkord.api.CurrentSession;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.lang.reflect.InvocationHandler;
+/**
+ * The session that beans get. In a task it is {@link Session#current()}, so that what a method of a bean does through it is recorded and is
+ * not repeated by a replay.
+ */
+record InjectedSession(Session outer) implements InvocationHandler {
+    static Session of(Session outer) {
+        return (Session) Proxy.newProxyInstance(
+                ForwardingSession.class.getClassLoader(), new Class<?>[] {ForwardingSession.class}, new InjectedSession(outer));
+    }
+
+    @Override
+    public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws Throwable {
+        if (method.getName().equals("equals")) {
+            return arguments != null && proxy == arguments[0];
+        }
+        if (method.getDeclaringClass() == ForwardingSession.class) {
+ return outer;
+ }
+ boolean ofTask = CurrentSession.isBound()
+                && method.getDeclaringClass() != Object.class
+                && !method.getName().equals("close");
+        try {
+            return method.invoke(ofTask ? Session.current() : outer, arguments);
+        } catch (InvocationTargetException e) {
+            throw Objects.requireNonNull(e.getCause());
+        }
+    }
+}

@@ -1,0 +1,33 @@
+package io.akkord.spring;
+
+import java.util.Map;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+/** Contexts with the starter, as Spring Boot 3 has them. */
+final class Contexts {
+    private Contexts() {}
+
+    static AnnotationConfigApplicationContext of(Map<String, Object> properties) {
+        var spring = new AnnotationConfigApplicationContext();
+        spring.setEnvironment(environment(properties));
+        spring.register(AkkordAutoConfiguration.class);
+        spring.setClassLoader(new ClassLoader(Contexts.class.getClassLoader()) {
+            @Override
+            protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+                if (name.startsWith("org.springframework.boot.health.")) {
+                    throw new ClassNotFoundException(name + " is of Spring Boot 4");
+                }
+                return super.loadClass(name, resolve);
+            }
+        });
+        return spring;
+    }
+
+    static StandardEnvironment environment(Map<String, Object> properties) {
+        StandardEnvironment environment = new StandardEnvironment();
+        environment.getPropertySources().remove("systemEnvironment");
+        environment.getPropertySources().addFirst(new MapPropertySource("test", properties));
+        return environment;
+    }
+}

@@ -1,0 +1,79 @@
+package io.akkord.execution.instance;
+
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import java.util.HashMap;
+/** Instances that a program has registered one by one. They are ready at all times. */
+public final class NamedInstances implements ProgramInstances {
+    private volatile Map<String, Object> byName = Map.of();
+
+    /**
+     * Registers an instance.
+     *
+     * @throws IllegalArgumentException if the name is blank, or if the name or the object is registered already
+     */
+    public synchronized void add(String name, Object instance) {
+        Objects.requireNonNull(instance, "instance");
+        if (name.isBlank()) {
+            throw new IllegalArgumentException("the name of an instance must not be blank");
+        }
+        if (has(name)) {
+            throw new IllegalArgumentException(
+                    "there is an instance named \"" + name + "\" already; give each instance a name of its own");
+        }
+        String other = nameOf(instance);
+        if (other != null) {
+            throw new IllegalArgumentException("the instance \"" + name + "\" is registered as \"" + other
+                    + "\" already; register each object once");
+        }
+        if (instance instanceof String || instance instanceof Number || instance instanceof Enum<?>) {
+            throw new IllegalArgumentException("the instance \"" + name + "\" is a value of class "
+                    + instance.getClass().getSimpleName() + "; pass it to tasks as an argument");
+        }
+        Map<String, Object> more = new HashMap<>(byName);
+        more.put(name, instance);
+        byName = Map.copyOf(more);
+    }
+
+    /** A copy that has one more instance. */
+    public NamedInstances with(String name, Object instance) {
+        NamedInstances copy = new NamedInstances();
+        copy.byName = byName;
+        copy.add(name, instance);
+        return copy;
+    }
+
+    public boolean isEmpty() {
+        return byName.isEmpty();
+    }
+
+    @Override
+    public @Nullable String nameOf(Object object) {
+        for (Map.Entry<String, Object> each : byName.entrySet()) {
+            if (each.getValue() == object) {
+                return each.getKey();
+            }
+        }
+        return null;
+    }
+
+    @Override
+    public boolean has(String name) {
+        return byName.containsKey(name);
+    }
+
+    @Override
+    public Object get(String name) {
+        Object instance = byName.get(name);
+        if (instance == null) {
+            throw new InstanceUnavailableException("this worker has no instance named \"" + name + "\"", null);
+        }
+        return instance;
+    }
+
+    @Override
+    public TaskGate gate() {
+        return TaskGate.ALWAYS_OPEN;
+    }
+}
