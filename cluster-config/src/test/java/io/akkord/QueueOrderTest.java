@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** A queue of jobs: one named graph for each job, and one job at a time. The jobs are methods of a registered instance. */
-@Timeout(120)
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class QueueOrderTest {
     private static final class Mailer {
         final List<String> sent = new CopyOnWriteArrayList<>();
@@ -45,12 +45,18 @@ class QueueOrderTest {
                 .withDirectory(directory)
                 .withThreads(2)
                 .withSetting("akkord.local.resume", "on")
-                .withSetting("akkord.coordinator.lock-lease", "3 s")
+                
                 .withInstance("mailer", mailer));
     }
 
     private static void awaitHeldBack(GraphHandle<?> graph) {
         while (!Results.await(graph.status()).message().orElse("").contains("waits for limit")) {
+            Thread.yield();
+        }
+    }
+
+    private static void awaitDispatched(GraphHandle<?> graph, int tasks) {
+        while (Results.await(graph.status()).dispatched() < tasks) {
             Thread.yield();
         }
     }
@@ -90,11 +96,11 @@ class QueueOrderTest {
         try (Session akkord = start(mailer);
                 OpenGraph bulk = akkord.open()) {
             fill(akkord, mailer, "");
-            List<TaskFuture<Boolean>> all = IntStream.range(0, 10).mapToObj(number -> bulk.submit(mailer.queued("bulk", 0))).toList();
+            bulk.submit(Task.literal("the graph exists")).await();
+ List<TaskFuture<Boolean>> all = IntStream.range(0, 10).mapToObj(number -> bulk.submit(mailer.queued("bulk", 0))).toList();
+            awaitDispatched(akkord.attach(bulk.id()), 4);
             bulk.submit(mailer.queued("late", 500));
-            while (Results.await(akkord.attach(bulk.id()).status()).dispatched() < 5) {
-                Thread.yield();
-            }
+            awaitDispatched(akkord.attach(bulk.id()), 5);
             awaitHeldBack(akkord.submit("last", mailer.queued("last", -2)));
             mailer.released.countDown();
             all.forEach(TaskFuture::await);

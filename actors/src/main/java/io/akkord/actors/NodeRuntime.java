@@ -1,5 +1,6 @@
 package io.akkord.actors;
 
+import io.akkord.actors.membership.WorkerIdentity;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
@@ -285,6 +286,9 @@ public final class NodeRuntime implements AutoCloseable {
         stopWorker = () -> {
             lease.tell(new LeaseKeeper.Stop());
             worker.tell(new WorkerMessage.Stop());
+            if (host.isClosing() && Addresses.isAlone(system)) {
+                WorkerIdentity.retire(host.workerId());
+            }
         };
         announceLeave = () -> {
             lease.tell(new LeaseKeeper.Announce());

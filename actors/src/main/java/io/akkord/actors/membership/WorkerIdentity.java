@@ -1,5 +1,7 @@
 package io.akkord.actors.membership;
 
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +21,18 @@ public final class WorkerIdentity {
     private static final String MACHINE = machine();
     private static final String OWN_START = ownStart();
 
+    private static final Set<String> RETIRED = ConcurrentHashMap.newKeySet();
+
     private WorkerIdentity() {}
+
+    /** The worker of a local session in this process has ended for good, so a later session need not wait for it. */
+    public static void retire(String workerId) {
+        RETIRED.add(workerId);
+    }
+
+    public static boolean isRetired(String workerId) {
+        return RETIRED.contains(workerId);
+    }
 
     /** The id of a worker in this process; {@code serial} tells several in one process apart. */
     public static String ofThisProcess(int serial) {

@@ -24,7 +24,7 @@ final class KnownDead {
         }
         lookedAtTick = tick;
         scheduler.knownDead(scheduler.missingWorkers().stream()
-                .filter(WorkerIdentity::isKnownDead)
+                .filter(id -> WorkerIdentity.isRetired(id) || WorkerIdentity.isKnownDead(id))
                 .collect(Collectors.toSet()));
     }
 }

@@ -33,7 +33,7 @@ class BeanStepsTest {
     private static AnnotationConfigApplicationContext spring;
     private static Session akkord;
 
-    interface Account {
+    public interface Account {
         String book(String item);
     }
 
@@ -80,7 +80,7 @@ class BeanStepsTest {
 
     record Holder(Ledger ledger) {}
 
-    record Lazily(@Lazy @Qualifier("late") Ledger ledger) {}
+    record Lazily(@Lazy @Qualifier("late") Account ledger) {}
 
     record Checkout(Session akkord, @Qualifier("euros") Ledger ledger) {
         /** The number of children that two tries have started. */
@@ -103,7 +103,7 @@ class BeanStepsTest {
         Transactions(String bean, boolean subclass) {
             setBeanNames(bean);
             setProxyTargetClass(subclass);
- setProxyClassLoader(Ledger.class.getClassLoader());
+ 
             setInterceptorNames("transaction");
         }
     }

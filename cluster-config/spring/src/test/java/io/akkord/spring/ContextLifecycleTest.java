@@ -26,7 +26,7 @@ import org.springframework.beans.factory.InitializingBean;
 import static org.assertj.core.api.Assertions.assertThat;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 /** Tasks run only while the context is up. */
-@Timeout(120)
+@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ContextLifecycleTest {
     @TempDir
     private Path directory;
@@ -156,7 +156,7 @@ class ContextLifecycleTest {
     @Test
     void inAClusterTheStepsOfBeansGoToTheApplicationThatIsAWorker() {
         Config settings = ConfigFactory.parseMap(Map.of(
-                "akkord.directory", directory.toString(), "akkord.port", 0, "akkord.allow", List.of("*")));
+                "akkord.directory", directory.toString(), "akkord.port", 0, "akkord.allow", List.of("*"))).withFallback(ConfigFactory.load());
         try (AkkordNode withoutBeans = AkkordNode.start(ConfigLayers.withProfiles(settings, List.of("coordinator", "worker")));
                 var spring = Contexts.of(Map.of(
                         "akkord.mode", "worker",

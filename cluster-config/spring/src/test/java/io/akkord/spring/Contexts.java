@@ -1,5 +1,6 @@
 package io.akkord.spring;
 
+import org.springframework.core.SmartClassLoader;
 import java.util.Map;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
@@ -12,7 +13,15 @@ final class Contexts {
         var spring = new AnnotationConfigApplicationContext();
         spring.setEnvironment(environment(properties));
         spring.register(AkkordAutoConfiguration.class);
-        spring.setClassLoader(new ClassLoader(Contexts.class.getClassLoader()) {
+        spring.setClassLoader(new WithoutBoot4()); return spring; }
+
+/** Classes that Spring generates are defined beside those of the tests. */
+private static final class WithoutBoot4 extends ClassLoader implements SmartClassLoader {
+WithoutBoot4() { super(Contexts.class.getClassLoader()); }
+
+@Override
+public ClassLoader getOriginalClassLoader() { return getParent(); }
+
             @Override
             protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
                 if (name.startsWith("org.springframework.boot.health.")) {
@@ -20,9 +29,7 @@ final class Contexts {
                 }
                 return super.loadClass(name, resolve);
             }
-        });
-        return spring;
-    }
+        }
 
     static StandardEnvironment environment(Map<String, Object> properties) {
         StandardEnvironment environment = new StandardEnvironment();

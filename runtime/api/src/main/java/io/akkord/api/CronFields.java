@@ -1,5 +1,7 @@
 package io.akkord.api;
 
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.temporal.ChronoUnit;
@@ -21,7 +23,7 @@ final class CronFields {
             "@hourly",
             "0 * * * *",
             "@daily",
-            "0 0 * * *",
+            "0 0 * * *", "@midnight", "0 0 * * *", "@annually", "0 0 1 1 *",
             "@weekly",
             "0 0 * * 0",
             "@monthly",
@@ -30,6 +32,12 @@ final class CronFields {
             "0 0 1 1 *");
 
     private static final Pattern ITEM = Pattern.compile("(?:[*?]|(\\w+)(?:-(\\w+))?)(?:/([1-9]\\d?))?");
+
+    /** {@code L}, {@code L-3} or {@code 15W}; the first two may also end with {@code W}. */
+    private static final Pattern RELATIVE_DAY = Pattern.compile("(?i)(?:L(?:-(\\d{1,2}))?|(\\d{1,2})(?=W))(W)?");
+
+    /** {@code MON#1} or {@code FRIL}. */
+    private static final Pattern RELATIVE_WEEKDAY = Pattern.compile("(?i)(\\d|[A-Z]{3})(?:#([1-5])|L)");
 
     private enum Field {
         SECOND(0, 59, ""),
@@ -53,15 +61,23 @@ final class CronFields {
     private final String text;
     private final long[] allowed = new long[Field.values().length];
 
+    /** The items that depend on the month, which no bit can stand for. */
+    private final List<Predicate<LocalDate>> relativeDays = new ArrayList<>();
+
+    private final List<Predicate<LocalDate>> relativeWeekdays = new ArrayList<>();
+
     /** As in cron: where both days and weekdays are named, either is enough. */
     private final boolean eitherDay;
 
     CronFields(String text) {
         this.text = text;
         List<String> fields = new ArrayList<>(
-                List.of(SHORT.getOrDefault(text.strip(), text.strip()).split("\\s+")));
+                List.of(SHORT.getOrDefault(text.strip().toLowerCase(Locale.ROOT), text.strip()).split("\\s+")));
         if (fields.size() == 5) {
             fields.add(0, "0");
+        }
+        if (text.strip().startsWith("@") && fields.size() == 1) {
+            throw refusal("give five fields, or one of " + String.join(", ", new TreeSet<>(SHORT.keySet())));
         }
         if (fields.size() != 6) {
             throw refusal("give five fields, minute hour day month weekday, or six with the second first");
@@ -76,6 +92,50 @@ final class CronFields {
     }
 
     private void allow(Field field, String item) {
+        Matcher day = RELATIVE_DAY.matcher(item);
+        Matcher weekday = RELATIVE_WEEKDAY.matcher(item);
+        if (field == Field.DAY && day.matches()) {
+            relativeDays.add(relativeDay(day));
+        } else if (field == Field.WEEKDAY && weekday.matches()) {
+            relativeWeekdays.add(relativeWeekday(weekday));
+        } else {
+            allowRange(field, item);
+        }
+    }
+
+    private Predicate<LocalDate> relativeDay(Matcher item) {
+        int fixed = item.group(2) == null ? 0 : number(Field.DAY, item.group(2));
+        int beforeLast = item.group(1) == null ? 0 : Integer.parseInt(item.group(1));
+        if (beforeLast >= Field.DAY.most) {
+            throw unfit(Field.DAY, item.group());
+        }
+        boolean onWorkday = item.group(3) != null;
+        return date -> {
+            int day = fixed > 0 ? fixed : date.lengthOfMonth() - beforeLast;
+            return day >= 1
+                    && day <= date.lengthOfMonth()
+                    && date.getDayOfMonth() == (onWorkday ? nearestWorkday(date.withDayOfMonth(day)) : day);
+        };
+    }
+
+    /** The nearest day from Monday to Friday that is in the same month. */
+    private static int nearestWorkday(LocalDate date) {
+        int day = date.getDayOfMonth();
+        return switch (date.getDayOfWeek()) {
+            case SATURDAY -> day == 1 ? day + 2 : day - 1;
+            case SUNDAY -> day == date.lengthOfMonth() ? day - 2 : day + 1;
+            default -> day;
+        };
+    }
+
+    private Predicate<LocalDate> relativeWeekday(Matcher item) {
+        int weekday = number(Field.WEEKDAY, item.group(1)) % 7;
+        int week = item.group(2) == null ? 0 : Integer.parseInt(item.group(2));
+        return date -> date.getDayOfWeek().getValue() % 7 == weekday
+                && (week == 0 ? date.getDayOfMonth() + 7 > date.lengthOfMonth() : (date.getDayOfMonth() + 6) / 7 == week);
+    }
+
+    private void allowRange(Field field, String item) {
         Matcher parts = ITEM.matcher(item);
         if (!parts.matches()) {
             throw unfit(field, item);
@@ -106,8 +166,13 @@ final class CronFields {
     }
 
     private IllegalArgumentException unfit(Field field, String item) {
+        String relative = switch (field) {
+            case DAY -> ", L, L-3, LW, 15W";
+            case WEEKDAY -> ", MON#1, FRIL";
+            default -> "";
+        };
         return refusal("its " + field.name().toLowerCase(Locale.ROOT) + " has \"" + item + "\"; give " + field.least
-                + " to " + field.most + " as *, 5, 1-5, */2 or a list of these");
+                + " to " + field.most + " as *, 5, 1-5, */2" + relative + " or a list of these");
     }
 
     private IllegalArgumentException refusal(String advice) {
@@ -138,9 +203,13 @@ final class CronFields {
     }
 
     private boolean fits(LocalDate date) {
-        boolean day = has(Field.DAY, date.getDayOfMonth());
-        boolean weekday = has(Field.WEEKDAY, date.getDayOfWeek().getValue() % 7);
+        boolean day = has(Field.DAY, date.getDayOfMonth()) || fitsAny(relativeDays, date);
+        boolean weekday = has(Field.WEEKDAY, date.getDayOfWeek().getValue() % 7) || fitsAny(relativeWeekdays, date);
         return has(Field.MONTH, date.getMonthValue()) && (eitherDay ? day || weekday : day && weekday);
+    }
+
+    private static boolean fitsAny(List<Predicate<LocalDate>> items, LocalDate date) {
+        return !items.isEmpty() && items.stream().anyMatch(item -> item.test(date));
     }
 
     private boolean has(Field field, int value) {

@@ -16,7 +16,9 @@ import java.util.Locale;
  * time that is skipped is due at the change, and one that comes twice is due once; what names every hour follows the real hours.
  *
  * @param cron minute, hour, day, month and weekday as in a crontab, perhaps with the second before them; or {@code @hourly}, {@code
- *     @daily}, {@code @weekly}, {@code @monthly}, {@code @yearly}
+ *     @daily}, {@code @midnight}, {@code @weekly}, {@code @monthly}, {@code @yearly}, {@code @annually}. As in Spring, the day may be
+ *     {@code L} (the last), {@code L-3}, {@code 15W} (the nearest day from Monday to Friday in that month) or {@code LW}, and the weekday
+ *     {@code MON#1} (the first Monday) or {@code FRIL} (the last Friday). If both a day and a weekday are given, either is enough
  */
 public record Schedule(String cron, ZoneId zone) {
 

@@ -64,7 +64,14 @@ class ScheduleTimesTest {
             */90 * * * * | its minute has "*/90"
             */0 * * * *  | its minute has "*/0"
             0 9-5 * * *  | its hour has "9-5"
-            0 0 L * *    | its day has "L"
+            0 0 L-31 * * | its day has "L-31"
+            0 0 32W * *  | its day has "32"
+            0 0 * * L    | MON#1, FRIL
+            0 0 * * 1#6  | its weekday has "1#6"
+            0 0 * * XYZL | its weekday has "XYZ"
+            0 L * * *    | its hour has "L"
+            0 0 L-29 2 * | there is no such day
+            @reboot      | one of @annually
             0 0 * * 1,   | its weekday has ""
             0 0 30 2 *   | there is no such day
             """)
@@ -73,5 +80,25 @@ class ScheduleTimesTest {
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(cron)
                 .hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            0 0 L * *       | 2028-02-01 | 2028-02-29
+            0 0 L-30 * *    | 2027-01-02 | 2027-03-01
+            0 0 1W * *      | 2027-04-02 | 2027-05-03
+            0 0 31W * *     | 2027-01-01 | 2027-01-29
+            0 0 31W * *     | 2027-04-01 | 2027-05-31
+            0 0 L-1W * *    | 2027-01-01 | 2027-01-29
+            0 0 * 2 MON#5   | 2027-01-01 | 2044-02-29
+            0 0 L * MON#1   | 2027-01-05 | 2027-01-31
+            0 0 L * MON#1   | 2027-01-31 | 2027-02-01
+            0 0 * JUL FRIL  | 2027-01-01 | 2027-07-30
+            """)
+    void daysThatDependOnTheMonthStayInIt(String cron, String after, String due) {
+        assertThat(Schedule.every(cron).next(Instant.parse(after + "T00:00:00Z"))).isEqualTo(due + "T00:00:00Z");
     }
 }

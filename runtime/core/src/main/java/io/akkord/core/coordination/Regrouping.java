@@ -5,7 +5,9 @@ package io.akkord.core.coordination;
  * task to ask need not be the first in line. No place is granted until tasks from before the crash have stopped arriving.
  */
 final class Regrouping {
-    private static final long QUIET_MILLIS = 1_000;
+    /** Supervisors look for lost workers once a second, so their tasks may come a second apart even on an idle machine. */
+    private static final long QUIET_MILLIS = 2_500;
+
     private static final long LONGEST_MILLIS = 10_000;
 
     private long beganMillis = Long.MIN_VALUE;

@@ -133,7 +133,7 @@ final class WaitingAsks {
 
     /** Nobody knows whether the owner has used the rates that it was granted, so they count. */
     void end(Lease lease) {
-        if (line.entrySet().stream().anyMatch(each -> each.getKey().lease() == lease && hasAge(each.getValue()))) {
+        if (!lease.entries().isEmpty()) {
             regroup();
         }
         withdraw(lease, Set.of());

@@ -48,6 +48,42 @@ class ArbiterTest {
         assertThat(holds(lock)).isFalse();
     }
 
+    private Ticket permit(ArbiterClient asker, int priority, long submittedMillis) {
+        return court.ask(asker, Ask.permit(List.of(X), new Precedence(priority, submittedMillis)));
+    }
+
+    @Test
+    void placesGoByPriorityAndThenByAgeWhoeverAskedFirst() {
+        Ticket holder = permit(X);
+        Ticket young = permit(one, 0, 30);
+        Ticket old = permit(other, 0, 20);
+        Ticket urgent = permit(one, 9, 40);
+
+        one.drop(holder);
+        assertThat(holds(urgent)).isTrue();
+        one.drop(urgent);
+        assertThat(holds(young)).isFalse();
+        court.hear(other);
+        assertThat(other.holds(old, court.now)).isTrue();
+    }
+
+    @Test
+    void afterARestartNoPlaceIsGrantedUntilTheLineHasFormedAgain() {
+        court.hear(one);
+        court.pass(Duration.ofSeconds(1));
+        court.restart();
+
+        Ticket young = permit(one, 0, 30);
+        court.pass(Duration.ofSeconds(2));
+        Ticket old = permit(one, 0, 20);
+        court.pass(Duration.ofSeconds(2));
+        assertThat(List.of(holds(young), holds(old))).containsOnly(false);
+        assertThat(court.arbiter.nextDecision()).contains(Duration.ofMillis(500));
+
+        court.pass(Duration.ofSeconds(1));
+        assertThat(List.of(holds(young), holds(old))).containsExactly(false, true);
+    }
+
     @Test
     void aLockOutlastsAnyTimeWithoutAnArbiter() {
         Ticket lock = court.ask(one, Ask.lock("l"));

@@ -1,5 +1,7 @@
 package io.akkord.core.supervisor.waits;
 
+import java.util.Locale;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.await.ScheduleState;
 import io.akkord.core.supervisor.decision.Instruction;
 import io.akkord.core.supervisor.decision.Recorder;
@@ -27,10 +29,21 @@ public final class ScheduleRuns {
         if (!state.isSubmitted() || state.isEnded()) {
             return Optional.of("the schedule was cancelled or deleted meanwhile; schedule it again");
         }
+        if (recorder.version() < ClusterVersion.CHECKED_REPLAY && !isOfFirstSyntax(set.times().cron())) {
+            return Optional.of("the schedule \"" + set.times().cron() + "\" needs cluster version "
+                    + ClusterVersion.CHECKED_REPLAY + "; run \"akkord upgrade\" when all nodes are of this release");
+        }
         if (!state.schedule().has(set.times(), set.run())) {
             recorder.record(set);
         }
         return Optional.empty();
+    }
+
+    /** Whether coordinators that support only the oldest cluster version can read the expression from the journal. */
+    static boolean isOfFirstSyntax(String cron) {
+        return cron.contains("@")
+                ? cron.strip().matches("@(hourly|daily|weekly|monthly|yearly)")
+                : !cron.toUpperCase(Locale.ROOT).replaceAll("JUL|WED", "").matches("(?s).*[LW#].*");
     }
 
     public void advance(long wallMillis) {
