@@ -1,5 +1,7 @@
 package io.akkord.simulation;
 
+import io.akkord.simulation.workflow.Workflow;
+import io.akkord.simulation.check.Tasks;
 import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -35,19 +37,20 @@ final class FaultyRun {
 
     FaultyRun(Scenario scenario, World.Options options) {
         SimRandom dice = new SimRandom(scenario.plan().seed());
-        SimGraph drawn = SimGraph.of(scenario, dice.split());
-        SimGraph graph =
-                switch (scenario.segments()) {
-                    case Scenario.RETURNED -> GrowingTasks.of(
-                            drawn, scenario.plan().seed());
-                    case Scenario.CALLED -> CallingTasks.of(
-                            drawn, scenario.plan().seed());
-                    default -> drawn;
-                };
-        this.world = new World(scenario.plan(), graph, dice, options);
+        this.world = new World(scenario.plan(), tasksOf(scenario, dice.split()), dice, options);
     }
 
-    /**
+    private static Tasks tasksOf(Scenario scenario, SimRandom dice) {
+        long seed = scenario.plan().seed();
+        return switch (scenario.segments()) {
+            case Scenario.WORKFLOW -> new Workflow(seed, scenario.traits().runNanos());
+            case Scenario.RETURNED -> GrowingTasks.of(SimGraph.of(scenario, dice), seed);
+            case Scenario.CALLED -> CallingTasks.of(SimGraph.of(scenario, dice), seed);
+            default -> SimGraph.of(scenario, dice);
+        };
+    }
+
+/**
      * Runs to the end.
      *
      * @throws Violation if something did not hold
@@ -71,6 +74,7 @@ final class FaultyRun {
         }
         new SimClient(world).start();
         new SimFaults(world).start();
+        world.outside().start();
         runUntilEnd();
         messagesToTheEnd = world.network().carried();
         SimCoordinator last = world.coordinator();

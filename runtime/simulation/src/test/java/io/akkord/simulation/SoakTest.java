@@ -25,20 +25,11 @@ class SoakTest {
     /** A worker is seldom lost just while a body of it has run for long, so a few seeds more may be needed for that. */
     private static final int MOST_SEEDS = 5000;
 
-    /** Simulated journals are deleted by nobody, and keep their end; simulated graphs wait for nothing outside. */
-    private static final Set<Class<?>> NOT_SIMULATED = Set.of(
-            GraphEvent.GraphPruned.class,
-            GraphEvent.EventsLost.class,
-            GraphEvent.GraphPassivated.class,
-            GraphEvent.TimersSet.class,
-            GraphEvent.SignalReceived.class,
-            GraphEvent.SignalTaken.class,
-            GraphEvent.ResultTaken.class,
-            GraphEvent.ScheduleSet.class,
-            GraphEvent.RunDue.class,
-            GraphEvent.RunSubmitted.class);
+    /** Simulated journals are deleted by nobody, and keep their end. Signals are sent only at a cluster version that records their types. */
+    private static final Set<Class<?>> NOT_SIMULATED =
+            Set.of(GraphEvent.GraphPruned.class, GraphEvent.EventsLost.class, GraphEvent.SignalReceived.class);
 
-    @Test
+@Test
     void randomGraphsSurviveRandomFaultsAndNothingThatMustHoldIsEverBroken() {
         Soak soak = new Soak(FaultSet.ALL);
         Set<Class<?>> happened = new HashSet<>();

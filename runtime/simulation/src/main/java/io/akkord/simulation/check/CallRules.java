@@ -1,5 +1,7 @@
 package io.akkord.simulation.check;
 
+import java.util.Map;
+import java.util.HashMap;
 import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.core.graph.CallId;
@@ -13,6 +15,9 @@ final class CallRules {
 
     private final Tasks tasks;
     private final Set<CallId> recorded = new HashSet<>();
+
+    /** By caller, how many calls are recorded. */
+    private final Map<Integer, Integer> counts = new HashMap<>();
     /** Answers that nobody waits for any more. */
     private final BitSet unwanted = new BitSet();
 
@@ -22,17 +27,22 @@ final class CallRules {
 
     void called(CallId call) {
         require(Invariant.RECORDED_ONCE, recorded.add(call), () -> call + " is recorded twice");
+        int count = counts.merge(call.task(), 1, Integer::sum);
+        require(
+                Invariant.RECORDED_ONCE,
+                !tasks.isPredictable() || count <= tasks.calls(call.task()).size(),
+                () -> call + " repeats a call that is recorded");
     }
 
     void completed(int task) {
         List<Tasks.Call> calls = tasks.calls(task);
         for (int nth = 0; nth < calls.size(); nth++) {
-            CallId id = new CallId(task, 0, 0, nth);
+            int id = nth;
             if (calls.get(nth).manner().isSubmission()) {
                 require(
                         Invariant.SUBMITTED_BEFORE_END,
-                        recorded.contains(id),
-                        () -> "task " + task + " is recorded before " + id);
+                        counts.getOrDefault(task, 0) > nth,
+                        () -> "task " + task + " is recorded before its call " + id);
             } else {
                 unwanted.set(calls.get(nth).answer());
             }

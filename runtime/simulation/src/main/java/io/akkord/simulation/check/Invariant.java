@@ -36,6 +36,24 @@ public enum Invariant {
     BLAME_IS_RIGHT,
     /** A body runs with the code that the graph was submitted with, or that somebody accepted. */
     CODE_IS_ACCEPTED,
+    /** A step of a workflow has one effect token, whatever crashes or is deployed. */
+    ONE_TOKEN,
+
+    /** An acknowledged signal is delivered, or is still in the graph at its end. */
+    NO_SIGNAL_IS_LOST,
+
+    /** A signal is recorded once however often it is sent, and is delivered by at most one wait, which is of its name and type. */
+    SIGNAL_IS_ONCE,
+
+    /** A timer, a time limit or a pause before a retry is set once, and does not end early. */
+    TIME_IS_KEPT,
+
+    /** A task fails no more often than its retry policy allows. */
+    TRIES_ARE_KEPT,
+
+    /** Each time of a schedule is due at most once, and its run is submitted before the next one is due. */
+    RUN_IS_ONCE,
+
     /** Only what must fail fails, and what it does not reach is done. */
     NO_TASK_IS_LOST,
     /** That workers leave when they may costs no result and no second run. */

@@ -30,6 +30,7 @@ public final class JournalRules {
     private final Map<Integer, String> workerIds = new HashMap<>();
 
     private final CallRules calls;
+    private final RetryRules retries;
     private final BitSet recorded = new BitSet();
     private final BitSet failed = new BitSet();
     /** Recorded tasks whose results the journal or the checkpoint store has. */
@@ -46,6 +47,7 @@ public final class JournalRules {
         this.tasks = tasks;
         this.oracle = oracle;
         this.calls = new CallRules(tasks);
+        this.retries = new RetryRules(tasks);
         this.attempts = new int[tasks.size()];
     }
 
@@ -59,7 +61,9 @@ public final class JournalRules {
         return attemptsLost;
     }
 
-    public void accept(GraphEvent event) {
+    /** @param wallMillis when the fact became durable */
+    public void accept(GraphEvent event, long wallMillis) {
+        retries.accept(event, wallMillis);
         if (event instanceof GraphEvent.EpochStarted started) {
             require(
                     Invariant.RECORDED_ONCE,
@@ -157,8 +161,7 @@ public final class JournalRules {
         recorded.set(task);
         recordedCount++;
         calls.completed(task);
-        if (tasks.kind(task).isImpure()) {
-            oracle.impureRecorded(task, columns.digests()[row]);
+        if (tasks.kind(task).isImpure() && tasks.isPredictable()) { oracle.impureRecorded(task, columns.digests()[row]);
         }
         checkDigest(columns, row);
     }
@@ -184,7 +187,7 @@ public final class JournalRules {
         durable.set(task, columns.places()[row] != Completions.HELD);
         require(
                 Invariant.RESULT_IS_RIGHT,
-                columns.digests()[row] == Value.digest(oracle.expected(task)),
+                !tasks.isPredictable() || columns.digests()[row] == Value.digest(oracle.expected(task)),
                 () -> "task " + task + " is recorded with a wrong result");
     }
 
@@ -192,8 +195,7 @@ public final class JournalRules {
         Kind kind = tasks.kind(failure.task());
         require(
                 Invariant.NO_TASK_IS_LOST,
-                kind == Kind.FAILING
-                        || kind == Kind.BRITTLE
+                tasks.alwaysFails(failure.task()) || kind == Kind.BRITTLE
                         || kind == Kind.DEADLY
                         || (!tasks.calls(failure.task()).isEmpty() && failed.nextSetBit(failure.task()) >= 0)
                         || (kind.isImpure() && failure.worker() < 0),

@@ -20,7 +20,7 @@ public record SimTask(int number, int[] inputs, byte[] literal, Kind kind, long 
         IMPURE(TaskOptions.DEFAULT.asImpure()),
         /** Impure too; what it reads must be durable. */
         EFFECT(TaskOptions.DEFAULT.asEffect()),
-        /** The first try of each attempt fails. */
+        /** Its first try fails, and the first of each attempt unless that failure was recorded. */
         FLAKY(TaskOptions.DEFAULT.withRetry(new RetryPolicy(3, Duration.ofMillis(5), 2.0, Duration.ofSeconds(1)))),
         /** Ends its worker's process. */
         DEADLY(TaskOptions.DEFAULT.withPriority(5)),

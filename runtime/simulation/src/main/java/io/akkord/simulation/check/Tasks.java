@@ -1,5 +1,6 @@
 package io.akkord.simulation.check;
 
+import io.akkord.core.graph.SegmentCodec;
 import io.akkord.api.TaskOptions;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.OperationSpec;
@@ -27,7 +28,17 @@ public interface Tasks {
         /** Computed within a time that may be too short. */
         LIMITED,
         /** Computed by the first attempt alone. */
-        ABANDONED;
+        ABANDONED,
+
+        /** Computed by a workflow, which goes on if the call fails. */
+        CAUGHT,
+
+        /** The same, within a time limit. */
+        CAUGHT_WITHIN;
+
+        public boolean catches() {
+            return this == CAUGHT || this == CAUGHT_WITHIN;
+        }
 
         public boolean isSubmission() {
             return this == JOINED || this == SUBMITTED;
@@ -86,6 +97,36 @@ public interface Tasks {
     /** What the body of a task calls for, one after the other. */
     default List<Call> calls(int task) {
         return List.of();
+    }
+
+    /** What the body of a task calls for in a process that has the old code, or the new one. */
+    default List<Call> script(int task, boolean upgraded) {
+        return calls(task);
+    }
+
+    /** Equal for encoded calls that differ at most in their options. */
+    default long identity(byte[] call) {
+        return SegmentCodec.digest(call);
+    }
+
+    /** Equal for encoded calls that differ at most in their options and arguments; never 0. */
+    default long shape(byte[] call) {
+        return identity(call) | 1;
+    }
+
+    /** Whether results follow from the graph alone, so that the {@link Oracle} knows them. */
+    default boolean isPredictable() {
+        return true;
+    }
+
+    /** Whether the first try of the task fails. */
+    default boolean failsAtFirst(int task) {
+        return kind(task) == Kind.FLAKY;
+    }
+
+    /** Whether every try of the task fails. */
+    default boolean alwaysFails(int task) {
+        return kind(task) == Kind.FAILING;
     }
 
     /** How the task is called for; empty if it is not. */

@@ -1,5 +1,6 @@
 package io.akkord.simulation.cluster;
 
+import io.akkord.simulation.workflow.WorkflowRules;
 import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.api.GraphStatus.State;
@@ -27,6 +28,11 @@ public final class FinalChecks {
 
     public static void checkEnd(World world, GraphState state) {
         JournalRules rules = world.journal().rules();
+        WorkflowRules workflow = world.workflow();
+        if (workflow != null) {
+            checkWorkflow(world, state, workflow);
+            return;
+        }
         checkOutcome(world, rules);
         StateChecks.checkCounts(state);
         checkLeaving(world, state);
@@ -61,6 +67,20 @@ public final class FinalChecks {
                 (copies || lost == 0) && (grows || inspector.recomputed() == 0),
                 () -> inspector.recomputed() + " results were made again and " + lost
                         + " attempts lost, although workers only left");
+    }
+
+    /** Bodies catch all failures, so a workflow completes unless it is cancelled. */
+    private static void checkWorkflow(World world, GraphState state, WorkflowRules workflow) {
+        State outcome = world.journal().rules().outcome();
+        require(
+                Invariant.OUTCOME_IS_RIGHT,
+                outcome == State.COMPLETED || (outcome == State.CANCELLED && world.plan().cancelled()),
+                () -> "the workflow ended as " + outcome);
+        StateChecks.checkCounts(state);
+        StateChecks.checkReplay(world, state);
+        if (outcome == State.COMPLETED) {
+            workflow.checkEnd(state.view());
+        }
     }
 
     private static void checkOutcome(World world, JournalRules rules) {

@@ -90,6 +90,31 @@ public class Seams {
         return true;
     }
 
+    /** Whether a signal is acknowledged only once it is durable. */
+    public boolean acknowledgesAfterCommit() {
+        return true;
+    }
+
+    /** The id under which a signal with this idempotency key is recorded. */
+    public long signalId(long key) {
+        return key;
+    }
+
+    /** The types of a signal as the scheduler is told of them. */
+    public List<String> signalTypes(List<String> types) {
+        return types;
+    }
+
+    /** Whether the run of a schedule is submitted before the scheduler is told that it was. */
+    public boolean submitsRuns() {
+        return true;
+    }
+
+    /** The time of day by which the scheduler decides. */
+    public long decidesAt(long wallMillis) {
+        return wallMillis;
+    }
+
     /** The registered workers as the scheduler is told of them. */
     public List<WorkerInfo> registered(List<WorkerInfo> workers) {
         return workers;

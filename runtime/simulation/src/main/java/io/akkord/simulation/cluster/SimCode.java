@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What code processes have. In some runs there is an upgrade: an operation's code changes, those who start from then on
- * have the new one, and workers are restarted one after the other. If the graph then waits, somebody accepts the change.
+ * have the new one, and workers are restarted one after the other. The bodies of a workflow make other calls from then on. If the graph then waits, somebody accepts the change.
  * By dice of its own, so that everything else of a seed stays as it was.
  */
 final class SimCode {
@@ -35,7 +35,7 @@ final class SimCode {
     SimCode(World world) {
         this.world = world;
         this.dice = new SimRandom(world.plan().seed() * 0x9E3779B97F4A7C15L + 0x2468ACEL);
-        this.upgrades = world.plan().troubles().has(FaultKind.WORKER_CRASH) && dice.chance(0.2);
+        this.upgrades = world.workflow() != null ? dice.chance(0.6) : world.plan().troubles().has(FaultKind.WORKER_CRASH) && dice.chance(0.2);
     }
 
     void start(Runnable restartWorkers) {

@@ -1,5 +1,6 @@
 package io.akkord.simulation.cluster;
 
+import java.util.Objects;
 import io.akkord.core.liveness.AwakeTime;
 import io.akkord.core.liveness.LeaseTable;
 import io.akkord.core.liveness.WorkerInfo;
@@ -20,6 +21,7 @@ public final class SimCoordinator extends SimProcess {
     private final LeaseTable leases;
     private @Nullable SimSupervisor supervisor;
     private boolean publishing;
+    private boolean passivated;
 
     public SimCoordinator(World world) {
         super(world.time());
@@ -62,6 +64,22 @@ public final class SimCoordinator extends SimProcess {
             supervisor.end();
             supervisor = null;
             after(world.dice().nanos(200 * SimRandom.MILLI), this::wakeSupervisor);
+        }
+    }
+
+    /** The graph only waits, and has no supervisor until its time comes or a signal arrives. */
+    void passivate(long wakeMillis) {
+        Objects.requireNonNull(supervisor).end();
+        supervisor = null;
+        passivated = true;
+        long millis = Math.min(wakeMillis - world.time().wallMillis(), Integer.MAX_VALUE);
+        after(Math.max(0, millis) * SimRandom.MILLI, this::wakeIfPassivated);
+    }
+
+    void wakeIfPassivated() {
+        if (passivated) {
+            passivated = false;
+            wakeSupervisor();
         }
     }
 

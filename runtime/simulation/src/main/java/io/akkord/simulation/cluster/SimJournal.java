@@ -1,5 +1,6 @@
 package io.akkord.simulation.cluster;
 
+import java.util.function.Consumer;
 import io.akkord.core.message.Completions;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
@@ -17,13 +18,16 @@ public final class SimJournal {
 
     private final List<GraphEvent> events = new ArrayList<>();
     private final JournalRules rules;
+    private final Consumer<GraphEvent> watcher;
     private final VirtualTime time;
     private final Seams seams;
     private final boolean keeps;
     /** How many of the events are deleted: each life begins behind them. */
     private int deleted;
 
-    SimJournal(JournalRules rules, VirtualTime time, Seams seams, boolean keeps) {
+    /** @param watcher sees each fact before the rules do */
+    SimJournal(JournalRules rules, Consumer<GraphEvent> watcher, VirtualTime time, Seams seams, boolean keeps) {
+        this.watcher = watcher;
         this.rules = rules;
         this.time = time;
         this.seams = seams;
@@ -38,7 +42,8 @@ public final class SimJournal {
                 time.mix(Fingerprint.of(event));
                 cut(event);
             }
-            rules.accept(event);
+            watcher.accept(event);
+            rules.accept(event, time.wallMillis());
         }
     }
 

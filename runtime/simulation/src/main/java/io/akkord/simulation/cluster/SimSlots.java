@@ -1,5 +1,7 @@
 package io.akkord.simulation.cluster;
 
+import io.akkord.simulation.workflow.WorkflowRules;
+import io.akkord.simulation.check.Tasks;
 import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.core.graph.PartColumn;
@@ -54,8 +56,7 @@ final class SimSlots {
     private final SimWorker worker;
     private final SimPort port;
     private final List<Body> bodies = new ArrayList<>();
-    /** Tries of each attempt of those that fail the first time; identity is what tells attempts apart. */
-    private final WeakHashMap<TaskRow, Integer> tries = new WeakHashMap<>();
+    
 
     private final SlotChecks checks;
     private int busy;
@@ -133,18 +134,19 @@ final class SimSlots {
     private void begin(TaskRow row, Bundle.@Nullable Share share) {
         int task = row.task();
         boolean impure = world.tasks().kind(task).isImpure();
-        long number = Value.begin(world.tasks(), task, impure ? world.dice().bits() | 1 : 0);
+        WorkflowRules workflow = world.workflow();
+        long number = workflow != null ? 0 : Value.begin(world.tasks(), task, impure ? world.dice().bits() | 1 : 0);
         int[] read = row.inputs();
         BodyWait waited = row.waited;
         if (waited != null) {
             ToWorker.Answer answer = Objects.requireNonNull(waited.answer);
             SimWait body = (SimWait) waited.body;
-            if (body.reads() && answer.failure().isPresent()) {
+            if (body.needsAnswer() && answer.failure().isPresent()) {
                 finish(() -> worker.core().failed(row, port.failure(row, "its call failed"), false));
                 return;
             }
             number = body.number();
-            read = body.reads() ? new int[] {answer.result()} : new int[0];
+            read = body.readsAnswer() && answer.failure().isEmpty() ? new int[] {answer.result()} : new int[0];
         }
         for (int i = 0; i < read.length; i++) {
             int input = read[i];
@@ -155,21 +157,29 @@ final class SimSlots {
                 inputGone(row, input);
                 return;
             }
-            Value expected = new Value(world.oracle().expected(input), 0);
-            require(
-                    Invariant.RESULT_IS_RIGHT,
-                    found.number() == port.part(input, expected, part).number(),
-                    () -> "task " + task + " reads a wrong result of " + input);
-            number = Value.mix(number, expected.number());
+            number = workflow != null ? Math.max(number, found.number()) : Value.mix(number, checked(task, input, part, found));
         }
         checks.begins(row, this::running);
-        Body body = new Body(row, share, number, duration(task));
+        if (workflow != null) {
+            number = workflow.run(row, number, world.time().wallMillis());
+        }
+Body body = new Body(row, share, number, duration(task));
         bodies.add(body);
         if (!world.plan().isExact()) {
             world.blame().begun(worker.id(), task, row.attempt());
         }
         world.statistics().started(task, worker.number());
         worker.after(body.nanos, body);
+    }
+
+    /** The number of the whole input. */
+    private long checked(int task, int input, int part, Value found) {
+        Value expected = new Value(world.oracle().expected(input), 0);
+        require(
+                Invariant.RESULT_IS_RIGHT,
+                found.number() == port.part(input, expected, part).number(),
+                () -> "task " + task + " reads a wrong result of " + input);
+        return expected.number();
     }
 
     /** Where stragglers are copied there are some: one body in twenty takes twenty times as long, up to five seconds. */
@@ -225,7 +235,7 @@ final class SimSlots {
         } else if (wait != null) {
             finish(() -> worker.core().waits(row, wait));
         } else if (mustFail(row, kind)) {
-            finish(() -> worker.core().failed(row, port.failure(row, "failed"), kind == Kind.FLAKY));
+            finish(() -> worker.core().failed(row, port.failure(row, "failed"), kind != Kind.BRITTLE));
         } else {
             Value value = value(body, kind);
             Outcome outcome = outcome(body, value);
@@ -256,15 +266,13 @@ final class SimSlots {
     }
 
     private boolean mustFail(TaskRow row, Kind kind) {
-        return switch (kind) {
-            case FAILING -> true;
-            case BRITTLE -> row.attempt() > 1;
-            case FLAKY -> tries.merge(row, 1, Integer::sum) == 1;
-            default -> false;
-        };
+        Tasks tasks = world.tasks();
+        return tasks.alwaysFails(row.task())
+                || (kind == Kind.BRITTLE && row.attempt() > 1)
+                || (tasks.failsAtFirst(row.task()) && row.failures() == 0);
     }
 
-    private Value value(Body body, Kind kind) {
+private Value value(Body body, Kind kind) {
         int task = body.row.task();
         Value value = new Value(body.number, world.tasks().bytes(task));
         if (kind.isImpure()) {

@@ -49,6 +49,7 @@ public final class SimSupervisor {
         this.truth = new StateInspector(state);
         this.scheduler = new GraphScheduler(state, world.plan().settings());
         this.links = new SimLinks(world, scheduler);
+        scheduler.raiseVersion(world.version());
     }
 
     void start() {
@@ -108,10 +109,16 @@ public final class SimSupervisor {
         home.after(100 * SimRandom.MILLI, () -> {
             if (!over) {
                 links.tick();
-                tell(() -> {});
+ tell(this::proposePassivation);
                 tick();
             }
         });
+    }
+
+    private void proposePassivation() {
+        if (world.workflow() != null && world.dice().chance(0.2)) {
+            scheduler.passivation().propose(0);
+        }
     }
 
     void deaths(List<WorkerDeath> dead) {
@@ -154,8 +161,9 @@ public final class SimSupervisor {
         if (world.plan().troubles().deathsKnown()) {
             scheduler.knownDead(knownDead());
         }
+        scheduler.raiseVersion(world.version());
         compactIfDue();
-        Decision decision = scheduler.decide(home.awakeTime(), world.time().wallMillis());
+        Decision decision = scheduler.decide(home.awakeTime(), world.seams().decidesAt(world.time().wallMillis()));
         if (decision.events().isEmpty()) {
             carryOut(decision);
             return;
@@ -208,6 +216,7 @@ public final class SimSupervisor {
                 committing = false;
                 StateChecks.afterCommit(world, state, scheduler);
                 carryOut(decision);
+                scheduler.passivation().wakeMillis().ifPresent(home::passivate);
                 while (!stash.isEmpty() && !committing) {
                     tell(stash.remove());
                 }
@@ -234,8 +243,12 @@ public final class SimSupervisor {
                 links.close(close.worker());
             } else if (instruction instanceof Instruction.Supply supply) {
                 supply(supply.worker(), supply.tasks());
+            } else if (instruction instanceof Instruction.TakeResult take) {
+                world.outside().takeResult(this, take.task());
+            } else if (instruction instanceof Instruction.SubmitRun run) {
+                world.outside().submitRun(this, run.dueMillis());
             } else if (instruction instanceof Instruction.Warn warn) {
-                require(Invariant.RESULT_IS_RIGHT, false, () -> "a warning without reason: " + warn.text());
+                require(Invariant.RESULT_IS_RIGHT, warn.text().contains("has diverged") || warn.text().contains("not been read"), () -> "a warning without reason: " + warn.text());
             }
         }
         links.flush();

@@ -1,5 +1,7 @@
 package io.akkord.simulation.cluster;
 
+import io.akkord.simulation.workflow.WorkflowRules;
+import io.akkord.simulation.workflow.Workflow;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.simulation.check.Blame;
 import io.akkord.simulation.check.Fingerprint;
@@ -39,6 +41,8 @@ public final class World {
     private final TaskStatistics statistics;
     private final Blame blame;
     private final SimCode code;
+    private final @Nullable WorkflowRules workflow;
+    private final SimOutside outside;
     private final SimDeaths deaths = new SimDeaths(this);
     private final NetworkPartitions partings = new NetworkPartitions();
     private final SimLimit limit = new SimLimit(this);
@@ -59,7 +63,9 @@ public final class World {
         this.oracle = new Oracle(tasks);
         this.network = new Network(time, dice.split(), plan, options.fate());
         this.transfers = new FairNetwork(time, plan.cluster().bytesPerSecond());
-        this.journal = new SimJournal(new JournalRules(tasks, oracle), time, seams, plan.checksAll());
+        this.workflow = tasks instanceof Workflow flows ? new WorkflowRules(flows) : null;
+        this.outside = new SimOutside(this);
+        this.journal = new SimJournal(new JournalRules(tasks, oracle), workflow == null ? event -> {} : workflow::accept, time, seams, plan.checksAll());
         this.listener = options.listener();
         this.code = new SimCode(this);
         this.blame = new Blame(tasks);
@@ -115,6 +121,21 @@ public final class World {
 
     NetworkPartitions partings() {
         return partings;
+    }
+
+    /** Null unless the graph is a {@link Workflow}. */
+    @Nullable
+    WorkflowRules workflow() {
+        return workflow;
+    }
+
+    public SimOutside outside() {
+        return outside;
+    }
+
+    /** The cluster's version at present. */
+    int version() {
+        return plan.versionAt(time.now());
     }
 
     SimCode code() {

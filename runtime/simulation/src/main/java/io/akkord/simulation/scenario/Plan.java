@@ -1,5 +1,6 @@
 package io.akkord.simulation.scenario;
 
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.api.GraphOptions;
 import io.akkord.core.space.CompactionRule;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
@@ -96,6 +97,15 @@ public record Plan(
     /** In every seventh schedule the client of an open graph cancels and retries futures. */
     public boolean changesFutures() {
         return checksAll() && !isExact() && seed % 7 == 3;
+    }
+
+    /**
+     * The cluster's version at a time. Every eighth schedule stays at the oldest, and another eighth is raised while the graph runs; the
+     * seeds of workflows are never among these.
+     */
+    public int versionAt(long nanos) {
+        boolean isOld = seed % 8 == 5 || (seed % 8 == 7 && nanos < faultsUntil / (4 + seed % 61));
+        return isOld && !isExact() ? ClusterVersion.OLDEST : ClusterVersion.NEWEST;
     }
 
     public boolean isExact() {

@@ -13,7 +13,7 @@ import java.util.Arrays;
  * A graph and what happens to it, some deadly tasks included; all of it follows from the seed. Each seed draws which faults there are and how often,
  * so that each kind gets its share (swarm testing: Groce and others, ISSTA 2012).
  *
- * @param segments in how many parts the graph is sent, {@link #RETURNED} or {@link #CALLED}
+ * @param segments in how many parts the graph is sent, {@link #RETURNED}, {@link #CALLED} or {@link #WORKFLOW}
  */
 public record Scenario(Plan plan, GraphShape shape, int tasks, int segments, Traits traits, boolean deadly) {
 
@@ -22,6 +22,12 @@ public record Scenario(Plan plan, GraphShape shape, int tasks, int segments, Tra
 
     /** Only the first tasks are sent, and their bodies call for the others. */
     public static final int CALLED = -1;
+
+    /** The graph is a {@code Workflow}, whose tasks wait for times, signals and shared results. */
+    public static final int WORKFLOW = -2;
+
+    /** About so long does a workflow take. */
+    private static final long WORKFLOW_NANOS = 4 * SimRandom.SECOND;
 
     /** So many deaths happen to no task that does not cause them. */
     private static final int NEVER = 1_000_000;
@@ -52,7 +58,8 @@ public record Scenario(Plan plan, GraphShape shape, int tasks, int segments, Tra
 
     public static Scenario of(long seed, FaultSet faults) {
         SimRandom dice = diceOf(seed, 0x1234567L);
-        boolean deadly = isDeadly(seed, faults);
+        boolean workflow = isWorkflow(seed, faults);
+        boolean deadly = !workflow && isDeadly(seed, faults);
         boolean growing = dice.chance(0.25);
         boolean calm = dice.chance(0.1);
         int tasks = 1 + dice.between(0, dice.oneOf(4, 30, 199));
@@ -60,7 +67,7 @@ public record Scenario(Plan plan, GraphShape shape, int tasks, int segments, Tra
         Traits traits = faults == FaultSet.SUSPEND ? Traits.EFFECTS : drawn;
         int workers = dice.between(1, 5);
         int slots = dice.oneOf(1, 1, 2, 4);
-        long length = 20 * SimRandom.MILLI + tasks * traits.runNanos() / ((long) workers * slots);
+        long length = workflow ? WORKFLOW_NANOS : 20 * SimRandom.MILLI + tasks * traits.runNanos() / ((long) workers * slots);
         long faultsUntil = calm ? 0 : dice.oneOf(1L, 3L, 8L) * SimRandom.SECOND + length;
         Plan plan = new Plan(
                 seed,
@@ -77,9 +84,17 @@ public record Scenario(Plan plan, GraphShape shape, int tasks, int segments, Tra
                 Plan.Pace.LIVELY,
                 Plan.Scrutiny.ALL);
         GraphShape shape = dice.oneOf(GraphShape.values());
+        if (workflow) {
+            return new Scenario(plan, shape, tasks, WORKFLOW, traits);
+        }
         int segments = growing ? dice.between(2, 6) : growsByItself(seed, tasks, traits, deadly) ? RETURNED : 1;
         boolean calls = segments == 1 && tasks > 2 && diceOf(seed, 0xCA115L).chance(0.15);
         return new Scenario(plan, shape, tasks, calls ? CALLED : segments, traits, deadly);
+    }
+
+    /** Three tenths of the seeds, and none whose cluster has the oldest version, where a cancelled wait may lose its signal. */
+    private static boolean isWorkflow(long seed, FaultSet faults) {
+        return faults == FaultSet.ALL && seed % 8 != 5 && seed % 8 != 7 && diceOf(seed, 0xF10FL).chance(0.4);
     }
 
     /** Whether most inputs name parts. */

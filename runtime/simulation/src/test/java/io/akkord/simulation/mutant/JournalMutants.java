@@ -37,7 +37,7 @@ final class JournalMutants {
                 reads("double-replay", "replay applies the last dispatch twice", JournalMutants::repeatLastDispatch));
     }
 
-    private static Mutant writes(String name, String what, UnaryOperator<List<GraphEvent>> change) {
+    static Mutant writes(String name, String what, UnaryOperator<List<GraphEvent>> change) {
         return new Mutant(name, what, () -> new Seams() {
             @Override
             public List<GraphEvent> written(List<GraphEvent> events) {
@@ -59,7 +59,7 @@ final class JournalMutants {
         return events -> events.stream().map(change).toList();
     }
 
-    private static UnaryOperator<List<GraphEvent>> without(Class<? extends GraphEvent> type) {
+    static UnaryOperator<List<GraphEvent>> without(Class<? extends GraphEvent> type) {
         return events ->
                 events.stream().filter(event -> !type.isInstance(event)).toList();
     }

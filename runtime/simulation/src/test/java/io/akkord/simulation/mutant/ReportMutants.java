@@ -64,7 +64,7 @@ final class ReportMutants {
                         ReportMutants::stored));
     }
 
-    private static Mutant reports(String name, String what, UnaryOperator<ToSupervisor> change) {
+    static Mutant reports(String name, String what, UnaryOperator<ToSupervisor> change) {
         return new Mutant(name, what, () -> new Seams() {
             @Override
             public ToSupervisor reported(String workerId, ToSupervisor message) {
@@ -73,7 +73,7 @@ final class ReportMutants {
         });
     }
 
-    private static UnaryOperator<ToSupervisor> without(Class<? extends ToSupervisor> type) {
+    static UnaryOperator<ToSupervisor> without(Class<? extends ToSupervisor> type) {
         return message -> type.isInstance(message) ? null : message;
     }
 

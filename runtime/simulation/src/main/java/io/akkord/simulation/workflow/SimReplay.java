@@ -1,0 +1,105 @@
+package io.akkord.simulation.workflow;
+
+import io.akkord.core.message.ToWorker;
+import io.akkord.core.message.ToSupervisor;
+import io.akkord.simulation.check.Tasks;
+import io.akkord.core.worker.state.TaskRow;
+import java.util.Optional;
+import java.util.List;
+import java.util.stream.IntStream;
+import io.akkord.core.message.EarlierCall;
+import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.graph.CallId;
+import java.util.BitSet;
+import java.util.Arrays;
+/** Matches the calls of one try of a body against those of earlier tries, by the rules that a worker follows. */
+public final class SimReplay {
+    /** A report says this if the new call differs from the expected one in its arguments only. */
+    public static final String OTHER_ARGUMENTS = "repeats a call with other arguments";
+
+    private final Tasks tasks;
+    private final TaskRow row;
+    private final List<EarlierCall> earlier;
+    private final ToWorker.ReplayCheck check;
+    private final BitSet unmatched = new BitSet();
+    private final BitSet unreported = new BitSet();
+    private int reached = -1;
+    private int numbers;
+    private boolean asked;
+
+    public SimReplay(Tasks tasks, TaskRow row) {
+        ToWorker.EarlierTries tries = row.earlier;
+        this.tasks = tasks;
+        this.row = row;
+        this.earlier = tries == null ? List.of() : tries.calls();
+        this.check = tries == null ? ToWorker.ReplayCheck.ONCE : tries.check();
+        unmatched.set(0, earlier.size());
+        unreported.set(0, earlier.size());
+    }
+
+    /**
+     * What the body sends in order to make a call: the call itself, or first a report that the replay has left out others.
+     *
+     * @param position of the call in its script
+     */
+    public ToSupervisor call(byte[] call, int position) {
+        if (row.version < ClusterVersion.CHECKED_REPLAY) {
+            return new ToSupervisor.Called(new CallId(row.task(), 0, 0, position), row.attempt(), call);
+        }
+        int place = placeOf(call);
+        if (place >= 0) {
+            unmatched.clear(place);
+            unreported.clear(place);
+            reached = Math.max(reached, place);
+            return new ToSupervisor.Called(earlier.get(place).id(), row.attempt(), earlier.get(place).tasks());
+        }
+        if (mustAsk()) {
+            boolean similar = tasks.shape(earlier.get(expected()).tasks()) == tasks.shape(call);
+            return question(similar ? OTHER_ARGUMENTS : "makes a new call", tasks.shape(call));
+        }
+        asked = false;
+        reached = earlier.size() - 1;
+        return new ToSupervisor.Called(nextId(), row.attempt(), call);
+    }
+
+    /** The report that the body has to make before it ends; empty if it may end. */
+    public Optional<ToSupervisor.Diverged> end() {
+        return mustAsk() ? Optional.of(question("returns", 0)) : Optional.empty();
+    }
+
+    private int placeOf(byte[] call) {
+        if (unmatched.isEmpty()) {
+            return -1;
+        }
+        boolean declared = Arrays.stream(earlier.get(expected()).sameAs()).anyMatch(shape -> shape == tasks.shape(call));
+        return unmatched.stream()
+                .filter(place -> tasks.identity(earlier.get(place).tasks()) == tasks.identity(call))
+                .findFirst()
+                .orElse(declared ? expected() : -1);
+    }
+
+    private int expected() {
+        int next = unmatched.nextSetBit(reached + 1);
+        return next >= 0 ? next : unmatched.nextSetBit(0);
+    }
+
+    private boolean mustAsk() {
+        return !asked && !unreported.isEmpty() && check != ToWorker.ReplayCheck.NEVER;
+    }
+
+    private ToSupervisor.Diverged question(String instead, long shape) {
+        List<CallId> skipped = IntStream.concat(IntStream.of(expected()), unreported.stream())
+                .distinct()
+                .mapToObj(place -> earlier.get(place).id())
+                .toList();
+        asked = true;
+        if (check == ToWorker.ReplayCheck.ONCE) {
+            unreported.clear();
+        }
+        return new ToSupervisor.Diverged(nextId(), row.attempt(), skipped, instead, shape);
+    }
+
+    private CallId nextId() {
+        return CallId.numbered(row.task(), row.attempt(), numbers++);
+    }
+}
