@@ -262,7 +262,7 @@ public final class World {
     /** Nothing goes wrong, and everybody is back. */
     public boolean isSettled() {
         return calm
-                && coordinator != null
+                && coordinator != null && !coordinator.isFrozen()
                 && workers.stream()
                         .noneMatch(worker -> worker.isFrozen() || worker.lease().isCutOff());
     }
