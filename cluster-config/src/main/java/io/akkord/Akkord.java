@@ -89,7 +89,8 @@ public final class Akkord {
     private static Session local(LocalOptions options, Class<?> program) {
         begin(program);
         ClientArtifact.refuse("Akkord.local()");
-        return ProgramClasses.startWith(options.instances(), () -> AkkordNode.startLocal(options.load())).sessionOf(program);
+        return ProgramClasses.startWith(options.instances(), () -> AkkordNode.startLocal(options.load()))
+                .sessionOf(program);
     }
 
     /**

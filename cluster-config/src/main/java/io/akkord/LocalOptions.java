@@ -1,13 +1,13 @@
 package io.akkord;
 
-import io.akkord.execution.instance.ProgramInstances;
-import io.akkord.execution.instance.NamedInstances;
-import io.akkord.cluster.settings.LocalPlan;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.akkord.api.SettingsException;
+import io.akkord.cluster.settings.LocalPlan;
 import io.akkord.cluster.settings.SettingsFiles;
+import io.akkord.execution.instance.NamedInstances;
+import io.akkord.execution.instance.ProgramInstances;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -78,7 +78,8 @@ public final class LocalOptions {
         if (!(value instanceof List<?> list ? list.stream().allMatch(LocalOptions::isPlain) : isPlain(value))) {
             throw new SettingsException(key + " cannot be the object " + value + "; give it as a text");
         }
-        return new LocalOptions(settings.withValue(key, ConfigValueFactory.fromAnyRef(value, "LocalOptions")), instances);
+        return new LocalOptions(
+                settings.withValue(key, ConfigValueFactory.fromAnyRef(value, "LocalOptions")), instances);
     }
 
     private static boolean isPlain(Object value) {

@@ -1,9 +1,9 @@
 package io.akkord;
 
-import io.akkord.execution.instance.NamedInstances;
 import io.akkord.execution.inline.InlineFaults;
 import io.akkord.execution.inline.InlineSession;
 import io.akkord.execution.inline.VirtualClock;
+import io.akkord.execution.instance.NamedInstances;
 import io.akkord.execution.operation.ProgramClasses;
 import java.time.Duration;
 import java.time.Instant;

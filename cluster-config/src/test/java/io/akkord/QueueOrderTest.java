@@ -1,22 +1,23 @@
 package io.akkord;
 
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import io.akkord.api.TaskFuture;
-import io.akkord.api.Task;
-import io.akkord.api.Session;
-import io.akkord.api.Results;
-import java.nio.file.Path;
-import io.akkord.api.OpenGraph;
-import java.util.Map;
-import java.util.List;
-import java.util.stream.IntStream;
-import io.akkord.api.GraphHandle;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.CopyOnWriteArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.akkord.api.GraphHandle;
+import io.akkord.api.OpenGraph;
+import io.akkord.api.Results;
+import io.akkord.api.Session;
+import io.akkord.api.Task;
+import io.akkord.api.TaskFuture;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** A queue of jobs: one named graph for each job, and one job at a time. The jobs are methods of a registered instance. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
@@ -45,7 +46,6 @@ class QueueOrderTest {
                 .withDirectory(directory)
                 .withThreads(2)
                 .withSetting("akkord.local.resume", "on")
-                
                 .withInstance("mailer", mailer));
     }
 
@@ -70,7 +70,6 @@ class QueueOrderTest {
             int priority = Map.of("urgent", 1000, "idle", -1).getOrDefault(name, 0);
             awaitHeldBack(akkord.submit(prefix + name, mailer.queued(name, priority)));
         }
-        
     }
 
     @Test
@@ -97,7 +96,9 @@ class QueueOrderTest {
                 OpenGraph bulk = akkord.open()) {
             fill(akkord, mailer, "");
             bulk.submit(Task.literal("the graph exists")).await();
- List<TaskFuture<Boolean>> all = IntStream.range(0, 10).mapToObj(number -> bulk.submit(mailer.queued("bulk", 0))).toList();
+            List<TaskFuture<Boolean>> all = IntStream.range(0, 10)
+                    .mapToObj(number -> bulk.submit(mailer.queued("bulk", 0)))
+                    .toList();
             awaitDispatched(akkord.attach(bulk.id()), 4);
             bulk.submit(mailer.queued("late", 500));
             awaitDispatched(akkord.attach(bulk.id()), 5);
@@ -111,7 +112,8 @@ class QueueOrderTest {
 
     @Test
     void instancesAreRefusedTogetherWithWorkerProcesses() {
-        assertThatThrownBy(() -> Akkord.local(LocalOptions.DEFAULT.withProcesses(1).withInstance("mailer", new Mailer())))
+        assertThatThrownBy(
+                        () -> Akkord.local(LocalOptions.DEFAULT.withProcesses(1).withInstance("mailer", new Mailer())))
                 .hasMessageContaining("instances exist in this JVM only");
     }
 }

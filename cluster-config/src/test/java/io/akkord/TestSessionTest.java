@@ -125,7 +125,8 @@ class TestSessionTest {
         assertThatThrownBy(() -> akkord.compute(Task.call(List::size, ledger)))
                 .hasMessageContaining("\"ledger\", and a task would work on a copy");
         assertThatThrownBy(() -> akkord.withInstance("ledger", new Object())).hasMessageContaining("a name of its own");
-        assertThatThrownBy(() -> akkord.withInstance("other", ledger)).hasMessageContaining("register each object once");
+        assertThatThrownBy(() -> akkord.withInstance("other", ledger))
+                .hasMessageContaining("register each object once");
     }
 
     @Test

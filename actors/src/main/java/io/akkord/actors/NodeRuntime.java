@@ -1,6 +1,5 @@
 package io.akkord.actors;
 
-import io.akkord.actors.membership.WorkerIdentity;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
@@ -28,6 +27,7 @@ import io.akkord.actors.membership.LatestWorkers;
 import io.akkord.actors.membership.LeaseKeeper;
 import io.akkord.actors.membership.VersionAnnouncement;
 import io.akkord.actors.membership.WorkerDirectory;
+import io.akkord.actors.membership.WorkerIdentity;
 import io.akkord.actors.membership.WorkerRemoval;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.TransferChannel;

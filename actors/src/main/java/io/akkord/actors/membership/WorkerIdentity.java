@@ -1,10 +1,10 @@
 package io.akkord.actors.membership;
 
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Names a worker's process so that another process on the same machine can tell whether it is gone: {@code

@@ -1,12 +1,10 @@
 package io.akkord.actors.worker;
 
-import io.akkord.execution.instance.GatedTasks;
-import java.time.Duration;
-import io.akkord.core.coordination.Precedence;
 import akka.actor.typed.ActorRef;
 import io.akkord.actors.protocol.WorkerCommand;
 import io.akkord.api.Limit;
 import io.akkord.core.coordination.Permit;
+import io.akkord.core.coordination.Precedence;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.message.ToPeer;
 import io.akkord.core.message.ToSupervisor;
@@ -15,8 +13,10 @@ import io.akkord.core.space.SpaceLevel;
 import io.akkord.core.worker.state.RunningBody;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.core.worker.state.WorkerPort;
+import io.akkord.execution.instance.GatedTasks;
 import io.akkord.execution.result.ResultSnapshot;
 import io.akkord.execution.result.ResultStore;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -103,7 +103,8 @@ final class HostEffects implements WorkerPort, GatedTasks.Host {
 
     @Override
     public Permit permit(List<Limit> limits, Precedence precedence) {
-        return host.permits().client().permit(limits, precedence, () -> shell().self().tell(new WorkerMessage.Flush()));
+        return host.permits().client().permit(limits, precedence, () -> shell().self()
+                .tell(new WorkerMessage.Flush()));
     }
 
     @Override
@@ -241,7 +242,9 @@ final class HostEffects implements WorkerPort, GatedTasks.Host {
 
     @Override
     public void recallAll() {
-        host.supply().assignment().runs().stream().filter(run -> !run.isReported()).forEach(BodyRun::recall);
+        host.supply().assignment().runs().stream()
+                .filter(run -> !run.isReported())
+                .forEach(BodyRun::recall);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.akkord.actors.worker;
 
-import io.akkord.execution.instance.GatedTasks;
 import akka.actor.typed.ActorRef;
 import io.akkord.actors.measure.TransferTally;
 import io.akkord.actors.membership.SleeplessClock;
@@ -26,6 +25,7 @@ import io.akkord.execution.code.CodeStore;
 import io.akkord.execution.code.WorkerCode;
 import io.akkord.execution.executing.ExecutingFile;
 import io.akkord.execution.executing.ExecutingFiles;
+import io.akkord.execution.instance.GatedTasks;
 import io.akkord.execution.result.ResultStore;
 import io.akkord.execution.task.SlotExecutor;
 import io.akkord.execution.task.TaskBodies;

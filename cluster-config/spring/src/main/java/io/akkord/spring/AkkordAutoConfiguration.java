@@ -1,8 +1,5 @@
 package io.akkord.spring;
 
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.beans.factory.config.BeanDefinition;
-import org.springframework.context.annotation.Role;
 import io.akkord.Akkord;
 import io.akkord.api.Session;
 import io.akkord.cluster.classpath.JacksonVersion;
@@ -15,6 +12,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.SpringBootConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -25,6 +24,7 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.context.annotation.Role;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.util.ClassUtils;
 
@@ -55,7 +55,10 @@ public final class AkkordAutoConfiguration {
     @Lazy(false)
     @ConditionalOnMissingBean
     Session akkordSession(
-            ConfigurableEnvironment environment, ListableBeanFactory factory, SpringBeans beans, TaskLifecycle lifecycle) {
+            ConfigurableEnvironment environment,
+            ListableBeanFactory factory,
+            SpringBeans beans,
+            TaskLifecycle lifecycle) {
         JacksonVersion.require();
         Class<?> program = program(factory);
         ProgramClasses.know(program);
@@ -72,11 +75,12 @@ public final class AkkordAutoConfiguration {
             case INLINE -> Akkord.inline();
             case LOCAL -> AkkordNode.startLocal(settings.config()).sessionOf(program);
             case CLUSTER -> ClusterClient.connect(settings.config(), List.of()).sessionOf(program);
-            case WORKER -> ClusterClient.connect(settings.ofClientBesideWorker(), List.of()).sessionOf(program);
+            case WORKER -> ClusterClient.connect(settings.ofClientBesideWorker(), List.of())
+                    .sessionOf(program);
         };
     }
 
-private static Class<?> program(ListableBeanFactory beans) {
+    private static Class<?> program(ListableBeanFactory beans) {
         return Stream.of(beans.getBeanNamesForAnnotation(SpringBootConfiguration.class))
                 .map(beans::getType)
                 .filter(Objects::nonNull)

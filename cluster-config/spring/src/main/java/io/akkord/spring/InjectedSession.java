@@ -1,14 +1,15 @@
 package io.akkord.spring;
 
-import io.akkord.cluster.node.ForwardingSession;
-import io.akkord.api.Session;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import io.akkord.api.CurrentSession;
+import io.akkord.api.Session;
+import io.akkord.cluster.node.ForwardingSession;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
-import java.lang.reflect.InvocationHandler;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The session that beans get. In a task it is {@link Session#current()}, so that what a method of a bean does through it is recorded and is
  * not repeated by a replay.
@@ -16,7 +17,9 @@ import java.lang.reflect.InvocationHandler;
 record InjectedSession(Session outer) implements InvocationHandler {
     static Session of(Session outer) {
         return (Session) Proxy.newProxyInstance(
-                ForwardingSession.class.getClassLoader(), new Class<?>[] {ForwardingSession.class}, new InjectedSession(outer));
+                ForwardingSession.class.getClassLoader(),
+                new Class<?>[] {ForwardingSession.class},
+                new InjectedSession(outer));
     }
 
     @Override
@@ -25,9 +28,9 @@ record InjectedSession(Session outer) implements InvocationHandler {
             return arguments != null && proxy == arguments[0];
         }
         if (method.getDeclaringClass() == ForwardingSession.class) {
- return outer;
- }
- boolean ofTask = CurrentSession.isBound()
+            return outer;
+        }
+        boolean ofTask = CurrentSession.isBound()
                 && method.getDeclaringClass() != Object.class
                 && !method.getName().equals("close");
         try {

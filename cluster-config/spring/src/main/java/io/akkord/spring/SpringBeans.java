@@ -1,25 +1,34 @@
 package io.akkord.spring;
 
-import io.akkord.execution.instance.TaskGate;
-import io.akkord.execution.instance.ProgramInstances;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import java.util.List;
 import io.akkord.execution.instance.InstanceUnavailableException;
+import io.akkord.execution.instance.ProgramInstances;
+import io.akkord.execution.instance.TaskGate;
 import io.akkord.execution.value.Immutability;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.io.File;
+import java.net.URL;
+import java.nio.charset.Charset;
+import java.nio.file.Path;
+import java.util.Currency;
+import java.util.List;
+import java.util.Map;
+import java.util.TimeZone;
 import java.util.concurrent.ConcurrentHashMap;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.beans.factory.support.RootBeanDefinition;
-import org.springframework.beans.factory.config.SingletonBeanRegistry;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.beans.factory.HierarchicalBeanFactory;
-import org.springframework.beans.factory.FactoryBean;
-import org.springframework.beans.factory.BeanFactory;
-import org.springframework.beans.BeansException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.Advised;
+import org.springframework.beans.BeansException;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.FactoryBean;
+import org.springframework.beans.factory.HierarchicalBeanFactory;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.SingletonBeanRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+
 /**
  * The singleton beans of a context as instances, under their bean names. Beans are noted while they are created, so that looking one
  * up takes none of the context's locks. Immutable values and configuration properties are left out: they travel as values.
@@ -44,7 +53,8 @@ final class SpringBeans implements ProgramInstances, BeanPostProcessor {
 
     @Override
     public Object postProcessAfterInitialization(Object bean, String name) {
-        if (factory.containsBeanDefinition(name) && factory.getMergedBeanDefinition(name).isSingleton()) {
+        if (factory.containsBeanDefinition(name)
+                && factory.getMergedBeanDefinition(name).isSingleton()) {
             // A factory is initialised before it is registered, and its product afterwards.
             Object registered = factory.containsSingleton(name) ? factory.getSingleton(name) : null;
             if (!(registered instanceof FactoryBean<?> maker) || maker.isSingleton()) {
@@ -79,7 +89,8 @@ final class SpringBeans implements ProgramInstances, BeanPostProcessor {
 
     private void note(Object bean, String name) {
         if (!(bean instanceof FactoryBean<?>) && nameOfExactly(bean) == null && !isValue(bean, name)) {
-            known.computeIfAbsent(bean.getClass(), type -> new CopyOnWriteArrayList<>()).add(new Known(bean, name));
+            known.computeIfAbsent(bean.getClass(), type -> new CopyOnWriteArrayList<>())
+                    .add(new Known(bean, name));
         }
     }
 
@@ -91,7 +102,25 @@ final class SpringBeans implements ProgramInstances, BeanPostProcessor {
                         && AnnotatedElementUtils.hasAnnotation(
                                 definition.getResolvedFactoryMethod(), ConfigurationProperties.class)
                         && !(bean instanceof AutoCloseable))
-                || isImmutable(bean);
+                || isImmutable(bean)
+                || isConstantOfJdk(bean);
+    }
+
+    /** Programs pass such objects as values without knowing that they are beans too, as {@code System.getenv()} is. */
+    private static boolean isConstantOfJdk(Object bean) {
+        return bean.getClass()
+                        .getName()
+                        .matches(
+                                "java\\.util\\.(Collections\\$(Empty|Singleton|Unmodifiable|Reverse).*|Arrays\\$.*|Properties)")
+                || Stream.of(
+                                Path.class,
+                                File.class,
+                                Charset.class,
+                                Currency.class,
+                                Pattern.class,
+                                TimeZone.class,
+                                URL.class)
+                        .anyMatch(type -> type.isInstance(bean));
     }
 
     /** A record whose components cannot be read is no value. */

@@ -1,10 +1,11 @@
 package io.akkord.spring;
 
-import java.util.function.Supplier;
-import io.akkord.execution.operation.ProgramClasses;
-import org.jspecify.annotations.Nullable;
 import io.akkord.cluster.node.AkkordNode;
+import io.akkord.execution.operation.ProgramClasses;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.springframework.context.SmartLifecycle;
+
 /** Lets tasks run only while the context is up. They begin before a web server does, and end after it has answered its last request. */
 final class TaskLifecycle implements SmartLifecycle {
     /** Spring Boot's web servers have phases down to 2048 below the default. */

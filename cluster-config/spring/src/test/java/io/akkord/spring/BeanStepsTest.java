@@ -1,30 +1,32 @@
 package io.akkord.spring;
 
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import io.akkord.api.Task;
-import io.akkord.api.Session;
-import io.akkord.api.RetryPolicy;
-import java.nio.file.Path;
-import io.akkord.api.OperationRefusedException;
-import java.util.Map;
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.Collections;
-import org.junit.jupiter.api.BeforeAll;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterAll;
-import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.context.annotation.Lazy;
-import org.springframework.beans.factory.annotation.Qualifier;
-import org.springframework.beans.factory.FactoryBean;
-import org.springframework.aop.framework.autoproxy.BeanNameAutoProxyCreator;
-import org.springframework.aop.framework.AopProxyUtils;
-import org.aopalliance.intercept.MethodInterceptor;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.akkord.api.OperationRefusedException;
+import io.akkord.api.RetryPolicy;
+import io.akkord.api.Session;
+import io.akkord.api.Task;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.framework.autoproxy.BeanNameAutoProxyCreator;
+import org.springframework.beans.factory.FactoryBean;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Lazy;
+
 /** Methods of beans as operations. One context with a journal serves all tests that do not restart it. */
 @Timeout(120)
 class BeanStepsTest {
@@ -85,7 +87,10 @@ class BeanStepsTest {
     record Checkout(Session akkord, @Qualifier("euros") Ledger ledger) {
         /** The number of children that two tries have started. */
         int retried() {
-            akkord.submit("child-" + akkord.randomUUID(), Task.call(ledger::book, "child").effect()).await();
+            akkord.submit(
+                            "child-" + akkord.randomUUID(),
+                            Task.call(ledger::book, "child").effect())
+                    .await();
             if (!ledger.entries.contains("tried")) {
                 ledger.entries.add("tried");
                 throw new IllegalStateException("the first try fails");
@@ -103,7 +108,7 @@ class BeanStepsTest {
         Transactions(String bean, boolean subclass) {
             setBeanNames(bean);
             setProxyTargetClass(subclass);
- 
+
             setInterceptorNames("transaction");
         }
     }
@@ -217,6 +222,8 @@ class BeanStepsTest {
                 .hasMessageContaining("\"euros\", and a task would work on a copy");
         assertThat(akkord.compute(Task.call((Prices prices) -> "at " + prices.tea, spring.getBean(Prices.class))))
                 .isEqualTo("at 7");
+        assertThat(akkord.compute(Task.call(Map::size, System.getenv())))
+                .isEqualTo(System.getenv().size());
     }
 
     @Test
@@ -224,9 +231,7 @@ class BeanStepsTest {
         Checkout checkout = spring.getBean(Checkout.class);
 
         assertThat(akkord.compute(Task.call(checkout::order, "oil").impure())).startsWith("euros booked oil at ");
-        assertThat(akkord.compute(Task.call(checkout::retried)
-                        .impure()
-                        .withRetry(RetryPolicy.tries(2))))
+        assertThat(akkord.compute(Task.call(checkout::retried).impure().withRetry(RetryPolicy.tries(2))))
                 .isEqualTo(1);
     }
 }

@@ -1,30 +1,32 @@
 package io.akkord.spring;
 
-import java.util.stream.IntStream;
-import io.akkord.cluster.settings.ConfigLayers;
-import io.akkord.cluster.node.AkkordNode;
-import com.typesafe.config.ConfigFactory;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.typesafe.config.Config;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import io.akkord.api.Task;
-import java.util.stream.Stream;
-import io.akkord.api.Session;
-import java.util.function.Predicate;
-import java.nio.file.Path;
-import java.util.Map;
-import java.util.List;
-import io.akkord.api.GraphStatus;
-import io.akkord.api.GraphHandle;
+import com.typesafe.config.ConfigFactory;
 import io.akkord.api.GraphFilter;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.CopyOnWriteArrayList;
+import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphStatus;
+import io.akkord.api.Session;
+import io.akkord.api.Task;
+import io.akkord.cluster.node.AkkordNode;
+import io.akkord.cluster.settings.ConfigLayers;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
-import static org.assertj.core.api.Assertions.assertThat;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+
 /** Tasks run only while the context is up. */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ContextLifecycleTest {
@@ -91,7 +93,12 @@ class ContextLifecycleTest {
 
     private AnnotationConfigApplicationContext local() {
         return Contexts.of(Map.of(
-                "akkord.directory", directory.toString(), "akkord.worker.slots", 2, "akkord.worker.leave-timeout", "100ms"));
+                "akkord.directory",
+                directory.toString(),
+                "akkord.worker.slots",
+                2,
+                "akkord.worker.leave-timeout",
+                "100ms"));
     }
 
     private static void awaitStatus(Session akkord, String graph, Predicate<GraphStatus> condition) {
@@ -112,8 +119,11 @@ class ContextLifecycleTest {
             first.refresh();
             Session akkord = first.getBean(Session.class);
             Mailer mailer = first.getBean(Mailer.class);
-            akkord.submit("invoice", Task.call(mailer::sendSlowly, "the invoice").effect());
-            akkord.submit("letter", Task.call(mailer::sendIgnoringInterrupts, "the letter").effect());
+            akkord.submit(
+                    "invoice", Task.call(mailer::sendSlowly, "the invoice").effect());
+            akkord.submit(
+                    "letter",
+                    Task.call(mailer::sendIgnoringInterrupts, "the letter").effect());
             mailer.begun.await();
         }
         assertThat(results).containsExactly(5, 4);
@@ -125,7 +135,9 @@ class ContextLifecycleTest {
 
             withoutMailer.stop();
             CompletableFuture.runAsync(() -> akkord.submit(
-                            "reminder", Task.call(ContextLifecycleTest::sendByStaticField, "the reminder").effect()))
+                            "reminder",
+                            Task.call(ContextLifecycleTest::sendByStaticField, "the reminder")
+                                    .effect()))
                     .join();
         }
 
@@ -141,12 +153,15 @@ class ContextLifecycleTest {
             third.refresh();
             Session akkord = third.getBean(Session.class);
 
-            assertThat(Stream.of("invoice", "letter", "reminder").map(name -> akkord.attach(name, String.class).await()))
+            assertThat(Stream.of("invoice", "letter", "reminder")
+                            .map(name -> akkord.attach(name, String.class).await()))
                     .containsExactly("sent the invoice", "sent the letter", "sent the reminder");
 
             third.stop();
             GraphHandle<String> paused = CompletableFuture.supplyAsync(() -> akkord.submit(
-                            "paused", Task.call(ContextLifecycleTest::sendByStaticField, "it").effect()))
+                            "paused",
+                            Task.call(ContextLifecycleTest::sendByStaticField, "it")
+                                    .effect()))
                     .join();
             third.start();
             assertThat(paused.await()).isEqualTo("sent it");
@@ -156,20 +171,28 @@ class ContextLifecycleTest {
     @Test
     void inAClusterTheStepsOfBeansGoToTheApplicationThatIsAWorker() {
         Config settings = ConfigFactory.parseMap(Map.of(
-                "akkord.directory", directory.toString(), "akkord.port", 0, "akkord.allow", List.of("*"))).withFallback(ConfigFactory.load());
-        try (AkkordNode withoutBeans = AkkordNode.start(ConfigLayers.withProfiles(settings, List.of("coordinator", "worker")));
+                        "akkord.directory", directory.toString(), "akkord.port", 0, "akkord.allow", List.of("*")))
+                .withFallback(ConfigFactory.load());
+        try (AkkordNode withoutBeans =
+                        AkkordNode.start(ConfigLayers.withProfiles(settings, List.of("coordinator", "worker")));
                 var spring = Contexts.of(Map.of(
-                        "akkord.mode", "worker",
-                        "akkord.cluster", withoutBeans.address().toString(),
-                        "akkord.allow", "*",
-                        "akkord.directory", directory.toString()))) {
+                        "akkord.mode",
+                        "worker",
+                        "akkord.cluster",
+                        withoutBeans.address().toString(),
+                        "akkord.allow",
+                        "*",
+                        "akkord.directory",
+                        directory.toString()))) {
             spring.registerBean("mailer", Mailer.class);
             spring.refresh();
             Mailer mailer = spring.getBean(Mailer.class);
 
-            assertThat(spring.getBean(Session.class).compute(IntStream.range(0, 20)
-                            .mapToObj(number -> Task.call(mailer::send, "letter").effect())
-                            .toList()))
+            assertThat(spring.getBean(Session.class)
+                            .compute(IntStream.range(0, 20)
+                                    .mapToObj(number ->
+                                            Task.call(mailer::send, "letter").effect())
+                                    .toList()))
                     .hasSize(20)
                     .containsOnly("sent letter");
         }

@@ -1,16 +1,18 @@
 package io.akkord.spring;
 
-import java.time.ZoneOffset;
-import org.junit.jupiter.api.Test;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
-import io.akkord.api.Schedule;
-import java.util.Random;
-import java.util.List;
-import java.time.Instant;
-import java.util.stream.Collectors;
-import org.springframework.scheduling.support.CronExpression;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.akkord.api.Schedule;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.springframework.scheduling.support.CronExpression;
+
 /** Schedules are due when Spring says that their expressions are. */
 class CronOracleTest {
     private static final List<String> WEEKDAYS = List.of("0", "1", "5", "7", "MON", "wed", "FRI", "SAT");
@@ -24,7 +26,8 @@ class CronOracleTest {
 
     /** Spring's {@code W} may leave the month or skip it when the day is the month's last, so that case has a test in the API. */
     private String day() {
-        return oneOf(List.of("L", "LW", "L-" + random.nextInt(1, 28), random.nextInt(1, 28) + "W", "" + random.nextInt(1, 29)));
+        return oneOf(List.of(
+                "L", "LW", "L-" + random.nextInt(1, 28), random.nextInt(1, 28) + "W", "" + random.nextInt(1, 29)));
     }
 
     private String weekday() {
@@ -38,7 +41,8 @@ class CronOracleTest {
     /** Never with both a day and a weekday: Spring then wants both, and a crontab either. */
     private String expression() {
         if (random.nextInt(20) == 0) {
-            return oneOf(List.of("@yearly", "@annually", "@monthly", "@weekly", "@daily", "@midnight", "@hourly", "@Daily"));
+            return oneOf(
+                    List.of("@yearly", "@annually", "@monthly", "@weekly", "@daily", "@midnight", "@hourly", "@Daily"));
         }
         boolean byDay = random.nextBoolean();
         return String.join(

@@ -30,8 +30,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.boot.actuate.health.Status;
-import org.springframework.context.annotation.AnnotationConfigApplicationContext;
-import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
@@ -81,14 +79,16 @@ class StarterTest {
         assertThat(new SpringSettings(Contexts.environment(Map.of())).mode()).isEqualTo(Mode.LOCAL);
         assertThat(new SpringSettings(Contexts.environment(Map.of("akkord.cluster", "127.0.0.1:1"))).mode())
                 .isEqualTo(Mode.CLUSTER);
-        assertThat(new SpringSettings(Contexts.environment(Map.of("akkord.cluster", "127.0.0.1:1", "akkord.mode", "inline")))
+        assertThat(new SpringSettings(
+                                Contexts.environment(Map.of("akkord.cluster", "127.0.0.1:1", "akkord.mode", "inline")))
                         .mode())
                 .isEqualTo(Mode.INLINE);
     }
 
     @Test
     void aMisspeltPropertyEndsTheStart() {
-        assertThatThrownBy(Contexts.of(Map.of("akkord.worker.slot", 2, "akkord.directory", directory.toString()))::refresh)
+        assertThatThrownBy(
+                        Contexts.of(Map.of("akkord.worker.slot", 2, "akkord.directory", directory.toString()))::refresh)
                 .hasMessageContaining(
                         "akkord.worker.slot (Spring's properties) is not a setting. Maybe you mean akkord.worker.slots");
     }

@@ -1,7 +1,5 @@
 package io.akkord.api;
 
-import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.temporal.ChronoUnit;
@@ -9,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -23,7 +23,11 @@ final class CronFields {
             "@hourly",
             "0 * * * *",
             "@daily",
-            "0 0 * * *", "@midnight", "0 0 * * *", "@annually", "0 0 1 1 *",
+            "0 0 * * *",
+            "@midnight",
+            "0 0 * * *",
+            "@annually",
+            "0 0 1 1 *",
             "@weekly",
             "0 0 * * 0",
             "@monthly",
@@ -71,8 +75,9 @@ final class CronFields {
 
     CronFields(String text) {
         this.text = text;
-        List<String> fields = new ArrayList<>(
-                List.of(SHORT.getOrDefault(text.strip().toLowerCase(Locale.ROOT), text.strip()).split("\\s+")));
+        List<String> fields =
+                new ArrayList<>(List.of(SHORT.getOrDefault(text.strip().toLowerCase(Locale.ROOT), text.strip())
+                        .split("\\s+")));
         if (fields.size() == 5) {
             fields.add(0, "0");
         }
@@ -132,7 +137,9 @@ final class CronFields {
         int weekday = number(Field.WEEKDAY, item.group(1)) % 7;
         int week = item.group(2) == null ? 0 : Integer.parseInt(item.group(2));
         return date -> date.getDayOfWeek().getValue() % 7 == weekday
-                && (week == 0 ? date.getDayOfMonth() + 7 > date.lengthOfMonth() : (date.getDayOfMonth() + 6) / 7 == week);
+                && (week == 0
+                        ? date.getDayOfMonth() + 7 > date.lengthOfMonth()
+                        : (date.getDayOfMonth() + 6) / 7 == week);
     }
 
     private void allowRange(Field field, String item) {
@@ -166,11 +173,12 @@ final class CronFields {
     }
 
     private IllegalArgumentException unfit(Field field, String item) {
-        String relative = switch (field) {
-            case DAY -> ", L, L-3, LW, 15W";
-            case WEEKDAY -> ", MON#1, FRIL";
-            default -> "";
-        };
+        String relative =
+                switch (field) {
+                    case DAY -> ", L, L-3, LW, 15W";
+                    case WEEKDAY -> ", MON#1, FRIL";
+                    default -> "";
+                };
         return refusal("its " + field.name().toLowerCase(Locale.ROOT) + " has \"" + item + "\"; give " + field.least
                 + " to " + field.most + " as *, 5, 1-5, */2" + relative + " or a list of these");
     }

@@ -99,6 +99,7 @@ class ScheduleTimesTest {
             0 0 * JUL FRIL  | 2027-01-01 | 2027-07-30
             """)
     void daysThatDependOnTheMonthStayInIt(String cron, String after, String due) {
-        assertThat(Schedule.every(cron).next(Instant.parse(after + "T00:00:00Z"))).isEqualTo(due + "T00:00:00Z");
+        assertThat(Schedule.every(cron).next(Instant.parse(after + "T00:00:00Z")))
+                .isEqualTo(due + "T00:00:00Z");
     }
 }

@@ -1,7 +1,5 @@
 package io.akkord.simulation;
 
-import io.akkord.simulation.workflow.Workflow;
-import io.akkord.simulation.check.Tasks;
 import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -9,6 +7,7 @@ import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.core.supervisor.status.StateInspector;
 import io.akkord.core.worker.CoreInspector;
 import io.akkord.simulation.check.Invariant;
+import io.akkord.simulation.check.Tasks;
 import io.akkord.simulation.check.Violation;
 import io.akkord.simulation.cluster.FinalChecks;
 import io.akkord.simulation.cluster.SimClient;
@@ -22,6 +21,7 @@ import io.akkord.simulation.scenario.CallingTasks;
 import io.akkord.simulation.scenario.GrowingTasks;
 import io.akkord.simulation.scenario.Scenario;
 import io.akkord.simulation.scenario.SimGraph;
+import io.akkord.simulation.workflow.Workflow;
 import java.util.List;
 import java.util.Set;
 
@@ -50,7 +50,7 @@ final class FaultyRun {
         };
     }
 
-/**
+    /**
      * Runs to the end.
      *
      * @throws Violation if something did not hold

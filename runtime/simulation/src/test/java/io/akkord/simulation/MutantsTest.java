@@ -32,19 +32,19 @@ class MutantsTest {
             new Kill("lost-call", 66, Invariant.GRAPH_ENDS),
             new Kill("lost-submission", 47, Invariant.SUBMITTED_BEFORE_END),
             new Kill("wrong-push", 2, Invariant.RESULT_IS_RIGHT),
-new Kill("hasty-acknowledgement", 3, Invariant.NO_SIGNAL_IS_LOST),
-new Kill("impatient-worker", 8, Invariant.NO_SIGNAL_IS_LOST),
-new Kill("ignored-key", 6, Invariant.SIGNAL_IS_ONCE),
-new Kill("untyped-signal", 17, Invariant.SIGNAL_IS_ONCE),
-new Kill("early-timer", 3, Invariant.TIME_IS_KEPT),
-new Kill("skipped-run", 44, Invariant.RUN_IS_ONCE),
-new Kill("forgotten-calls", 6, Invariant.ONE_TOKEN),
-new Kill("unchecked-replay", 211, Invariant.ONE_TOKEN),
-new Kill("forgotten-failures", 6, Invariant.TRIES_ARE_KEPT),
-new Kill("forgotten-decision", 211, Invariant.GRAPH_ENDS),
-new Kill("lost-limit", 6, Invariant.GRAPH_ENDS),
-new Kill("unwritten-return", 6, Invariant.REPLAY_EQUALS_LIVE),
-new Kill("unwritten-result", 3, Invariant.REPLAY_EQUALS_LIVE));
+            new Kill("hasty-acknowledgement", 3, Invariant.NO_SIGNAL_IS_LOST),
+            new Kill("impatient-worker", 8, Invariant.NO_SIGNAL_IS_LOST),
+            new Kill("ignored-key", 6, Invariant.SIGNAL_IS_ONCE),
+            new Kill("untyped-signal", 17, Invariant.SIGNAL_IS_ONCE),
+            new Kill("early-timer", 3, Invariant.TIME_IS_KEPT),
+            new Kill("skipped-run", 44, Invariant.RUN_IS_ONCE),
+            new Kill("forgotten-calls", 6, Invariant.ONE_TOKEN),
+            new Kill("unchecked-replay", 211, Invariant.ONE_TOKEN),
+            new Kill("forgotten-failures", 6, Invariant.TRIES_ARE_KEPT),
+            new Kill("forgotten-decision", 211, Invariant.GRAPH_ENDS),
+            new Kill("lost-limit", 6, Invariant.GRAPH_ENDS),
+            new Kill("unwritten-return", 6, Invariant.REPLAY_EQUALS_LIVE),
+            new Kill("unwritten-result", 3, Invariant.REPLAY_EQUALS_LIVE));
 
     @TestFactory
     Stream<DynamicTest> aBugIsFoundByItsSeed() {

@@ -29,7 +29,7 @@ class SoakTest {
     private static final Set<Class<?>> NOT_SIMULATED =
             Set.of(GraphEvent.GraphPruned.class, GraphEvent.EventsLost.class, GraphEvent.SignalReceived.class);
 
-@Test
+    @Test
     void randomGraphsSurviveRandomFaultsAndNothingThatMustHoldIsEverBroken() {
         Soak soak = new Soak(FaultSet.ALL);
         Set<Class<?>> happened = new HashSet<>();

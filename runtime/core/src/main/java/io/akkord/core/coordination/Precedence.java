@@ -1,6 +1,7 @@
 package io.akkord.core.coordination;
 
 import java.nio.ByteBuffer;
+
 /**
  * The position of a task in the line of a limit: a higher priority goes first, and then an earlier submission.
  *
@@ -27,7 +28,10 @@ public record Precedence(int priority, long submittedMillis) implements Comparab
     byte[] encode() {
         return equals(NONE)
                 ? new byte[0]
-                : ByteBuffer.allocate(BYTES).putInt(priority).putLong(submittedMillis).array();
+                : ByteBuffer.allocate(BYTES)
+                        .putInt(priority)
+                        .putLong(submittedMillis)
+                        .array();
     }
 
     static Precedence decode(byte[] bytes) {

@@ -1,12 +1,12 @@
 package io.akkord.core.coordination;
 
-import java.util.Comparator;
 import io.akkord.core.coordination.Answer.Outcome;
 import io.akkord.core.coordination.CoordinationEvent.AskAnswered;
 import io.akkord.core.coordination.CoordinationEvent.AskForgotten;
 import io.akkord.core.coordination.CoordinationEvent.LeaseEnded;
 import io.akkord.core.coordination.CoordinationEvent.RateUsed;
 import io.akkord.core.coordination.Request.Phase;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +71,9 @@ final class WaitingAsks {
         } else if (ask != null && entry.phase().hasBegun()) {
             begun(lease, entry, ask.needs());
         } else if (ask != null) {
-            line.put(key, new Waiter(entry.number(), entry.phase(), ask, waiter == null ? arrive(ask) : waiter.precedence()));
+            line.put(
+                    key,
+                    new Waiter(entry.number(), entry.phase(), ask, waiter == null ? arrive(ask) : waiter.precedence()));
         }
     }
 
@@ -165,7 +167,7 @@ final class WaitingAsks {
         return waiter.ask().precedence().submittedMillis() != 0;
     }
 
-private boolean serve(Lease lease, Waiter entry, Admission admission) {
+    private boolean serve(Lease lease, Waiter entry, Admission admission) {
         Optional<Answer> answer = answer(entry.number(), entry.ask(), admission);
         if (answer.isEmpty() && entry.phase() != Phase.LAST_TRY) {
             return false;

@@ -1,11 +1,12 @@
 package io.akkord.core.graph;
 
-import java.nio.charset.StandardCharsets;
 import io.akkord.core.packed.PackedReader;
-import java.util.Optional;
-import java.util.List;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
 /**
  * References to instances, such as Spring beans, among the captured arguments of an operation. An instance is not sent: the
  * worker that runs the task uses its own one of that name. They are written since {@link ClusterVersion#CHECKED_REPLAY}.

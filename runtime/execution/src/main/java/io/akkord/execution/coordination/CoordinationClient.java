@@ -1,6 +1,5 @@
 package io.akkord.execution.coordination;
 
-import io.akkord.core.coordination.Precedence;
 import io.akkord.api.AkkordException;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.Coordination;
@@ -10,6 +9,7 @@ import io.akkord.core.coordination.ArbiterClient;
 import io.akkord.core.coordination.ArbiterClient.Ticket;
 import io.akkord.core.coordination.Ask;
 import io.akkord.core.coordination.Permit;
+import io.akkord.core.coordination.Precedence;
 import io.akkord.core.coordination.Reply;
 import io.akkord.core.coordination.Request;
 import io.akkord.core.coordination.Request.Phase;

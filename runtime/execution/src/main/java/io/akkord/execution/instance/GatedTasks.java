@@ -1,18 +1,18 @@
 package io.akkord.execution.instance;
 
 import io.akkord.core.worker.WorkerCore;
-import java.util.List;
-import java.util.Comparator;
-import java.util.Collections;
-import java.util.WeakHashMap;
 import io.akkord.core.worker.state.TaskRow;
-import java.util.Set;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.util.LinkedHashSet;
 import java.time.Duration;
-import io.akkord.api.CurrentSession;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.WeakHashMap;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /** The tasks of a worker that wait because the application is not up, or because an instance is not ready. */
 public final class GatedTasks implements TaskGate.Worker {
     private static final Logger LOG = LoggerFactory.getLogger(GatedTasks.class);
@@ -76,7 +76,10 @@ public final class GatedTasks implements TaskGate.Worker {
         } else if (error instanceof InstanceUnavailableException unavailable) {
             awaitInstance(row, unavailable);
         } else if (recalled || gate.holds(row.graphId())) {
-            LOG.info("a task of graph {} ended during the shutdown with {}; it will run again", row.graphId(), error + "");
+            LOG.info(
+                    "a task of graph {} ended during the shutdown with {}; it will run again",
+                    row.graphId(),
+                    error + "");
             core.exiting(row);
         } else {
             return false;
@@ -92,7 +95,7 @@ public final class GatedTasks implements TaskGate.Worker {
         host.retryLater(row, gate.isOpen() ? RETRY_MILLIS : RETRY_WHILE_STARTING_MILLIS);
     }
 
-@Override
+    @Override
     public void resume() {
         host.locked(this::retry);
     }
@@ -107,13 +110,13 @@ public final class GatedTasks implements TaskGate.Worker {
         admitted.forEach(core::retry);
     }
 
-@Override
+    @Override
     public void drain() {
-        
+
         if (!awaitIdle(host.leaveTimeout())) {
             LOG.warn("tasks still run after akkord.worker.leave-timeout; they are interrupted, and will run again");
             host.locked(host::recallAll);
-awaitIdle(host.interruptGrace());
+            awaitIdle(host.interruptGrace());
         }
     }
 
@@ -139,6 +142,4 @@ awaitIdle(host.interruptGrace());
         host.locked(() -> idle[0] = core.running() == 0 && core.unrecorded() == 0);
         return idle[0];
     }
-
-    
 }

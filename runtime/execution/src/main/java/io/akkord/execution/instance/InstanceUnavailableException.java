@@ -1,7 +1,8 @@
 package io.akkord.execution.instance;
 
-import org.jspecify.annotations.Nullable;
 import io.akkord.api.AkkordException;
+import org.jspecify.annotations.Nullable;
+
 /** An instance that an operation refers to cannot be used at present. On a worker the task waits, and no try is counted. */
 public final class InstanceUnavailableException extends AkkordException {
     private static final long serialVersionUID = 1L;

@@ -1,9 +1,10 @@
 package io.akkord.execution.instance;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import java.util.Map;
-import java.util.HashMap;
+
 /** Instances that a program has registered one by one. They are ready at all times. */
 public final class NamedInstances implements ProgramInstances {
     private volatile Map<String, Object> byName = Map.of();

@@ -1,7 +1,7 @@
 package io.akkord.execution.instance;
 
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+
 /**
  * The named objects of one application. They never travel: an operation refers to one by its name, and a worker calls its own
  * object of that name. They belong to the class loader with which a session or a worker is started.
@@ -42,6 +42,6 @@ public interface ProgramInstances {
         return false;
     }
 
-/** The gate that the tasks of this application have to pass. */
+    /** The gate that the tasks of this application have to pass. */
     TaskGate gate();
 }

@@ -2,9 +2,10 @@ package io.akkord.execution.instance;
 
 import io.akkord.api.CurrentSession;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Holds tasks back while their application starts or shuts down. The only exception is made for graphs that the starting or
  * stopping code itself asks for, because it may be waiting for their results.
@@ -20,8 +21,6 @@ public final class TaskGate {
 
         /** Lets running tasks end, and interrupts those that take too long. Returns when they have ended, or ignore the interrupt. */
         void drain();
-
-        
     }
 
     /**

@@ -1,10 +1,8 @@
 package io.akkord.execution.operation;
 
 import io.akkord.api.OperationRefusedException;
-import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.graph.ClusterVersion;
-import java.util.function.BooleanSupplier;
-import java.lang.invoke.SerializedLambda;
+import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
 import io.akkord.execution.value.Immutability;
@@ -13,6 +11,8 @@ import io.akkord.execution.value.type.CollectionCoercion;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.lang.invoke.SerializedLambda;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** Captured arguments as bytes: each with its length, one after the other; no bytes if there are none. */
@@ -57,12 +57,15 @@ final class Captured {
             bound = instance == null
                     ? bindOne(bound, codec, codec.decode(argument), shares)
                     : bound.bindTo(CapturedInstances.find(
-                            codec.instances(), instance, bound.type().parameterType(0), i == 0 && needsTarget.getAsBoolean()));
+                            codec.instances(),
+                            instance,
+                            bound.type().parameterType(0),
+                            i == 0 && needsTarget.getAsBoolean()));
         }
         return bound;
     }
 
-/**
+    /**
      * The function with its first argument. If that could be changed each call gets a copy, so that what one call does to it no
      * other one sees.
      *

@@ -1,10 +1,11 @@
 package io.akkord.execution.operation;
 
-import io.akkord.execution.instance.ProgramInstances;
 import io.akkord.api.OperationRefusedException;
-import org.jspecify.annotations.Nullable;
 import io.akkord.execution.instance.InstanceUnavailableException;
+import io.akkord.execution.instance.ProgramInstances;
 import java.lang.invoke.SerializedLambda;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The rules for instances that a lambda or a method reference has captured. A method is called through the instance's proxy wherever
  * Java could do that, so that transactions and other advice apply. The body of a lambda and a private method need the object's
@@ -20,8 +21,8 @@ final class CapturedInstances {
         if (name != null
                 && !(position == 0 && ReceiverCheck.hasReceiver(lambda))
                 && instances.isBehindProxy(argument)) {
-            throw new OperationRefusedException(shown + " has captured the object behind the proxy of the bean \"" + name
-                    + "\"; use a reference to one of its methods, or capture the bean that was injected");
+            throw new OperationRefusedException(shown + " has captured the object behind the proxy of the bean \""
+                    + name + "\"; use a reference to one of its methods, or capture the bean that was injected");
         }
         return name;
     }
@@ -44,8 +45,9 @@ final class CapturedInstances {
                     + ", so the call would bypass it; refer to the method through an interface of the bean");
         }
         throw new InstanceUnavailableException(
-                "the bean or instance \"" + name + "\" is a " + exposed.getClass().getName()
-                        + " on this worker, and the operation needs a " + declared.getName(),
+                "the bean or instance \"" + name + "\" is a "
+                        + exposed.getClass().getName() + " on this worker, and the operation needs a "
+                        + declared.getName(),
                 null);
     }
 }

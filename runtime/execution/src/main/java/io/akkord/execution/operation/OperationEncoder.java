@@ -1,10 +1,10 @@
 package io.akkord.execution.operation;
 
-import io.akkord.core.graph.InstanceReferences;
 import io.akkord.api.Operation;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Task;
 import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.compiler.ValueEncoder;
@@ -94,7 +94,9 @@ public final class OperationEncoder implements ValueEncoder {
                 };
         LambdaSource source = LambdaSource.of(operation);
         OperationSpec spec = withClassFingerprint(operation, source, row);
-        if (spec.fingerprint() == Fingerprints.NONE || spec.fingerprint() == Fingerprints.OF_NO_CODE || !writesCodeFingerprints()) {
+        if (spec.fingerprint() == Fingerprints.NONE
+                || spec.fingerprint() == Fingerprints.OF_NO_CODE
+                || !writesCodeFingerprints()) {
             return spec;
         }
         return spec.withFingerprint(source.codeFingerprint(() -> classOf(operation, spec.className())
@@ -131,19 +133,24 @@ public final class OperationEncoder implements ValueEncoder {
         String shown = "operation " + className + "." + method;
         ReceiverCheck.requireFree(lambda, codec.instances(), shown, named);
         byte[] captured = Captured.encode(codec, lambda, shown, this::writesCodeFingerprints);
-        OperationSpec spec = new OperationSpec(kind, names.first(className),
+        OperationSpec spec = new OperationSpec(
+                kind,
+                names.first(className),
                 method,
                 names.firstIn(lambda.getImplMethodSignature()),
                 lambda.getImplMethodKind(),
-                captured, fingerprint(operation, className),
-                !named, new int[0]);
+                captured,
+                fingerprint(operation, className),
+                !named,
+                new int[0]);
         // Workers check the instances of an operation only if it has a fingerprint, which a method of the JDK has not.
-        return spec.fingerprint() == Fingerprints.NONE && !InstanceReferences.in(spec).isEmpty()
+        return spec.fingerprint() == Fingerprints.NONE
+                        && !InstanceReferences.in(spec).isEmpty()
                 ? spec.withFingerprint(Fingerprints.OF_NO_CODE)
                 : spec;
     }
 
-private static long fingerprint(Operation operation, String className) {
+    private static long fingerprint(Operation operation, String className) {
         return classOf(operation, className).map(Fingerprints::of).orElse(Fingerprints.NONE);
     }
 

@@ -1,7 +1,7 @@
 package io.akkord.execution.operation;
 
-import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.graph.CodeFingerprint;
+import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.allow.NotAllowedException;
@@ -79,7 +79,14 @@ public final class OperationResolver {
     private MethodHandle method(OperationSpec spec, boolean forOneTask) {
         MethodHandle handle = methods.find(spec.lambda() ? Fingerprints.renamed(methods.classOf(spec), spec) : spec);
         try {
-            return Captured.bind(handle, codec, spec.captured(), forOneTask || methods.isOwn(spec), () -> spec.lambda() ? ReceiverCheck.isInstanceMethod(spec.methodKind()) : methods.isPrivateOrFinal(spec));
+            return Captured.bind(
+                    handle,
+                    codec,
+                    spec.captured(),
+                    forOneTask || methods.isOwn(spec),
+                    () -> spec.lambda()
+                            ? ReceiverCheck.isInstanceMethod(spec.methodKind())
+                            : methods.isPrivateOrFinal(spec));
         } catch (IllegalArgumentException | ClassCastException e) {
             throw new OperationMissingException(
                     "operation " + spec.displayName() + ": its captured arguments do not fit " + handle.type()

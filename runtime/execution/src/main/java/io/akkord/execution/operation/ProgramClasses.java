@@ -1,7 +1,6 @@
 package io.akkord.execution.operation;
 
 import io.akkord.execution.instance.ProgramInstances;
-import java.util.function.Supplier;
 import java.lang.ref.WeakReference;
 import java.net.URL;
 import java.util.ArrayList;
@@ -9,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +63,7 @@ public final class ProgramClasses extends ClassLoader implements ProgramInstance
         return instances;
     }
 
-/** A class of a program: what its loader has can be found from now on. */
+    /** A class of a program: what its loader has can be found from now on. */
     public static void know(Class<?> type) {
         ClassLoader loader = type.getClassLoader();
         if (loader != null && !loaders().contains(loader) && !asksUs(loader)) {

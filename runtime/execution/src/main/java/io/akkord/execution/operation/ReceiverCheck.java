@@ -1,7 +1,7 @@
 package io.akkord.execution.operation;
 
-import io.akkord.execution.instance.ProgramInstances;
 import io.akkord.api.OperationRefusedException;
+import io.akkord.execution.instance.ProgramInstances;
 import io.akkord.execution.kotlin.KotlinClasses;
 import java.lang.invoke.MethodHandleInfo;
 import java.lang.invoke.SerializedLambda;
@@ -23,7 +23,7 @@ final class ReceiverCheck {
         if (!hasReceiver(lambda)) {
             return;
         }
-Object receiver = lambda.getCapturedArg(0);
+        Object receiver = lambda.getCapturedArg(0);
         if (receiver == null || isValue(receiver.getClass()) || instances.nameOf(receiver) != null) {
             return;
         }
@@ -34,7 +34,7 @@ Object receiver = lambda.getCapturedArg(0);
                                 + " and cannot travel; make " + type
                                 + " " + KotlinClasses.valueKindFor(receiver.getClass())
                                 + ", or a singleton bean, or register the object with withInstance. To work on a copy,"
- + " pass the object as an argument"
+                                + " pass the object as an argument"
                         : shown + " uses `this`, an object of the ordinary class " + type
                                 + ", and cannot travel; copy the fields that it uses into local variables first, or make"
                                 + " it a static method");

@@ -1,10 +1,10 @@
 package io.akkord.execution.value;
 
-import io.akkord.execution.instance.ProgramInstances;
 import io.akkord.api.Operation;
 import io.akkord.api.OperationRefusedException;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.allow.NotAllowedException;
+import io.akkord.execution.instance.ProgramInstances;
 import io.akkord.execution.value.type.ClassFinder;
 import io.akkord.execution.value.type.UndecodableException;
 import io.akkord.execution.value.type.Unencodable;
@@ -58,10 +58,18 @@ public final class ValueCodec {
      * A codec that makes objects only of the classes that the list allows, found by the loader. Encoding needs neither.
      */
     public ValueCodec(AllowList allowed, ClassLoader loader) {
-        this(new ClassFinder(allowed, loader), new ClassFinder(AllowList.everything(), loader), null, ProgramInstances.of(loader));
+        this(
+                new ClassFinder(allowed, loader),
+                new ClassFinder(AllowList.everything(), loader),
+                null,
+                ProgramInstances.of(loader));
     }
 
-    private ValueCodec(ClassFinder classes, ClassFinder present, @Nullable Function<Operation, byte[]> naming, ProgramInstances instances) {
+    private ValueCodec(
+            ClassFinder classes,
+            ClassFinder present,
+            @Nullable Function<Operation, byte[]> naming,
+            ProgramInstances instances) {
         this.instances = instances;
         this.classes = classes;
         this.present = present;

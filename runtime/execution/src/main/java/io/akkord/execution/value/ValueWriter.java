@@ -1,9 +1,9 @@
 package io.akkord.execution.value;
 
-import io.akkord.execution.instance.ProgramInstances;
 import io.akkord.api.Blob;
 import io.akkord.api.Operation;
 import io.akkord.api.Portable;
+import io.akkord.execution.instance.ProgramInstances;
 import io.akkord.execution.value.type.Unencodable;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;

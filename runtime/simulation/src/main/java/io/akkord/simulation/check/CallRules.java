@@ -1,13 +1,13 @@
 package io.akkord.simulation.check;
 
-import java.util.Map;
-import java.util.HashMap;
 import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.core.graph.CallId;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /** What holds in a journal for the calls of bodies. */

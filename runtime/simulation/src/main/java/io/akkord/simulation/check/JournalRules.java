@@ -161,7 +161,8 @@ public final class JournalRules {
         recorded.set(task);
         recordedCount++;
         calls.completed(task);
-        if (tasks.kind(task).isImpure() && tasks.isPredictable()) { oracle.impureRecorded(task, columns.digests()[row]);
+        if (tasks.kind(task).isImpure() && tasks.isPredictable()) {
+            oracle.impureRecorded(task, columns.digests()[row]);
         }
         checkDigest(columns, row);
     }
@@ -195,7 +196,8 @@ public final class JournalRules {
         Kind kind = tasks.kind(failure.task());
         require(
                 Invariant.NO_TASK_IS_LOST,
-                tasks.alwaysFails(failure.task()) || kind == Kind.BRITTLE
+                tasks.alwaysFails(failure.task())
+                        || kind == Kind.BRITTLE
                         || kind == Kind.DEADLY
                         || (!tasks.calls(failure.task()).isEmpty() && failed.nextSetBit(failure.task()) >= 0)
                         || (kind.isImpure() && failure.worker() < 0),

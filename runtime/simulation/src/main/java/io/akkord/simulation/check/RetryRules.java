@@ -1,9 +1,11 @@
 package io.akkord.simulation.check;
 
-import java.util.Map;
-import java.util.HashMap;
-import io.akkord.core.supervisor.event.GraphEvent;
 import static io.akkord.simulation.check.Checks.require;
+
+import io.akkord.core.supervisor.event.GraphEvent;
+import java.util.HashMap;
+import java.util.Map;
+
 /** What holds in a journal for recorded retries. */
 final class RetryRules {
     private final Tasks tasks;

@@ -1,9 +1,9 @@
 package io.akkord.simulation.check;
 
-import io.akkord.core.graph.SegmentCodec;
 import io.akkord.api.TaskOptions;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.SegmentCodec;
 import io.akkord.simulation.check.SimTask.Kind;
 import java.util.List;
 import java.util.Optional;

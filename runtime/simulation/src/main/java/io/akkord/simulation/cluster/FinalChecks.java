@@ -1,6 +1,5 @@
 package io.akkord.simulation.cluster;
 
-import io.akkord.simulation.workflow.WorkflowRules;
 import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.api.GraphStatus.State;
@@ -17,6 +16,7 @@ import io.akkord.simulation.check.Tasks;
 import io.akkord.simulation.check.Value;
 import io.akkord.simulation.check.Violation;
 import io.akkord.simulation.scenario.FaultKind;
+import io.akkord.simulation.workflow.WorkflowRules;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -74,7 +74,8 @@ public final class FinalChecks {
         State outcome = world.journal().rules().outcome();
         require(
                 Invariant.OUTCOME_IS_RIGHT,
-                outcome == State.COMPLETED || (outcome == State.CANCELLED && world.plan().cancelled()),
+                outcome == State.COMPLETED
+                        || (outcome == State.CANCELLED && world.plan().cancelled()),
                 () -> "the workflow ended as " + outcome);
         StateChecks.checkCounts(state);
         StateChecks.checkReplay(world, state);

@@ -35,7 +35,9 @@ final class SimCode {
     SimCode(World world) {
         this.world = world;
         this.dice = new SimRandom(world.plan().seed() * 0x9E3779B97F4A7C15L + 0x2468ACEL);
-        this.upgrades = world.workflow() != null ? dice.chance(0.6) : world.plan().troubles().has(FaultKind.WORKER_CRASH) && dice.chance(0.2);
+        this.upgrades = world.workflow() != null
+                ? dice.chance(0.6)
+                : world.plan().troubles().has(FaultKind.WORKER_CRASH) && dice.chance(0.2);
     }
 
     void start(Runnable restartWorkers) {

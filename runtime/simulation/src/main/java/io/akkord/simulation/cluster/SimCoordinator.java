@@ -1,12 +1,12 @@
 package io.akkord.simulation.cluster;
 
-import java.util.Objects;
 import io.akkord.core.liveness.AwakeTime;
 import io.akkord.core.liveness.LeaseTable;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.simulation.engine.SimProcess;
 import io.akkord.simulation.engine.SimRandom;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** The coordinator's process: the directory of workers, and the graph's supervisor, which has lives of its own. */

@@ -1,6 +1,5 @@
 package io.akkord.simulation.cluster;
 
-import java.util.function.Consumer;
 import io.akkord.core.message.Completions;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
@@ -12,6 +11,7 @@ import io.akkord.simulation.engine.VirtualTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 
 /** The durable facts. Kept only if somebody may read them again. */
 public final class SimJournal {

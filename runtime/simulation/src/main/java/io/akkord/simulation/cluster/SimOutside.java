@@ -1,23 +1,24 @@
 package io.akkord.simulation.cluster;
 
-import io.akkord.simulation.workflow.WorkflowRules;
-import io.akkord.simulation.workflow.Workflow;
-import io.akkord.simulation.check.Value;
-import io.akkord.simulation.workflow.SimReplay;
-import io.akkord.simulation.engine.SimRandom;
-import io.akkord.simulation.workflow.SignalLedger;
-import java.util.Set;
-import io.akkord.api.Schedule;
-import java.util.Optional;
-import java.util.Objects;
-import java.util.List;
-import java.util.HashSet;
 import io.akkord.api.GraphHandle;
-import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.api.Schedule;
 import io.akkord.core.await.Given;
 import io.akkord.core.supervisor.calls.Divergences;
-import java.util.function.Consumer;
+import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.simulation.check.Value;
+import io.akkord.simulation.engine.SimRandom;
+import io.akkord.simulation.workflow.SignalLedger;
 import io.akkord.simulation.workflow.SignalLedger.Signal;
+import io.akkord.simulation.workflow.SimReplay;
+import io.akkord.simulation.workflow.Workflow;
+import io.akkord.simulation.workflow.WorkflowRules;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
 /**
  * What a graph has to do with besides its client and workers: senders of signals, other graphs, the runs of its schedule, and an operator
  * who decides about replays that have stopped. It has dice of its own.
@@ -44,7 +45,8 @@ public final class SimOutside {
         }
         repeat(
                 dice.oneOf(200, 700, 2_000) * SimRandom.MILLI,
-                () -> send(workflow.signals().next(dice.oneOf(Workflow.SIGNALS), dice.chance(0.9)), workflow.signals()));
+                () -> send(
+                        workflow.signals().next(dice.oneOf(Workflow.SIGNALS), dice.chance(0.9)), workflow.signals()));
         if (dice.chance(0.25)) {
             repeat(2 * SimRandom.SECOND, () -> ifAwake(this::schedule));
         }
@@ -86,7 +88,10 @@ public final class SimOutside {
 
     private void receive(SimSupervisor supervisor, Signal signal, SignalLedger ledger) {
         GraphEvent.SignalReceived event = new GraphEvent.SignalReceived(
-                world.seams().signalId(signal.number()), signal.name(), given(signal.number()), world.time().wallMillis());
+                world.seams().signalId(signal.number()),
+                signal.name(),
+                given(signal.number()),
+                world.time().wallMillis());
         List<String> types = world.seams().signalTypes(List.of((signal.fits() ? Long.class : String.class).getName()));
         Optional<String> refusal = supervisor.scheduler().waits().signal(event, types);
         Runnable answer = () -> {
@@ -111,20 +116,32 @@ public final class SimOutside {
     /** A service sets its schedule again and again, and sometimes with other times. */
     private void schedule(SimSupervisor supervisor) {
         Schedule times = Schedule.every(dice.chance(0.8) ? "*/2 * * * * *" : "*/7 * * * * *");
-        supervisor.scheduler().runs().set(new GraphEvent.ScheduleSet(times, new byte[] {1}, world.time().wallMillis()));
+        supervisor
+                .scheduler()
+                .runs()
+                .set(new GraphEvent.ScheduleSet(
+                        times, new byte[] {1}, world.time().wallMillis()));
     }
 
     /** The other graph is published anew all the time, so no two answers are the same. */
     void takeResult(SimSupervisor supervisor, int task) {
         Given value = given(SHARED_RESULTS + publications++);
-        world.time().after(dice.nanos(PATIENCE), () -> tell(supervisor, () -> supervisor.scheduler().waits().taken(task, value)));
+        world.time()
+                .after(
+                        dice.nanos(PATIENCE),
+                        () -> tell(
+                                supervisor, () -> supervisor.scheduler().waits().taken(task, value)));
     }
 
     void submitRun(SimSupervisor supervisor, long dueMillis) {
         if (world.seams().submitsRuns()) {
             Objects.requireNonNull(world.workflow()).runSubmitted(dueMillis);
         }
-        world.time().after(dice.nanos(PATIENCE), () -> tell(supervisor, () -> supervisor.scheduler().runs().submitted("")));
+        world.time()
+                .after(
+                        dice.nanos(PATIENCE),
+                        () -> tell(
+                                supervisor, () -> supervisor.scheduler().runs().submitted("")));
     }
 
     private void tell(SimSupervisor asker, Runnable answer) {
@@ -137,9 +154,13 @@ public final class SimOutside {
     /** The operator knows what was deployed, and never abandons a call that the new code repeats with other arguments. */
     private void resolveDivergence(SimSupervisor supervisor) {
         Divergences divergences = supervisor.scheduler().divergences();
-        divergences.message().ifPresent(message -> divergences.resolve(
-                message.contains(SimReplay.OTHER_ARGUMENTS) ? GraphHandle.Resolution.SAME_CALL : GraphHandle.Resolution.ABANDON_CALL,
-                "somebody",
-                world.time().wallMillis()));
+        divergences
+                .message()
+                .ifPresent(message -> divergences.resolve(
+                        message.contains(SimReplay.OTHER_ARGUMENTS)
+                                ? GraphHandle.Resolution.SAME_CALL
+                                : GraphHandle.Resolution.ABANDON_CALL,
+                        "somebody",
+                        world.time().wallMillis()));
     }
 }

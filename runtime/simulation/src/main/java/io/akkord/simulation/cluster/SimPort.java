@@ -1,10 +1,10 @@
 package io.akkord.simulation.cluster;
 
-import io.akkord.core.coordination.Precedence;
 import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.api.Limit;
 import io.akkord.core.coordination.Permit;
+import io.akkord.core.coordination.Precedence;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.PartColumn;
 import io.akkord.core.message.Failure;

@@ -1,7 +1,5 @@
 package io.akkord.simulation.cluster;
 
-import io.akkord.simulation.workflow.WorkflowRules;
-import io.akkord.simulation.check.Tasks;
 import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.core.graph.PartColumn;
@@ -14,12 +12,13 @@ import io.akkord.core.worker.state.RunningBody;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.simulation.check.Invariant;
 import io.akkord.simulation.check.SimTask.Kind;
+import io.akkord.simulation.check.Tasks;
 import io.akkord.simulation.check.Value;
 import io.akkord.simulation.engine.SimRandom;
+import io.akkord.simulation.workflow.WorkflowRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
 /** Runs bodies, as many at a time as there are slots. A body takes its inputs from the store and puts its result there. */
@@ -56,7 +55,6 @@ final class SimSlots {
     private final SimWorker worker;
     private final SimPort port;
     private final List<Body> bodies = new ArrayList<>();
-    
 
     private final SlotChecks checks;
     private int busy;
@@ -135,7 +133,9 @@ final class SimSlots {
         int task = row.task();
         boolean impure = world.tasks().kind(task).isImpure();
         WorkflowRules workflow = world.workflow();
-        long number = workflow != null ? 0 : Value.begin(world.tasks(), task, impure ? world.dice().bits() | 1 : 0);
+        long number = workflow != null
+                ? 0
+                : Value.begin(world.tasks(), task, impure ? world.dice().bits() | 1 : 0);
         int[] read = row.inputs();
         BodyWait waited = row.waited;
         if (waited != null) {
@@ -157,13 +157,15 @@ final class SimSlots {
                 inputGone(row, input);
                 return;
             }
-            number = workflow != null ? Math.max(number, found.number()) : Value.mix(number, checked(task, input, part, found));
+            number = workflow != null
+                    ? Math.max(number, found.number())
+                    : Value.mix(number, checked(task, input, part, found));
         }
         checks.begins(row, this::running);
         if (workflow != null) {
             number = workflow.run(row, number, world.time().wallMillis());
         }
-Body body = new Body(row, share, number, duration(task));
+        Body body = new Body(row, share, number, duration(task));
         bodies.add(body);
         if (!world.plan().isExact()) {
             world.blame().begun(worker.id(), task, row.attempt());
@@ -272,7 +274,7 @@ Body body = new Body(row, share, number, duration(task));
                 || (tasks.failsAtFirst(row.task()) && row.failures() == 0);
     }
 
-private Value value(Body body, Kind kind) {
+    private Value value(Body body, Kind kind) {
         int task = body.row.task();
         Value value = new Value(body.number, world.tasks().bytes(task));
         if (kind.isImpure()) {

@@ -109,7 +109,7 @@ public final class SimSupervisor {
         home.after(100 * SimRandom.MILLI, () -> {
             if (!over) {
                 links.tick();
- tell(this::proposePassivation);
+                tell(this::proposePassivation);
                 tick();
             }
         });
@@ -163,7 +163,8 @@ public final class SimSupervisor {
         }
         scheduler.raiseVersion(world.version());
         compactIfDue();
-        Decision decision = scheduler.decide(home.awakeTime(), world.seams().decidesAt(world.time().wallMillis()));
+        Decision decision = scheduler.decide(
+                home.awakeTime(), world.seams().decidesAt(world.time().wallMillis()));
         if (decision.events().isEmpty()) {
             carryOut(decision);
             return;
@@ -248,7 +249,10 @@ public final class SimSupervisor {
             } else if (instruction instanceof Instruction.SubmitRun run) {
                 world.outside().submitRun(this, run.dueMillis());
             } else if (instruction instanceof Instruction.Warn warn) {
-                require(Invariant.RESULT_IS_RIGHT, warn.text().contains("has diverged") || warn.text().contains("not been read"), () -> "a warning without reason: " + warn.text());
+                require(
+                        Invariant.RESULT_IS_RIGHT,
+                        warn.text().contains("has diverged") || warn.text().contains("not been read"),
+                        () -> "a warning without reason: " + warn.text());
             }
         }
         links.flush();

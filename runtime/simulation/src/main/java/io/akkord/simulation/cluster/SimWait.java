@@ -1,14 +1,15 @@
 package io.akkord.simulation.cluster;
 
 import io.akkord.core.graph.ClusterVersion;
-import org.jspecify.annotations.Nullable;
-import java.util.List;
 import io.akkord.core.message.ToSupervisor;
-import io.akkord.core.worker.state.TaskRow;
 import io.akkord.core.worker.state.BodyWait;
-import io.akkord.simulation.engine.SimRandom;
+import io.akkord.core.worker.state.TaskRow;
 import io.akkord.simulation.check.Tasks;
+import io.akkord.simulation.engine.SimRandom;
 import io.akkord.simulation.workflow.SimReplay;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /**
  * A body that has waited.
  *
@@ -46,7 +47,8 @@ record SimWait(long number, int calls, Tasks.@Nullable Manner manner, SimReplay 
             }
         }
         return replay.end()
-                .map(report -> new BodyWait(report.question(), report, new SimWait(number, calls.size(), null, replay), 0))
+                .map(report ->
+                        new BodyWait(report.question(), report, new SimWait(number, calls.size(), null, replay), 0))
                 .orElse(null);
     }
 

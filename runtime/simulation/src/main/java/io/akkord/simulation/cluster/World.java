@@ -1,7 +1,5 @@
 package io.akkord.simulation.cluster;
 
-import io.akkord.simulation.workflow.WorkflowRules;
-import io.akkord.simulation.workflow.Workflow;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.simulation.check.Blame;
 import io.akkord.simulation.check.Fingerprint;
@@ -14,6 +12,8 @@ import io.akkord.simulation.engine.TaskStatistics;
 import io.akkord.simulation.engine.VirtualTime;
 import io.akkord.simulation.scenario.FaultKind;
 import io.akkord.simulation.scenario.Plan;
+import io.akkord.simulation.workflow.Workflow;
+import io.akkord.simulation.workflow.WorkflowRules;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -65,7 +65,12 @@ public final class World {
         this.transfers = new FairNetwork(time, plan.cluster().bytesPerSecond());
         this.workflow = tasks instanceof Workflow flows ? new WorkflowRules(flows) : null;
         this.outside = new SimOutside(this);
-        this.journal = new SimJournal(new JournalRules(tasks, oracle), workflow == null ? event -> {} : workflow::accept, time, seams, plan.checksAll());
+        this.journal = new SimJournal(
+                new JournalRules(tasks, oracle),
+                workflow == null ? event -> {} : workflow::accept,
+                time,
+                seams,
+                plan.checksAll());
         this.listener = options.listener();
         this.code = new SimCode(this);
         this.blame = new Blame(tasks);
@@ -262,7 +267,8 @@ public final class World {
     /** Nothing goes wrong, and everybody is back. */
     public boolean isSettled() {
         return calm
-                && coordinator != null && !coordinator.isFrozen()
+                && coordinator != null
+                && !coordinator.isFrozen()
                 && workers.stream()
                         .noneMatch(worker -> worker.isFrozen() || worker.lease().isCutOff());
     }

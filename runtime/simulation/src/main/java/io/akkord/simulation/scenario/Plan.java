@@ -1,7 +1,7 @@
 package io.akkord.simulation.scenario;
 
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.api.GraphOptions;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.space.CompactionRule;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
 

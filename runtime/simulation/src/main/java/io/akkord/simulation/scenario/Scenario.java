@@ -67,7 +67,8 @@ public record Scenario(Plan plan, GraphShape shape, int tasks, int segments, Tra
         Traits traits = faults == FaultSet.SUSPEND ? Traits.EFFECTS : drawn;
         int workers = dice.between(1, 5);
         int slots = dice.oneOf(1, 1, 2, 4);
-        long length = workflow ? WORKFLOW_NANOS : 20 * SimRandom.MILLI + tasks * traits.runNanos() / ((long) workers * slots);
+        long length =
+                workflow ? WORKFLOW_NANOS : 20 * SimRandom.MILLI + tasks * traits.runNanos() / ((long) workers * slots);
         long faultsUntil = calm ? 0 : dice.oneOf(1L, 3L, 8L) * SimRandom.SECOND + length;
         Plan plan = new Plan(
                 seed,
@@ -94,7 +95,10 @@ public record Scenario(Plan plan, GraphShape shape, int tasks, int segments, Tra
 
     /** Three tenths of the seeds, and none whose cluster has the oldest version, where a cancelled wait may lose its signal. */
     private static boolean isWorkflow(long seed, FaultSet faults) {
-        return faults == FaultSet.ALL && seed % 8 != 5 && seed % 8 != 7 && diceOf(seed, 0xF10FL).chance(0.4);
+        return faults == FaultSet.ALL
+                && seed % 8 != 5
+                && seed % 8 != 7
+                && diceOf(seed, 0xF10FL).chance(0.4);
     }
 
     /** Whether most inputs name parts. */

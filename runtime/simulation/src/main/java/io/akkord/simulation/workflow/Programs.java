@@ -1,20 +1,21 @@
 package io.akkord.simulation.workflow;
 
-import io.akkord.simulation.check.Tasks;
-import io.akkord.api.Task;
-import java.util.stream.Stream;
-import io.akkord.simulation.engine.SimRandom;
-import io.akkord.core.graph.SegmentCodec;
-import io.akkord.api.RetryPolicy;
-import java.util.Objects;
-import java.util.Map;
-import java.util.List;
-import java.util.HashMap;
 import io.akkord.api.GraphId;
-import java.time.Duration;
+import io.akkord.api.RetryPolicy;
+import io.akkord.api.Task;
+import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.growth.CallTable;
+import io.akkord.simulation.check.Tasks;
+import io.akkord.simulation.engine.SimRandom;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
 /** Draws the programs of a workflow's bodies, before and after a deploy. */
 final class Programs {
     private static final int MOST_STEPS = 7;
@@ -72,7 +73,8 @@ final class Programs {
     }
 
     Script script() {
-        List<Step> before = Stream.generate(this::step).limit(dice.between(2, MOST_STEPS)).toList();
+        List<Step> before =
+                Stream.generate(this::step).limit(dice.between(2, MOST_STEPS)).toList();
         List<Step> after = new ArrayList<>(before);
         int place = dice.between(0, Math.min(2, before.size() - 1));
         Step old = before.get(place);
@@ -82,7 +84,9 @@ final class Programs {
             case INSERTION -> after.add(place, step());
             case REMOVAL -> after.remove(place);
         }
-        return new Script(before.stream().map(this::call).toList(), after.stream().map(this::call).toList());
+        return new Script(
+                before.stream().map(this::call).toList(),
+                after.stream().map(this::call).toList());
     }
 
     /** A part of the graph that the client submits: it waits without a body, so that the graph may be passivated. */
@@ -122,19 +126,22 @@ final class Programs {
     private static Task<?> tasks(Step step) {
         return switch (step.form()) {
             case CHARGE, LIMITED_CHARGE -> effect(Steps.CHARGE, step);
-            case RETRIED_DECLINE -> effect(Steps.DECLINE, step).withRetry(new RetryPolicy(3, step.time(), 1, step.time()));
+            case RETRIED_DECLINE -> effect(Steps.DECLINE, step)
+                    .withRetry(new RetryPolicy(3, step.time(), 1, step.time()));
             case TIMER -> Task.after(step.time());
             case SIGNAL, LIMITED_SIGNAL -> awaiting(step);
             case SIGNAL_OR_TIMEOUT -> Task.awaiting(step.signal(), Long.class, step.time());
             case SHARED_RESULT -> shared(step);
             case SIGNAL_BESIDE_FAILURE -> Steps.both(awaiting(step), effect(Steps.DECLINE, step));
-            case PURE_HANDLER -> Steps.call(name(Steps.HANDLE, step), awaiting(step)).withPriority(step.priority());
-            case EFFECT_HANDLER -> Steps.call(name(Steps.HANDLE, step), awaiting(step)).effect();
+            case PURE_HANDLER -> Steps.call(name(Steps.HANDLE, step), awaiting(step))
+                    .withPriority(step.priority());
+            case EFFECT_HANDLER -> Steps.call(name(Steps.HANDLE, step), awaiting(step))
+                    .effect();
             case SIGNAL_BESIDE_SILENCE -> Steps.both(awaiting(step), Task.awaiting(Steps.SILENT, Long.class));
         };
     }
 
-private static Task<?> effect(String verb, Step step) {
+    private static Task<?> effect(String verb, Step step) {
         return Steps.call(name(verb, step), step.argument()).effect().withPriority(step.priority());
     }
 

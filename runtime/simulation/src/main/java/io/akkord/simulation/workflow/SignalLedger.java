@@ -1,13 +1,15 @@
 package io.akkord.simulation.workflow;
 
-import java.util.TreeSet;
-import java.util.Map;
-import java.util.List;
-import io.akkord.simulation.check.Invariant;
-import java.util.HashMap;
-import java.util.BitSet;
-import java.util.ArrayList;
 import static io.akkord.simulation.check.Checks.require;
+
+import io.akkord.simulation.check.Invariant;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
+
 /** Follows each signal from its sender to its reader. A signal's value is its number, from 1 on. */
 public final class SignalLedger {
     /** @param fits whether it has the type that the waits want */
@@ -61,7 +63,7 @@ public final class SignalLedger {
         require(
                 Invariant.NO_SIGNAL_IS_LOST,
                 recorded.cardinality() == readers.size() + unread,
-                () -> "of the signals " + recorded + ", " + new TreeSet<>(readers.keySet()) + " are delivered and " + unread
-                        + " are shown as unread");
+                () -> "of the signals " + recorded + ", " + new TreeSet<>(readers.keySet()) + " are delivered and "
+                        + unread + " are shown as unread");
     }
 }

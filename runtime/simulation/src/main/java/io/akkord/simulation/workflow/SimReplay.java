@@ -1,17 +1,18 @@
 package io.akkord.simulation.workflow;
 
-import io.akkord.core.message.ToWorker;
-import io.akkord.core.message.ToSupervisor;
-import io.akkord.simulation.check.Tasks;
-import io.akkord.core.worker.state.TaskRow;
-import java.util.Optional;
-import java.util.List;
-import java.util.stream.IntStream;
-import io.akkord.core.message.EarlierCall;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.CallId;
-import java.util.BitSet;
+import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.message.EarlierCall;
+import io.akkord.core.message.ToSupervisor;
+import io.akkord.core.message.ToWorker;
+import io.akkord.core.worker.state.TaskRow;
+import io.akkord.simulation.check.Tasks;
 import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
 /** Matches the calls of one try of a body against those of earlier tries, by the rules that a worker follows. */
 public final class SimReplay {
     /** A report says this if the new call differs from the expected one in its arguments only. */
@@ -51,7 +52,8 @@ public final class SimReplay {
             unmatched.clear(place);
             unreported.clear(place);
             reached = Math.max(reached, place);
-            return new ToSupervisor.Called(earlier.get(place).id(), row.attempt(), earlier.get(place).tasks());
+            return new ToSupervisor.Called(
+                    earlier.get(place).id(), row.attempt(), earlier.get(place).tasks());
         }
         if (mustAsk()) {
             boolean similar = tasks.shape(earlier.get(expected()).tasks()) == tasks.shape(call);
@@ -71,7 +73,8 @@ public final class SimReplay {
         if (unmatched.isEmpty()) {
             return -1;
         }
-        boolean declared = Arrays.stream(earlier.get(expected()).sameAs()).anyMatch(shape -> shape == tasks.shape(call));
+        boolean declared =
+                Arrays.stream(earlier.get(expected()).sameAs()).anyMatch(shape -> shape == tasks.shape(call));
         return unmatched.stream()
                 .filter(place -> tasks.identity(earlier.get(place).tasks()) == tasks.identity(call))
                 .findFirst()

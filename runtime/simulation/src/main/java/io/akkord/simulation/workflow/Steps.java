@@ -1,17 +1,18 @@
 package io.akkord.simulation.workflow;
 
-import io.akkord.core.graph.compiler.ValueEncoder;
-import io.akkord.api.Task;
-import java.util.function.Supplier;
-import io.akkord.core.packed.PackedWriter;
-import io.akkord.core.graph.OperationSpec;
-import io.akkord.api.Operation1;
-import io.akkord.api.Operation;
-import java.util.Map;
-import java.util.List;
-import io.akkord.core.graph.GraphSegment;
 import io.akkord.api.GraphOptions;
+import io.akkord.api.Operation;
+import io.akkord.api.Operation1;
+import io.akkord.api.Task;
+import io.akkord.core.graph.GraphSegment;
+import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.compiler.GraphCompiler;
+import io.akkord.core.graph.compiler.ValueEncoder;
+import io.akkord.core.packed.PackedWriter;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
 /** Builds the tasks of simulated workflows, and compiles them with the production compiler. */
 final class Steps implements ValueEncoder {
     /** The operation of a workflow's body if a deploy changes its fingerprint, and if it does not. */

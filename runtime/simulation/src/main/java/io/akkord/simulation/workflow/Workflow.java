@@ -1,27 +1,28 @@
 package io.akkord.simulation.workflow;
 
-import io.akkord.simulation.check.Tasks;
-import io.akkord.api.TaskOptions;
-import io.akkord.api.Task;
-import io.akkord.simulation.engine.SimRandom;
+import io.akkord.api.Awaited;
 import io.akkord.api.RetryPolicy;
+import io.akkord.api.Task;
+import io.akkord.api.TaskOptions;
+import io.akkord.core.graph.AwaitedCodec;
+import io.akkord.core.graph.GraphSegment;
+import io.akkord.core.graph.LiteralBlock;
+import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.PartColumn;
 import io.akkord.core.packed.PackedReader;
-import java.util.OptionalInt;
-import java.util.Optional;
-import io.akkord.core.graph.OperationSpec;
-import java.util.Map;
-import io.akkord.core.graph.LiteralBlock;
-import java.util.List;
-import java.util.LinkedHashMap;
-import io.akkord.core.graph.GraphSegment;
-import java.time.Duration;
 import io.akkord.execution.call.Call;
-import io.akkord.core.graph.AwaitedCodec;
-import io.akkord.api.Awaited;
-import java.util.Arrays;
-import java.util.ArrayList;
 import io.akkord.simulation.check.SimTask.Kind;
+import io.akkord.simulation.check.Tasks;
+import io.akkord.simulation.engine.SimRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+
 /**
  * A random graph of workflows. The client submits bodies, and stages that wait without a body. Which tasks the bodies add depends on
  * timing and on deploys, so they are learnt from the journal.

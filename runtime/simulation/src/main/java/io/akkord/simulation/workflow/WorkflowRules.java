@@ -1,26 +1,28 @@
 package io.akkord.simulation.workflow;
 
-import io.akkord.simulation.check.Value;
-import io.akkord.core.worker.state.TaskRow;
-import java.util.Set;
-import io.akkord.core.graph.SegmentCodec;
-import io.akkord.core.graph.OperationSpec;
-import java.util.Map;
-import io.akkord.core.graph.LiteralBlock;
-import io.akkord.simulation.check.Invariant;
-import java.util.HashSet;
-import java.util.HashMap;
-import io.akkord.core.supervisor.state.GraphView;
-import io.akkord.core.supervisor.event.GraphEvent;
-import io.akkord.core.await.Given;
-import io.akkord.api.EffectToken;
-import io.akkord.core.message.Completions;
-import io.akkord.core.graph.growth.CallTable;
-import io.akkord.core.graph.CallId;
-import java.util.BitSet;
-import io.akkord.api.Awaited;
-import io.akkord.core.await.Arrival;
 import static io.akkord.simulation.check.Checks.require;
+
+import io.akkord.api.Awaited;
+import io.akkord.api.EffectToken;
+import io.akkord.core.await.Arrival;
+import io.akkord.core.await.Given;
+import io.akkord.core.graph.CallId;
+import io.akkord.core.graph.LiteralBlock;
+import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.graph.growth.CallTable;
+import io.akkord.core.message.Completions;
+import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.worker.state.TaskRow;
+import io.akkord.simulation.check.Invariant;
+import io.akkord.simulation.check.Value;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+
 /**
  * Runs the tasks of a {@link Workflow}, and checks what the outside sees of them. A wait returns the signal or shared result that has
  * arrived, a handler or a list passes that on, and all else returns 0.
@@ -55,16 +57,23 @@ public final class WorkflowRules {
         } else if (event instanceof GraphEvent.TimersSet set) {
             for (int i = 0; i < set.tasks().length; i++) {
                 int task = set.tasks()[i];
-                require(Invariant.TIME_IS_KEPT, timers.put(task, set.dueMillis()[i]) == null, () -> "the timer of task " + task + " is set twice");
+                require(
+                        Invariant.TIME_IS_KEPT,
+                        timers.put(task, set.dueMillis()[i]) == null,
+                        () -> "the timer of task " + task + " is set twice");
             }
         } else if (event instanceof GraphEvent.CallLimited limited) {
-            require(Invariant.TIME_IS_KEPT, !limitedCalls.get(limited.call()), () -> "call " + limited.call() + " is given a second limit");
+            require(
+                    Invariant.TIME_IS_KEPT,
+                    !limitedCalls.get(limited.call()),
+                    () -> "call " + limited.call() + " is given a second limit");
             limitedCalls.set(limited.call());
         } else if (event instanceof GraphEvent.RunDue due) {
             require(
                     Invariant.RUN_IS_ONCE,
                     due.dueMillis() > lastDue && (lastDue == 0 || runs.contains(lastDue)),
-                    () -> "a run is due at " + due.dueMillis() + " after the one at " + lastDue + "; submitted are " + runs);
+                    () -> "a run is due at " + due.dueMillis() + " after the one at " + lastDue + "; submitted are "
+                            + runs);
             lastDue = due.dueMillis();
         }
     }
@@ -73,7 +82,8 @@ public final class WorkflowRules {
     private void completed(Completions completions) {
         for (int row = 0; row < completions.count(); row++) {
             int task = completions.tasks()[row];
-            if (tasks.does(task, Steps.HANDLE) || (tasks.waits(task) && tasks.callOf(task).isEmpty())) {
+            if (tasks.does(task, Steps.HANDLE)
+                    || (tasks.waits(task) && tasks.callOf(task).isEmpty())) {
                 signals.delivered(completions.digests()[row], tasks.callOf(task).orElse(task));
             }
         }
@@ -81,7 +91,10 @@ public final class WorkflowRules {
 
     /** A run of the schedule is submitted. Its name makes it one graph, however often that happens. */
     public void runSubmitted(long dueMillis) {
-        require(Invariant.RUN_IS_ONCE, dueMillis <= lastDue, () -> "the run at " + dueMillis + " is submitted before it is recorded");
+        require(
+                Invariant.RUN_IS_ONCE,
+                dueMillis <= lastDue,
+                () -> "the run at " + dueMillis + " is submitted before it is recorded");
         runs.add(dueMillis);
     }
 
@@ -113,7 +126,8 @@ public final class WorkflowRules {
 
     private long arrival(TaskRow row, long wallMillis) {
         int task = row.task();
-        Given given = Arrival.in(LiteralBlock.decode(row.literals())).orElseThrow().given();
+        Given given =
+                Arrival.in(LiteralBlock.decode(row.literals())).orElseThrow().given();
         if (!given.hasValue()) {
             require(
                     Invariant.TIME_IS_KEPT,
@@ -137,9 +151,14 @@ public final class WorkflowRules {
     public void checkEnd(GraphView state) {
         for (int task = 0; task < state.tasks().count(); task++) {
             int call = state.calls().of(task);
-            if (call != CallTable.NONE && state.marks().isAbandoned(call) && state.waits().holdsSignal(task)) {
-                Given held = Arrival.in(LiteralBlock.decode(state.waits().literals(task))).orElseThrow().given();
-                signals.delivered(Value.number(held.inline()), tasks.callOf(task).orElseThrow());
+            if (call != CallTable.NONE
+                    && state.marks().isAbandoned(call)
+                    && state.waits().holdsSignal(task)) {
+                Given held = Arrival.in(LiteralBlock.decode(state.waits().literals(task)))
+                        .orElseThrow()
+                        .given();
+                signals.delivered(
+                        Value.number(held.inline()), tasks.callOf(task).orElseThrow());
             }
         }
         signals.checkEnd(state.waits().untakenSignals());

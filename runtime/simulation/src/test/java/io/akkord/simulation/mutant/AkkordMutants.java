@@ -17,7 +17,8 @@ public final class AkkordMutants implements MutantCatalogue {
                         InstructionMutants.all(),
                         ReportMutants.all(),
                         PeerMutants.all(),
-                        EffectMutants.all(), WorkflowMutants.all())
+                        EffectMutants.all(),
+                        WorkflowMutants.all())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -1,19 +1,20 @@
 package io.akkord.simulation.mutant;
 
-import io.akkord.core.message.ToWorker;
-import io.akkord.core.message.ToSupervisor;
-import java.util.Set;
-import io.akkord.simulation.cluster.Seams;
-import io.akkord.simulation.Mutant;
-import java.util.List;
-import java.util.HashSet;
-import io.akkord.core.supervisor.event.GraphEvent;
-import io.akkord.core.message.EarlierCall;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.message.CallFailure;
-import java.util.function.UnaryOperator;
-import io.akkord.core.message.ToWorker.ReplayCheck;
+import io.akkord.core.message.EarlierCall;
+import io.akkord.core.message.ToSupervisor;
+import io.akkord.core.message.ToWorker;
 import io.akkord.core.message.ToWorker.EarlierTries;
+import io.akkord.core.message.ToWorker.ReplayCheck;
+import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.simulation.Mutant;
+import io.akkord.simulation.cluster.Seams;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+
 /** Bugs in signals, timers, retries, replays and schedules. */
 final class WorkflowMutants {
     private WorkflowMutants() {}
@@ -40,7 +41,10 @@ final class WorkflowMutants {
                         return List.of();
                     }
                 }),
-                new Mutant("impatient-worker", "a worker ends a wait by its own clock, although the answer is on its way", Impatient::new),
+                new Mutant(
+                        "impatient-worker",
+                        "a worker ends a wait by its own clock, although the answer is on its way",
+                        Impatient::new),
                 new Mutant("early-timer", "timers and pauses end before their time", () -> new Seams() {
                     @Override
                     public long decidesAt(long wallMillis) {
@@ -53,13 +57,34 @@ final class WorkflowMutants {
                         return false;
                     }
                 }),
-                tells("forgotten-calls", "a replay is not told of earlier calls", tries -> new EarlierTries(tries.task(), tries.failures(), List.of(), tries.check())),
-                tells("unchecked-replay", "a replay may leave out any call", tries -> new EarlierTries(tries.task(), tries.failures(), tries.calls(), ReplayCheck.NEVER)),
-                tells("forgotten-failures", "each attempt counts its tries from the beginning", tries -> new EarlierTries(tries.task(), 0, tries.calls(), tries.check())),
-                tells("forgotten-decision", "a replay is not told which calls an operator has declared the same", WorkflowMutants::withoutDecisions),
-                ReportMutants.reports("lost-limit", "the time limit of a call is not reported", ReportMutants.without(ToSupervisor.Limited.class)),
-                JournalMutants.writes("unwritten-return", "a cancelled wait's return of its signal is not written", JournalMutants.without(GraphEvent.SignalReturned.class)),
-                JournalMutants.writes("unwritten-result", "the shared result that a task has read is not written", JournalMutants.without(GraphEvent.ResultTaken.class)));
+                tells(
+                        "forgotten-calls",
+                        "a replay is not told of earlier calls",
+                        tries -> new EarlierTries(tries.task(), tries.failures(), List.of(), tries.check())),
+                tells(
+                        "unchecked-replay",
+                        "a replay may leave out any call",
+                        tries -> new EarlierTries(tries.task(), tries.failures(), tries.calls(), ReplayCheck.NEVER)),
+                tells(
+                        "forgotten-failures",
+                        "each attempt counts its tries from the beginning",
+                        tries -> new EarlierTries(tries.task(), 0, tries.calls(), tries.check())),
+                tells(
+                        "forgotten-decision",
+                        "a replay is not told which calls an operator has declared the same",
+                        WorkflowMutants::withoutDecisions),
+                ReportMutants.reports(
+                        "lost-limit",
+                        "the time limit of a call is not reported",
+                        ReportMutants.without(ToSupervisor.Limited.class)),
+                JournalMutants.writes(
+                        "unwritten-return",
+                        "a cancelled wait's return of its signal is not written",
+                        JournalMutants.without(GraphEvent.SignalReturned.class)),
+                JournalMutants.writes(
+                        "unwritten-result",
+                        "the shared result that a task has read is not written",
+                        JournalMutants.without(GraphEvent.ResultTaken.class)));
     }
 
     private static Mutant tells(String name, String what, UnaryOperator<EarlierTries> change) {

@@ -1,11 +1,12 @@
 package io.akkord.samples.waiting;
 
-import java.time.Duration;
 import io.akkord.api.EffectToken;
 import io.akkord.api.GraphHandle;
-import io.akkord.api.Task;
 import io.akkord.api.Session;
+import io.akkord.api.Task;
+import java.time.Duration;
 import org.springframework.stereotype.Service;
+
 /** A Spring service whose steps are methods of beans. A subscription is charged every 30 days until it is cancelled. */
 @Service
 public class Subscriptions {

@@ -1,6 +1,5 @@
 package io.akkord.samples.waiting;
 
-import java.util.HashMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.TestSession;
@@ -9,6 +8,7 @@ import io.akkord.api.Task;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -47,7 +47,8 @@ class WaitingExamplesTest {
     @Test
     void aSubscriptionThatIsCancelledInItsThirdMonthIsChargedThreeTimesWhateverDied() {
         Map<String, Integer> charges = new HashMap<>();
-        Subscriptions service = new Subscriptions(akkord, (customer, cents, key) -> "receipt " + charges.put(key, cents));
+        Subscriptions service =
+                new Subscriptions(akkord, (customer, cents, key) -> "receipt " + charges.put(key, cents));
         akkord.withInstance("subscriptions", service).killWorkerIn(key -> true);
 
         GraphHandle<Integer> months = service.subscribe("ada");

@@ -1,8 +1,5 @@
 package io.akkord.core.supervisor.limits;
 
-import java.util.PriorityQueue;
-import java.util.Comparator;
-import java.util.Queue;
 import io.akkord.api.Limit;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.growth.CallTable;
@@ -11,14 +8,15 @@ import io.akkord.core.supervisor.dispatch.Dispatcher;
 import io.akkord.core.supervisor.dispatch.Gate;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.workers.TaskReports;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -120,7 +118,7 @@ public final class LimitGate implements Gate {
     private boolean passesLine(int task) {
         Line line = line(task);
         if ((line.waiting.isEmpty() || line.waiting.element().priority() < priority(task))
- && hasRoom(line, priority(task), room())) {
+                && hasRoom(line, priority(task), room())) {
             return pass(task);
         }
         line.waiting.add(new Waiter(task, priority(task), arrivals++));
@@ -134,7 +132,10 @@ public final class LimitGate implements Gate {
     private boolean hasRoom(Line line, int priority, int room) {
         return line.passed.size() < room
                 || (line.passed.size() < room + MOST_OUT_OF_TURN
-                        && line.passed.stream().filter(task -> priority(task) >= priority).count() < room);
+                        && line.passed.stream()
+                                        .filter(task -> priority(task) >= priority)
+                                        .count()
+                                < room);
     }
 
     /** False if it has passed before. */
@@ -182,7 +183,9 @@ public final class LimitGate implements Gate {
     public int[] drainOpened() {
         IntList opened = new IntList();
         for (Line line : changed) {
-            for (int room = room(); !line.waiting.isEmpty() && hasRoom(line, line.waiting.element().priority(), room); ) {
+            for (int room = room();
+                    !line.waiting.isEmpty()
+                            && hasRoom(line, line.waiting.element().priority(), room); ) {
                 int task = line.waiting.remove().task();
                 if (!state.tasks().isFinal(task) && pass(task)) {
                     opened.add(task);

@@ -1,12 +1,12 @@
 package io.akkord.core.supervisor.waits;
 
-import java.util.Locale;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.await.ScheduleState;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.supervisor.decision.Instruction;
 import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -29,7 +29,8 @@ public final class ScheduleRuns {
         if (!state.isSubmitted() || state.isEnded()) {
             return Optional.of("the schedule was cancelled or deleted meanwhile; schedule it again");
         }
-        if (recorder.version() < ClusterVersion.CHECKED_REPLAY && !isOfFirstSyntax(set.times().cron())) {
+        if (recorder.version() < ClusterVersion.CHECKED_REPLAY
+                && !isOfFirstSyntax(set.times().cron())) {
             return Optional.of("the schedule \"" + set.times().cron() + "\" needs cluster version "
                     + ClusterVersion.CHECKED_REPLAY + "; run \"akkord upgrade\" when all nodes are of this release");
         }

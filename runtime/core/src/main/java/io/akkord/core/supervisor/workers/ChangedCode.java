@@ -1,7 +1,7 @@
 package io.akkord.core.supervisor.workers;
 
-import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.graph.CodeFingerprint;
+import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;

@@ -1,10 +1,11 @@
 package io.akkord.core.supervisor.workers;
 
-import io.akkord.core.supervisor.decision.WorkerSessions;
-import java.util.Optional;
 import io.akkord.core.graph.InstanceReferences;
+import io.akkord.core.supervisor.decision.WorkerSessions;
 import io.akkord.core.supervisor.state.GraphView;
 import java.util.BitSet;
+import java.util.Optional;
+
 /** Words the status of a graph whose tasks wait because the workers lack the beans or instances of their operations. */
 final class MissingInstances {
     private MissingInstances() {}

@@ -1,23 +1,22 @@
 package io.akkord.core.worker.slots;
 
-import java.util.TreeSet;
-import io.akkord.core.coordination.Precedence;
-import java.util.NavigableSet;
-import java.util.Comparator;
-import java.util.ArrayList;
 import io.akkord.api.Limit;
 import io.akkord.core.coordination.Permit;
+import io.akkord.core.coordination.Precedence;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.core.worker.state.WorkerGraph;
 import io.akkord.core.worker.state.WorkerPort;
-import java.util.Iterator;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -116,7 +115,7 @@ public final class Permits {
         }
     }
 
-/** A task has left its slot, or will never have one. */
+    /** A task has left its slot, or will never have one. */
     public void left(TaskRow row) {
         Line line = row.permit == null ? null : lines.get(row.options().limits());
         if (line != null && line.asking.remove(row) != null) {
@@ -184,7 +183,8 @@ public final class Permits {
 
     /** To be called about once a second. */
     public void yieldUnused() {
-        asking(row -> yielding.contains(row) && row.state == TaskRow.State.READY && !hasPermit(row)).forEach(row -> askAgain(row, row.precedence()));
+        asking(row -> yielding.contains(row) && row.state == TaskRow.State.READY && !hasPermit(row))
+                .forEach(row -> askAgain(row, row.precedence()));
         yielding.clear();
         for (TaskRow row : asking(this::isUnused)) {
             askAgain(row, row.precedence().yielding());
@@ -199,7 +199,7 @@ public final class Permits {
         row.permit = port.permit(row.options().limits(), precedence);
     }
 
-private boolean isUnused(TaskRow row) {
+    private boolean isUnused(TaskRow row) {
         return row.state == TaskRow.State.READY
                 && port.nanos() - row.readyNanos > UNUSED_NANOS
                 && !waiting.getOrDefault(row.graph, Set.of()).contains(row)

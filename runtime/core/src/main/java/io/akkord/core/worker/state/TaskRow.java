@@ -1,9 +1,9 @@
 package io.akkord.core.worker.state;
 
-import io.akkord.core.coordination.Precedence;
 import io.akkord.api.EffectToken;
 import io.akkord.api.TaskOptions;
 import io.akkord.core.coordination.Permit;
+import io.akkord.core.coordination.Precedence;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.GraphIncarnation;
 import io.akkord.core.graph.PartColumn;

@@ -1,8 +1,8 @@
 package io.akkord.core.worker.state;
 
-import io.akkord.core.coordination.Precedence;
 import io.akkord.api.Limit;
 import io.akkord.core.coordination.Permit;
+import io.akkord.core.coordination.Precedence;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.message.ToPeer;
 import io.akkord.core.message.ToSupervisor;

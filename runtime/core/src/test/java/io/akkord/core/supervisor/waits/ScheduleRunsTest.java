@@ -1,8 +1,10 @@
 package io.akkord.core.supervisor.waits;
 
-import org.junit.jupiter.api.Test;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
 class ScheduleRunsTest {
     @Test
     void onlyWhatTheOldestClusterVersionReadsIsOfTheFirstSyntax() {

@@ -1,6 +1,5 @@
 package io.akkord.cluster.console.run;
 
-import io.akkord.cluster.node.ForwardingSession;
 import io.akkord.actors.client.ClusterAdmin;
 import io.akkord.actors.client.ClusterSession;
 import io.akkord.api.GraphId;
@@ -10,6 +9,7 @@ import io.akkord.cluster.cli.command.JournalOptions;
 import io.akkord.cluster.cli.graph.ListCommand;
 import io.akkord.cluster.cli.node.NodesCommand;
 import io.akkord.cluster.cli.output.Json;
+import io.akkord.cluster.node.ForwardingSession;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.replay.HistoryVerifier;
 import io.akkord.persistence.schema.GraphEventSchema;
