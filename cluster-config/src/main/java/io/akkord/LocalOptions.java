@@ -99,6 +99,6 @@ public final class LocalOptions {
     }
 
     ProgramInstances instances() {
-        return instances.isEmpty() ? ProgramInstances.NONE : instances;
+        return instances.isEmpty() ? NamedInstances.NONE : instances;
     }
 }

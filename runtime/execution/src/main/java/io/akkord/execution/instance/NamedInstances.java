@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Instances that a program has registered one by one. They are ready at all times. */
 public final class NamedInstances implements ProgramInstances {
+    /** For a program that has no instances and never will. */
+    public static final ProgramInstances NONE = new NamedInstances();
+
     private volatile Map<String, Object> byName = Map.of();
 
     /**

@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
  * object of that name. They belong to the class loader with which a session or a worker is started.
  */
 public interface ProgramInstances {
-    ProgramInstances NONE = new NamedInstances();
 
     /** A class loader that comes with instances. */
     interface Source {
@@ -15,7 +14,7 @@ public interface ProgramInstances {
     }
 
     static ProgramInstances of(ClassLoader loader) {
-        return loader instanceof Source source ? source.instances() : NONE;
+        return loader instanceof Source source ? source.instances() : NamedInstances.NONE;
     }
 
     /** The name of this very object, or of the instance that it is a proxy or the target of; null for any other object. */

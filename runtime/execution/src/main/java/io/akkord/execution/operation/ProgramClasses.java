@@ -1,5 +1,6 @@
 package io.akkord.execution.operation;
 
+import io.akkord.execution.instance.NamedInstances;
 import io.akkord.execution.instance.ProgramInstances;
 import java.lang.ref.WeakReference;
 import java.net.URL;
@@ -38,7 +39,7 @@ public final class ProgramClasses extends ClassLoader implements ProgramInstance
     /** The classes that this thread sees, and those of programs that are known by then or later. */
     public static ClassLoader ofThisThread() {
         ClassLoader context = Thread.currentThread().getContextClassLoader();
-        return context instanceof ProgramClasses ? context : new ProgramClasses(context, ProgramInstances.NONE);
+        return context instanceof ProgramClasses ? context : new ProgramClasses(context, NamedInstances.NONE);
     }
 
     /** As {@link #ofThisThread()}, for a session or a worker that has these instances. */

@@ -3,6 +3,7 @@ package io.akkord.execution.value;
 import io.akkord.api.Blob;
 import io.akkord.api.Operation;
 import io.akkord.api.Portable;
+import io.akkord.execution.instance.NamedInstances;
 import io.akkord.execution.instance.ProgramInstances;
 import io.akkord.execution.value.type.Unencodable;
 import java.nio.ByteBuffer;
@@ -49,7 +50,7 @@ final class ValueWriter implements ByteSink {
     private @Nullable List<Class<?>> types;
     private @Nullable List<Outline.Gap> gaps;
     private @Nullable Function<Operation, byte[]> naming;
-    private ProgramInstances refused = ProgramInstances.NONE;
+    private ProgramInstances refused = NamedInstances.NONE;
 
     private ValueWriter(int capacity, int limit, @Nullable ByteSink drain) {
         this.bytes = new byte[capacity];
@@ -288,7 +289,7 @@ final class ValueWriter implements ByteSink {
     }
 
     void requireNoInstance(Object value) {
-        String name = refused == ProgramInstances.NONE ? null : refused.nameOf(value);
+        String name = refused == NamedInstances.NONE ? null : refused.nameOf(value);
         if (name != null) {
             throw new Unencodable("it is the bean or instance \"" + name + "\", and a task would work on a copy of it;"
                     + " make its method the operation, as in Task.call(bean::method, ...), or use it in a lambda");

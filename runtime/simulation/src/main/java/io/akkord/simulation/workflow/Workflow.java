@@ -10,7 +10,6 @@ import io.akkord.core.graph.LiteralBlock;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.PartColumn;
 import io.akkord.core.packed.PackedReader;
-import io.akkord.execution.call.Call;
 import io.akkord.simulation.check.SimTask.Kind;
 import io.akkord.simulation.check.Tasks;
 import io.akkord.simulation.engine.SimRandom;
