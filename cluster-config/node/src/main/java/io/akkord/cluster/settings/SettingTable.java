@@ -100,6 +100,7 @@ public final class SettingTable {
     static final Count KEEP_EVENTS = count("journal.keep-events", 0, 1_000_000_000);
     static final Count KEEP_GRAPHS = count("journal.keep-graphs", 0, 10_000_000);
     static final Time KEEP_FOR = time("journal.keep-for", Duration.ofMinutes(1), FOR_EVER);
+    static final Time KEEP_NAMED_FOR = time("journal.keep-named-for", Duration.ZERO, FOR_EVER);
     static final Size MIN_FREE_SPACE = size("journal.min-free-space", 16 * MIB, 1024 * GIB);
     static final Text DATABASE_URL = new Text("akkord.journal.postgresql.url", "jdbc:postgresql://host:port/database");
     static final Text DATABASE_USER = new Text("akkord.journal.postgresql.user", "a text");
@@ -199,6 +200,7 @@ public final class SettingTable {
             KEEP_EVENTS,
             KEEP_GRAPHS,
             KEEP_FOR,
+            KEEP_NAMED_FOR,
             DATABASE_URL,
             DATABASE_USER,
             DATABASE_PASSWORD,
