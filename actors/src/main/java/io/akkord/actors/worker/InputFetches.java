@@ -7,7 +7,6 @@ import io.akkord.api.TaskEnvironment;
 import io.akkord.api.scratch.Holds;
 import io.akkord.core.message.WorkerAddress;
 import io.akkord.execution.allow.NotAllowedException;
-import io.akkord.execution.result.ResultSnapshot;
 import io.akkord.execution.transfer.Intake;
 import io.akkord.execution.transfer.TransferClient;
 import io.akkord.execution.transfer.TransferException;
@@ -120,7 +119,7 @@ final class InputFetches {
     }
 
     private Arrival keep(String graph, int task, Intake.Taken fetched, Holds holds) {
-        host.results().put(graph, task, ResultSnapshot.shared(fetched.value()), fetched.size(), holds.files());
+        host.results().putDecoded(graph, task, fetched.value(), fetched.size(), holds.files());
         return new Arrival(new WorkerMessage.InputArrived(graph, task, fetched.size()), fetched.size());
     }
 

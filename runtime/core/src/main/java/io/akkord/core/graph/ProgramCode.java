@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param hash SHA-256 of the list of its jars, by which workers find them; empty if they were not sent
  * @param hindrance why they were not sent, and what to do, if they were not; then a line with the {@link Provenance}, which
  *     builds that know none store and pass on with the rest
- * @param classes those of the submitted operations: a worker that has all of them needs nothing else
+ * @param classes those of the submitted operations: a worker that has all of them needs nothing else; see also {@link #reading}
  */
 public record ProgramCode(String hash, String hindrance, List<ClassVersion> classes) {
 
@@ -30,6 +30,30 @@ public record ProgramCode(String hash, String hindrance, List<ClassVersion> clas
     public ProgramCode {
         hindrance = UnicodeText.replaceLoneSurrogates(hindrance);
         classes = List.copyOf(classes);
+    }
+
+    /**
+     * The same program, whose client reads what this {@link ClusterVersion} allows. Workers write results and failures of the graph
+     * in no newer format, so that older clients keep working. It is stored as the version of a class without a name.
+     */
+    public ProgramCode reading(int version) {
+        if (version == readableVersion()) {
+            return this;
+        }
+        List<ClassVersion> all = new ArrayList<>(operationClasses());
+        if (version > ClusterVersion.OLDEST) {
+            all.add(new ClassVersion("", version));
+        }
+        return new ProgramCode(hash, hindrance, all);
+    }
+
+    /** See {@link #reading}. */
+    public int readableVersion() {
+        return (int) Math.max(ClusterVersion.OLDEST, fingerprintOf(""));
+    }
+
+    public List<ClassVersion> operationClasses() {
+        return classes.stream().filter(each -> !each.name().isEmpty()).toList();
     }
 
     public ProgramCode from(Provenance client) {

@@ -1,8 +1,11 @@
 package io.akkord.core.graph;
 
+import io.akkord.core.packed.LayoutHeader;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 
 /**
  * Whether a segment asks for the same work as one that a graph has already: the same operations on the same inputs under
@@ -14,8 +17,10 @@ public final class SegmentComparison {
     private final CompiledGraph graph;
     private final GraphSegment known;
     private final GraphSegment given;
+    private final ValueComparison values;
 
-    private SegmentComparison(CompiledGraph graph, GraphSegment known, GraphSegment given) {
+    private SegmentComparison(CompiledGraph graph, GraphSegment known, GraphSegment given, ValueComparison values) {
+        this.values = values;
         this.graph = graph;
         this.known = known;
         this.given = given;
@@ -27,7 +32,13 @@ public final class SegmentComparison {
      * @param graph that has {@code known}
      */
     public static Optional<String> refusal(CompiledGraph graph, GraphSegment known, GraphSegment given) {
-        return new SegmentComparison(graph, known, given)
+        return refusal(graph, known, given, ValueComparison.BY_BYTES);
+    }
+
+    /** As above, where the classes of values may have changed in between. */
+    public static Optional<String> refusal(
+            CompiledGraph graph, GraphSegment known, GraphSegment given, ValueComparison values) {
+        return new SegmentComparison(graph, known, given, values)
                 .firstDifference()
                 .map(difference -> "the name is taken by other work: " + difference
                         + ". A name belongs to what was first submitted under it; choose another");
@@ -62,13 +73,13 @@ public final class SegmentComparison {
         if (known.operations()[i] != given.operations()[i] || !isSameFunction(before, now)) {
             return "calls " + now.displayName() + ", not " + before.displayName();
         }
-        if (!Arrays.equals(before.captured(), now.captured())) {
+        if (!isSameCaptured(before, now)) {
             return "has captured other values";
         }
         if (!name(known, i).equals(name(given, i))) {
             return "had the key " + name(known, i);
         }
-        if (!Arrays.equals(known.literalsOf(i), given.literalsOf(i))) {
+        if (!isSameLiterals(i)) {
             return "has " + otherArgument(i);
         }
         if (!Arrays.equals(inputs(known, i), inputs(given, i))) {
@@ -99,6 +110,35 @@ public final class SegmentComparison {
                 && Arrays.equals(a.steps(), b.steps());
     }
 
+    private boolean isSameCaptured(OperationSpec before, OperationSpec now) {
+        try {
+            return Arrays.equals(before.captured(), now.captured())
+                    || areSame(CapturedValues.of(before), CapturedValues.of(now), this::isSameValue);
+        } catch (IllegalArgumentException malformed) {
+            return false;
+        }
+    }
+
+    private boolean isSameLiterals(int i) {
+        return Arrays.equals(known.literalsOf(i), given.literalsOf(i))
+                || areSame(
+                        LiteralBlock.decode(known.literalsOf(i)),
+                        LiteralBlock.decode(given.literalsOf(i)),
+                        (before, now) -> before.step() == now.step()
+                                && before.position() == now.position()
+                                && isSameValue(before.value(), now.value()));
+    }
+
+    private static <T> boolean areSame(List<T> before, List<T> now, BiPredicate<T, T> isSame) {
+        return before.size() == now.size()
+                && IntStream.range(0, now.size()).allMatch(i -> isSame.test(before.get(i), now.get(i)));
+    }
+
+    private boolean isSameValue(byte[] before, byte[] now) {
+        return Arrays.equals(LayoutHeader.strip(before), LayoutHeader.strip(now))
+                || values.haveSameContent(before, now);
+    }
+
     private boolean isSameOptions(int i) {
         int row = known.options()[i];
         return row == given.options()[i]
@@ -113,7 +153,7 @@ public final class SegmentComparison {
         List<LiteralBlock.Entry> now = LiteralBlock.decode(given.literalsOf(i));
         for (int place = 0; place < Math.min(before.size(), now.size()); place++) {
             LiteralBlock.Entry entry = now.get(place);
-            if (entry.step() == 0 && !Arrays.equals(before.get(place).value(), entry.value())) {
+            if (entry.step() == 0 && !isSameValue(before.get(place).value(), entry.value())) {
                 return "another value as argument " + (entry.position() + 1);
             }
         }

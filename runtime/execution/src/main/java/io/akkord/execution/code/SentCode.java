@@ -9,11 +9,10 @@ import io.akkord.execution.operation.ResolvedOperation;
 import io.akkord.execution.value.ValueCodec;
 
 /** The classes that were sent with a graph. */
-record SentCode(ProgramCode program, ProgramLoader loader) implements GraphCode {
+record SentCode(ProgramCode program, ProgramLoader loader, ValueCodec codec) implements GraphCode {
 
-    @Override
-    public ValueCodec codec() {
-        return loader.codec;
+    SentCode(ProgramCode program, ProgramLoader loader) {
+        this(program, loader, loader.codec.forCluster(program.readableVersion()));
     }
 
     @Override
@@ -36,7 +35,9 @@ record SentCode(ProgramCode program, ProgramLoader loader) implements GraphCode 
     /** Asked under the worker's lock, where nobody waits for jars. */
     @Override
     public long presentFingerprint(OperationSpec spec) {
-        return CodeFingerprint.is(spec.fingerprint()) ? 0 : program.fingerprintOf(spec.className());
+        return CodeFingerprint.is(spec.fingerprint()) || spec.className().isEmpty()
+                ? 0
+                : program.fingerprintOf(spec.className());
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.akkord.execution.code;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.operation.OperationResolver;
+import io.akkord.execution.operation.ProgramClasses;
 import io.akkord.execution.value.ValueCodec;
 import java.lang.ref.WeakReference;
 import java.util.ArrayDeque;
@@ -33,13 +34,13 @@ public final class WorkerCode {
     private final AllowList allowed;
     private final ClassLoader classPath;
     private final @Nullable Stores stores;
-    private final InstalledCode installed;
+    private final InstalledCode own;
 
     /** Weak, so that a program keeps its loader for as long as there is any object of it, and no longer. */
     private final Map<String, WeakReference<ProgramLoader>> loaders = new HashMap<>();
 
     private final Deque<ProgramLoader> warm = new ArrayDeque<>();
-    private final Set<String> found = new HashSet<>();
+    private final Map<ClassLoader, Set<String>> found = new HashMap<>();
 
     /** @param stores null for a worker that takes no code */
     public WorkerCode(AllowList allowed, ClassLoader classPath, @Nullable Stores stores) {
@@ -47,12 +48,14 @@ public final class WorkerCode {
         this.classPath = classPath;
         this.stores = stores;
         ValueCodec codec = new ValueCodec(allowed, classPath);
-        this.installed = new InstalledCode(new OperationResolver(allowed, classPath, codec), codec, "");
+        this.own = new InstalledCode(new OperationResolver(allowed, classPath, codec), codec, "");
     }
 
     /** The classes for a graph of this program; reads no jar that was sent. */
     public synchronized GraphCode of(ProgramCode program) {
-        if (program.classes().stream().allMatch(each -> isInstalled(each.name()))) {
+        InstalledCode installed = own.writing(program.readableVersion());
+        ClassLoader searched = program.hash().isEmpty() || stores == null ? classPath : withoutOtherPrograms(classPath);
+        if (program.operationClasses().stream().allMatch(each -> isInstalled(each.name(), searched))) {
             return installed;
         }
         if (program.hash().isEmpty()) {
@@ -70,13 +73,19 @@ public final class WorkerCode {
                                 + "; give all nodes the same akkord.storage.checkpoints (on one machine: the same --directory)");
     }
 
-    private boolean isInstalled(String name) {
-        if (!found.contains(name)
+    /** A client in this JVM may have several versions of a program, and the first one must not stand in for the code that is sent. */
+    private static ClassLoader withoutOtherPrograms(ClassLoader loader) {
+        return loader instanceof ProgramClasses ? withoutOtherPrograms(loader.getParent()) : loader;
+    }
+
+    private boolean isInstalled(String name, ClassLoader loader) {
+        Set<String> known = found.computeIfAbsent(loader, isNew -> new HashSet<>());
+        if (!known.contains(name)
                 && allowed.mayLoad(name)
-                && classPath.getResource(name.replace('.', '/') + ".class") != null) {
-            found.add(name);
+                && loader.getResource(name.replace('.', '/') + ".class") != null) {
+            known.add(name);
         }
-        return found.contains(name);
+        return known.contains(name);
     }
 
     private @Nullable ProgramLoader loader(String hash, Stores from) {

@@ -2,6 +2,7 @@ package io.akkord.execution.operation;
 
 import io.akkord.api.Operation;
 import io.akkord.api.TaskCodec;
+import io.akkord.core.graph.CapturedValues;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.TableCodec;
 import io.akkord.core.packed.PackedReader;
@@ -26,9 +27,10 @@ final class LibraryCodec extends TaskCodec {
         this.codec = codec;
     }
 
+    /** The name is part of a value, whose bytes must be the same in every version of the cluster. */
     static byte[] nameOf(OperationSpec function) {
         PackedWriter out = new PackedWriter();
-        TableCodec.write(out, function);
+        TableCodec.write(out, CapturedValues.withoutLayouts(function));
         return out.toBytes();
     }
 
@@ -50,7 +52,7 @@ final class LibraryCodec extends TaskCodec {
 
     @Override
     public @Nullable Object decode(byte[] bytes) {
-        return codec.decode(bytes);
+        return codec.decodeExactly(bytes);
     }
 
     @Override

@@ -37,7 +37,7 @@ record BlobResult(HeldResult held, ValueCodec codec) {
             return Optional.empty();
         }
         EncodedValue encoded = part == PartColumn.WHOLE
-                ? new EncodedValue(held.size(), value.content(codec))
+                ? new EncodedValue(held.sizeOf(value, codec), value.content(codec))
                 : StoredParts.encode(value, codec);
         return Optional.of(new EncodedValue(encoded.size(), stream -> {
             try (Holds sending = new Holds()) {

@@ -2,6 +2,7 @@ package io.akkord.execution.result;
 
 import io.akkord.api.scratch.Holds;
 import io.akkord.api.scratch.ScratchFile;
+import io.akkord.execution.value.ValueCodec;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -34,9 +35,13 @@ final class HeldResult {
     private volatile long usedNanos;
     private volatile boolean isUsed;
 
+    /** Bytes of the value when it is encoded here; negative while that is not known. */
+    private volatile long sizeHere;
+
     private HeldResult(MemoryAccount account, long size, View view, List<ScratchFile> files) {
         this.account = account;
         this.size = size;
+        this.sizeHere = size;
         this.view = view;
         if (files.isEmpty()) {
             this.files = null;
@@ -69,6 +74,20 @@ final class HeldResult {
     /** Bytes of the encoded result. */
     long size() {
         return size;
+    }
+
+    /** Its value was decoded here, perhaps into classes that have changed, and so may have other bytes than it came with. */
+    HeldResult cameEncoded() {
+        sizeHere = -1;
+        return this;
+    }
+
+    /** Bytes that the codec makes of its value. */
+    long sizeOf(ResultSnapshot value, ValueCodec codec) {
+        if (sizeHere < 0) {
+            sizeHere = value.measure(codec).digest().size();
+        }
+        return sizeHere;
     }
 
     /** Those of them that are not in files of blobs. */
@@ -120,6 +139,7 @@ final class HeldResult {
         if (!before.isInMemory()) {
             account.enteredMemory(this);
         }
+        sizeHere = before.value() == null ? -1 : sizeHere;
         view = new View(decoded, null, before.file());
     }
 

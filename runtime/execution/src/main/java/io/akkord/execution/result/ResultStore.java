@@ -35,7 +35,6 @@ public final class ResultStore implements AutoCloseable {
     private static final int STREAMED_BYTES = 64 * 1024;
     private static final int STRIPES = 64;
 
-    private final ValueCodec codec;
     private final Function<String, ValueCodec> decoders;
     private final SpillDirectory directory;
     private final Spiller spiller;
@@ -57,7 +56,7 @@ public final class ResultStore implements AutoCloseable {
     /** As above, for graphs with classes of their own; {@code decoders} gives the codec of each. */
     public ResultStore(ValueCodec codec, Function<String, ValueCodec> decoders, long memoryLimit, Path spillDirectory) {
         this.decoders = decoders;
-        this.codec = codec;
+
         this.memoryLimit = memoryLimit;
         this.directory = SpillDirectory.open(spillDirectory);
         this.spiller = new Spiller(codec, directory, memoryLimit);
@@ -78,6 +77,16 @@ public final class ResultStore implements AutoCloseable {
     /** As above, with the files of its blobs: they stay as long as it does, and do not count as memory. */
     public void put(String graph, int task, ResultSnapshot value, long size, List<ScratchFile> files) {
         keep(graph, task, HeldResult.ofValue(spiller, value, size, files));
+        spiller.makeRoom();
+    }
+
+    /** As {@link #put}, of a value that was decoded from so many bytes. */
+    public void putDecoded(String graph, int task, @Nullable Object value, long size, List<ScratchFile> files) {
+        keep(
+                graph,
+                task,
+                HeldResult.ofValue(spiller, ResultSnapshot.shared(value), size, files)
+                        .cameEncoded());
         spiller.makeRoom();
     }
 
@@ -199,11 +208,12 @@ public final class ResultStore implements AutoCloseable {
         HeldResult.View view = held.view();
         ResultSnapshot kept = view.value();
         if (kept != null && held.size() >= STREAMED_BYTES) {
-            return Optional.of(new EncodedValue(held.size(), kept.content(codec)));
+            ValueCodec codec = decoders.apply(graph);
+            return Optional.of(new EncodedValue(held.sizeOf(kept, codec), kept.content(codec)));
         }
         SpillFile file = view.file();
         if (file != null && !view.isInMemory() && held.size() >= STREAMED_BYTES) {
-            return Optional.of(new EncodedValue(held.size(), stream -> copy(graph, task, held, file, stream)));
+            return Optional.of(new EncodedValue(file.digest().size(), stream -> copy(graph, task, held, file, stream)));
         }
         return encodedOf(graph, task, held, view).map(EncodedValue::of);
     }
@@ -253,7 +263,7 @@ public final class ResultStore implements AutoCloseable {
             return Optional.of(view.encoded());
         }
         if (view.value() != null) {
-            return Optional.of(view.value().encoded(codec));
+            return Optional.of(view.value().encoded(decoders.apply(graph)));
         }
         Optional<byte[]> read =
                 view.file() == null ? Optional.empty() : view.file().read();

@@ -1,9 +1,15 @@
 package io.akkord.execution.value;
 
 import com.fasterxml.jackson.databind.exc.InvalidDefinitionException;
+import com.fasterxml.jackson.databind.exc.UnrecognizedPropertyException;
+import io.akkord.execution.naming.StableNames;
 import io.akkord.execution.value.bean.BeanTypes;
 import io.akkord.execution.value.bean.Cbor;
 import io.akkord.execution.value.bean.RefusedClasses;
+import io.akkord.execution.value.layout.BeanMigration;
+import io.akkord.execution.value.layout.Classless;
+import io.akkord.execution.value.layout.Layout;
+import io.akkord.execution.value.layout.StoredType;
 import io.akkord.execution.value.type.UndecodableException;
 import io.akkord.execution.value.type.Unencodable;
 import java.io.IOException;
@@ -16,6 +22,13 @@ import org.jspecify.annotations.Nullable;
  * bytes in every process.
  */
 final class BeanForm {
+
+    private static final ClassValue<Layout> LAYOUTS = new ClassValue<>() {
+        @Override
+        protected Layout computeValue(Class<?> type) {
+            return BeanMigration.layout(Tags.BEAN, type);
+        }
+    };
 
     private final Class<?> type;
     private final byte[] described;
@@ -32,11 +45,15 @@ final class BeanForm {
 
     static Form form(Class<?> type) {
         BeanForm form = new BeanForm(type);
+        boolean isOfLibrary = StableNames.isOfLibrary(type);
         return (out, value) -> {
             byte[] fields = form.encode(value);
             if (fields == null) {
                 FieldForm.of(type).write(out, value);
                 return;
+            }
+            if (!isOfLibrary) {
+                out.describe(LAYOUTS.get(type));
             }
             out.oneByte(Tags.BEAN);
             out.type(type, form.described);
@@ -51,11 +68,11 @@ final class BeanForm {
             return null;
         }
         try {
-            byte[] fields = Cbor.MAPPER.writeValueAsBytes(value);
+            byte[] fields = Cbor.of(type).writeValueAsBytes(value);
             if (isPlain && comesBack && FieldForm.of(type).hasDeclaredElements(value)) {
                 return fields;
             }
-            if (!SameState.of(value, Cbor.MAPPER.readValue(fields, type))) {
+            if (!SameState.of(value, Cbor.of(type).readValue(fields, type))) {
                 return null;
             }
             comesBack = true;
@@ -70,18 +87,38 @@ final class BeanForm {
     }
 
     static Object read(ValueReader in) {
-        Class<?> type = in.type();
+        StoredType stored = in.type();
         byte[] fields = in.bytes();
+        if (in.isClassless()) {
+            return new Classless(stored.name(), BeanMigration.withoutClass(fields));
+        }
+        Class<?> type = in.find(stored);
         if (!isOfFields(type)) {
             throw in.damaged(type.getName() + " is not a class of fields here");
         }
         try {
-            return Cbor.MAPPER.readValue(fields, type);
+            return read(in, fields, type);
         } catch (IOException e) {
             throw new UndecodableException(
                     "a value of class " + type.getName() + " cannot be decoded: " + firstLine(e)
                             + ". Maybe the class differs between nodes; use the same jar on all",
                     e);
+        }
+    }
+
+    private static Object read(ValueReader in, byte[] fields, Class<?> type) throws IOException {
+        Layout present = LAYOUTS.get(type);
+        Layout stored = in.layout(present.key());
+        if (stored != null && !stored.equals(present) && in.migrates()) {
+            return BeanMigration.read(fields, type);
+        }
+        try {
+            return Cbor.of(type).readValue(fields, type);
+        } catch (UnrecognizedPropertyException lostField) {
+            if (!in.migrates()) {
+                throw lostField;
+            }
+            return BeanMigration.read(fields, type);
         }
     }
 

@@ -179,6 +179,7 @@ final class CollectionForms {
         for (int i = 0; i < count; i++) {
             set.add(in.value());
         }
+        in.requireDistinct(count, set.size());
         return set;
     }
 
@@ -188,6 +189,7 @@ final class CollectionForms {
             Object key = in.value();
             map.put(key, in.value());
         }
+        in.requireDistinct(count, map.size());
         return map;
     }
 

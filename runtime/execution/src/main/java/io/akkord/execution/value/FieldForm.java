@@ -1,8 +1,11 @@
 package io.akkord.execution.value;
 
-import io.akkord.execution.naming.StableNames;
 import io.akkord.execution.value.bean.BeanTypes;
 import io.akkord.execution.value.bean.RefusedClasses;
+import io.akkord.execution.value.layout.Classless;
+import io.akkord.execution.value.layout.Members;
+import io.akkord.execution.value.layout.Migration;
+import io.akkord.execution.value.layout.StoredType;
 import io.akkord.execution.value.type.CollectionCoercion;
 import io.akkord.execution.value.type.Instances;
 import io.akkord.execution.value.type.UndecodableException;
@@ -17,7 +20,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntFunction;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +48,7 @@ final class FieldForm {
     /** Of lists that are declared with a scalar type, that type. */
     private final @Nullable Class<?>[] elements;
 
-    private final int shape;
+    private final Members members;
     private final IntFunction<String> places = this::describe;
 
     private FieldForm(Class<?> type) {
@@ -67,7 +69,7 @@ final class FieldForm {
         }
         this.elements = fields.stream().map(BeanTypes::plainElement).toArray(Class<?>[]::new);
         this.instances = Instances.of(type);
-        this.shape = shape(fields);
+        this.members = new Members(Tags.FIELDS, type, fields);
     }
 
     static FieldForm of(Class<?> type) {
@@ -93,20 +95,11 @@ final class FieldForm {
         return all;
     }
 
-    private static int shape(List<Field> fields) {
-        CRC32C crc = new CRC32C();
-        for (Field field : fields) {
-            String text = field.getName() + ":" + StableNames.of(field.getType()) + ";";
-            crc.update(text.getBytes(java.nio.charset.StandardCharsets.UTF_8));
-        }
-        return (int) crc.getValue();
-    }
-
     void write(ValueWriter out, Object value) {
-        out.enter();
+        out.enter(members);
         out.oneByte(Tags.FIELDS);
         out.type(type, described);
-        out.fixedInt(shape);
+        out.fixedInt(members.shape());
         for (int i = 0; i < getters.length; i++) {
             try {
                 Forms.write(out, get(i, value));
@@ -114,7 +107,7 @@ final class FieldForm {
                 throw refused.below("." + fields.get(i).getName());
             }
         }
-        out.leave();
+        out.leave(members);
     }
 
     /** Of all objects of the class; in the order of their writing. */
@@ -147,30 +140,46 @@ final class FieldForm {
     }
 
     static Object read(ValueReader in) {
-        Class<?> type = in.type();
+        StoredType stored = in.type();
         int shape = in.fixedInt();
+        Classless classless = in.classless(Tags.FIELDS, stored);
+        if (classless != null) {
+            return classless;
+        }
+        Class<?> type = in.find(stored);
         if (!BeanForm.isOfFields(type)) {
             throw in.damaged(type.getName() + " is not a class of fields here");
         }
         FieldForm form = of(type);
-        if (form.shape != shape) {
-            throw new UndecodableException("class " + type.getName() + " has other fields on this node than where the"
-                    + " value was encoded; use the same jar on all nodes");
-        }
-        return form.readFields(in);
+        Migration migration = in.migration(stored, form.members, shape);
+        return migration == null ? form.readFields(in) : form.migrate(migration, in.members(migration));
     }
 
     private Object readFields(ValueReader in) {
         Object made = instances.next();
         for (int i = 0; i < setters.length; i++) {
-            Object value = CollectionCoercion.fit(fields.get(i).getType(), in.value(), places, i);
-            try {
-                setters[i].invokeExact(made, value);
-            } catch (Throwable e) {
-                throw new UndecodableException(describe(i) + " cannot be set: " + e, e);
+            set(i, made, CollectionCoercion.fit(fields.get(i).getType(), in.member(members), places, i));
+        }
+        return made;
+    }
+
+    /** A new field keeps what the constructor has given it. */
+    private Object migrate(Migration migration, @Nullable Object[] values) {
+        Object made = instances.next();
+        for (int i = 0; i < setters.length; i++) {
+            if (!migration.isGained(i) || get(i, made) == null) {
+                set(i, made, values[i]);
             }
         }
         return made;
+    }
+
+    private void set(int field, Object made, @Nullable Object value) {
+        try {
+            setters[field].invokeExact(made, value);
+        } catch (Throwable e) {
+            throw new UndecodableException(describe(field) + " cannot be set: " + e, e);
+        }
     }
 
     private String describe(int field) {

@@ -1,5 +1,7 @@
 package io.akkord.execution.value;
 
+import io.akkord.execution.value.layout.Classless;
+import io.akkord.execution.value.layout.StoredType;
 import io.akkord.execution.value.type.Unencodable;
 import java.lang.reflect.Array;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +32,8 @@ final class ObjectArrayForm {
     }
 
     static Object read(ValueReader in) {
-        Class<?> type = in.type();
+        StoredType stored = in.type();
+        Class<?> type = in.isClassless() ? Object.class : in.find(stored);
         int count = in.count();
         @Nullable Object[] elements = (@Nullable Object[]) Array.newInstance(type, count);
         for (int i = 0; i < count; i++) {
@@ -41,6 +44,6 @@ final class ObjectArrayForm {
             }
             elements[i] = element;
         }
-        return elements;
+        return in.isClassless() ? new Classless("[L" + stored.name() + ";", elements) : elements;
     }
 }

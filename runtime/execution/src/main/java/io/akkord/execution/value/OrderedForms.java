@@ -34,10 +34,12 @@ final class OrderedForms {
         });
         table.add(Tags.SORTED_MAP_BY, in -> {
             TreeMap<@Nullable Object, @Nullable Object> map = new TreeMap<>(order(in));
-            for (int left = in.count(); left > 0; left--) {
+            int count = in.count();
+            for (int left = count; left > 0; left--) {
                 Object key = in.value();
                 map.put(key, in.value());
             }
+            in.requireDistinct(count, map.size());
             return map;
         });
         table.add(
@@ -76,9 +78,11 @@ final class OrderedForms {
     }
 
     private static Collection<@Nullable Object> fill(ValueReader in, Collection<@Nullable Object> all) {
-        for (int left = in.count(); left > 0; left--) {
+        int count = in.count();
+        for (int left = count; left > 0; left--) {
             all.add(in.value());
         }
+        in.requireDistinct(count, all.size());
         return all;
     }
 }

@@ -24,7 +24,7 @@ public final class PartsForm {
         table.add(Tags.PARTS, Parts.class, PartsForm::write, PartsForm::read);
         table.add(Tags.WITH_BLOBS, ValueReader::value);
         table.add(Tags.NO_PART, in -> {
-            throw new UndecodableException(in.text());
+            throw UndecodableException.permanent(in.text(), null);
         });
     }
 

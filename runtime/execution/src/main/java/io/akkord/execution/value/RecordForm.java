@@ -1,18 +1,23 @@
 package io.akkord.execution.value;
 
-import io.akkord.execution.naming.StableNames;
 import io.akkord.execution.value.bean.RefusedClasses;
+import io.akkord.execution.value.layout.Classless;
+import io.akkord.execution.value.layout.Members;
+import io.akkord.execution.value.layout.Migration;
+import io.akkord.execution.value.layout.StoredType;
 import io.akkord.execution.value.type.CollectionCoercion;
 import io.akkord.execution.value.type.UndecodableException;
 import io.akkord.execution.value.type.Unencodable;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.lang.reflect.Field;
 import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,7 +39,7 @@ final class RecordForm {
     private final Class<?>[] declared;
     private final MethodHandle[] getters;
     private final MethodHandle constructor;
-    private final int shape;
+    private final Members members;
     private final IntFunction<String> places = this::describe;
 
     private RecordForm(Class<?> type) {
@@ -43,9 +48,11 @@ final class RecordForm {
         this.names = Arrays.stream(components).map(RecordComponent::getName).toArray(String[]::new);
         this.declared = Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
         this.getters = new MethodHandle[components.length];
+        List<Field> fields = new ArrayList<>();
         try {
             MethodHandles.Lookup lookup = MethodHandles.privateLookupIn(type, MethodHandles.lookup());
             for (int i = 0; i < components.length; i++) {
+                fields.add(type.getDeclaredField(names[i]));
                 getters[i] = lookup.findGetter(type, names[i], declared[i])
                         .asType(MethodType.methodType(Object.class, Object.class));
             }
@@ -56,7 +63,7 @@ final class RecordForm {
         } catch (ReflectiveOperationException e) {
             throw new Unencodable(RefusedClasses.closed(type));
         }
-        this.shape = shape(names, declared);
+        this.members = new Members(Tags.RECORD, type, fields);
     }
 
     static RecordForm of(Class<?> type) {
@@ -67,27 +74,16 @@ final class RecordForm {
         RecordForm form = of(type);
         byte[] described = TypeNames.describe(type);
         return (out, value) -> {
-            out.enter();
+            out.enter(form.members);
             out.oneByte(Tags.RECORD);
             out.type(type, described);
             form.writeComponents(out, value);
-            out.leave();
+            out.leave(form.members);
         };
     }
 
-    /** A number that differs, but for chance, when names, types or order of the components differ. Never 0. */
-    int shape() {
-        return shape;
-    }
-
-    private static int shape(String[] names, Class<?>[] declared) {
-        CRC32C crc = new CRC32C();
-        for (int i = 0; i < names.length; i++) {
-            crc.update((names[i] + ":" + StableNames.of(declared[i]) + ";")
-                    .getBytes(java.nio.charset.StandardCharsets.UTF_8));
-        }
-        int value = (int) crc.getValue();
-        return value == 0 ? 1 : value;
+    Members members() {
+        return members;
     }
 
     private void writeComponents(ValueWriter out, Object value) {
@@ -119,18 +115,29 @@ final class RecordForm {
     }
 
     static Object read(ValueReader in) {
-        Class<?> type = in.type();
+        StoredType stored = in.type();
+        Classless classless = in.classless(Tags.RECORD, stored);
+        if (classless != null) {
+            return classless;
+        }
+        Class<?> type = in.find(stored);
         if (!type.isRecord()) {
             throw in.damaged(type.getName() + " is not a record here");
         }
-        return of(type).readComponents(in);
+        RecordForm form = of(type);
+        Migration migration = in.migration(stored, form.members, stored.shape());
+        return form.construct(migration == null ? form.readComponents(in) : in.members(migration));
     }
 
-    private Object readComponents(ValueReader in) {
+    private @Nullable Object[] readComponents(ValueReader in) {
         @Nullable Object[] values = new Object[declared.length];
         for (int i = 0; i < values.length; i++) {
-            values[i] = CollectionCoercion.fit(declared[i], in.value(), places, i);
+            values[i] = CollectionCoercion.fit(declared[i], in.member(members), places, i);
         }
+        return values;
+    }
+
+    private Object construct(@Nullable Object[] values) {
         try {
             return (Object) constructor.invokeExact(values);
         } catch (VirtualMachineError e) {

@@ -1,6 +1,8 @@
 package io.akkord.execution.value;
 
 import io.akkord.execution.kotlin.KotlinClasses;
+import io.akkord.execution.value.layout.Classless;
+import io.akkord.execution.value.layout.StoredType;
 import io.akkord.execution.value.type.UndecodableException;
 import java.lang.reflect.Field;
 
@@ -27,7 +29,8 @@ final class SingletonForm {
     }
 
     static Object read(ValueReader in) {
-        return instance(in.type());
+        StoredType stored = in.type();
+        return in.isClassless() ? new Classless(stored.name(), "") : instance(in.find(stored));
     }
 
     private static Object instance(Class<?> type) {

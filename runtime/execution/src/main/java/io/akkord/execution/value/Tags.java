@@ -1,5 +1,7 @@
 package io.akkord.execution.value;
 
+import io.akkord.core.packed.LayoutHeader;
+
 /** The first byte of every encoded value. Part of the journal's format: numbers are never changed or used again. */
 final class Tags {
 
@@ -53,6 +55,9 @@ final class Tags {
     static final int BEAN = 50;
     static final int FIELDS = 51;
     static final int SINGLETON = 56;
+
+    /** Stands before a value, and describes a class that is used from there on. */
+    static final int LAYOUT = LayoutHeader.TAG;
 
     static final int PARTS = 52;
 

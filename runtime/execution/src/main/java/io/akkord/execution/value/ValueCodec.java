@@ -2,9 +2,12 @@ package io.akkord.execution.value;
 
 import io.akkord.api.Operation;
 import io.akkord.api.OperationRefusedException;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.allow.NotAllowedException;
 import io.akkord.execution.instance.ProgramInstances;
+import io.akkord.execution.value.layout.Layout;
+import io.akkord.execution.value.layout.MemberFilter;
 import io.akkord.execution.value.type.ClassFinder;
 import io.akkord.execution.value.type.UndecodableException;
 import io.akkord.execution.value.type.Unencodable;
@@ -12,6 +15,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -26,6 +32,9 @@ import org.jspecify.annotations.Nullable;
  * hash set or map, one with an order of its own as a linked one, a sorted one as a tree: all belong to whoever asked for
  * them. Equal values have equal bytes in every process, and a decoded value has again the bytes it was decoded from. Functions, resources and
  * other objects of a process are refused; Java serialization is never used.
+ *
+ * <p>A {@linkplain #forCluster codec with layouts} also writes the names of members, once for each class in a value. Every codec reads
+ * them, and so reads values whose classes have changed. Such a value has other bytes when it is encoded again.
  *
  * <p>Safe for use by several threads; a value must not be changed while it is encoded.
  */
@@ -53,6 +62,7 @@ public final class ValueCodec {
 
     private final @Nullable Function<Operation, byte[]> naming;
     private final ProgramInstances instances;
+    private final boolean writesLayouts;
 
     /**
      * A codec that makes objects only of the classes that the list allows, found by the loader. Encoding needs neither.
@@ -62,15 +72,18 @@ public final class ValueCodec {
                 new ClassFinder(allowed, loader),
                 new ClassFinder(AllowList.everything(), loader),
                 null,
-                ProgramInstances.of(loader));
+                ProgramInstances.of(loader),
+                false);
     }
 
     private ValueCodec(
             ClassFinder classes,
             ClassFinder present,
             @Nullable Function<Operation, byte[]> naming,
-            ProgramInstances instances) {
+            ProgramInstances instances,
+            boolean writesLayouts) {
         this.instances = instances;
+        this.writesLayouts = writesLayouts;
         this.classes = classes;
         this.present = present;
         this.naming = naming;
@@ -78,12 +91,43 @@ public final class ValueCodec {
 
     /** A codec whose {@code encode} also takes a {@link io.akkord.api.Portable} that has not travelled yet. */
     public ValueCodec naming(Function<Operation, byte[]> functions) {
-        return new ValueCodec(classes, present, functions, instances);
+        return new ValueCodec(classes, present, functions, instances, writesLayouts);
     }
 
     /** The instances of the codec's class loader. {@code encode} refuses them, because a task would get a copy. */
     public ProgramInstances instances() {
         return instances;
+    }
+
+    /** A codec of the same classes that writes what this {@link ClusterVersion} allows. A new codec writes the oldest format. */
+    public ValueCodec forCluster(int version) {
+        boolean wanted = version >= ClusterVersion.CHECKED_REPLAY;
+        return wanted == writesLayouts ? this : new ValueCodec(classes, present, naming, instances, wanted);
+    }
+
+    /** Whether it writes the formats of {@link ClusterVersion#CHECKED_REPLAY}. */
+    public boolean writesLayouts() {
+        return writesLayouts;
+    }
+
+    /** Whether the allow-list lets it make objects of a user's class. */
+    public boolean allows(String className) {
+        return classes.allows(className);
+    }
+
+    /** The loader that finds its classes. */
+    public ClassLoader loader() {
+        return classes.loader();
+    }
+
+    private ValueWriter withLayouts(ValueWriter out) {
+        return out.with(writesLayouts ? ValueWriter.Layouts.AT_FIRST_USE : ValueWriter.Layouts.NOWHERE);
+    }
+
+    /** What a codec encodes that names functions is part of a graph's content, so its layouts must be easy to leave out. */
+    private ValueWriter wholeWriter() {
+        ValueWriter out = withLayouts(ValueWriter.keeping(Integer.MAX_VALUE));
+        return writesLayouts && naming != null ? out.with(ValueWriter.Layouts.IN_FRONT) : out;
     }
 
     /**
@@ -106,7 +150,7 @@ public final class ValueCodec {
 
     /** As {@link #encode(Object, String)}; the path is asked for only if there is a message. */
     public byte[] encode(@Nullable Object value, Supplier<String> path) {
-        ValueWriter out = ValueWriter.keeping(Integer.MAX_VALUE);
+        ValueWriter out = wholeWriter();
         out.nameFunctionsBy(naming);
         out.refuse(instances);
         try {
@@ -137,8 +181,8 @@ public final class ValueCodec {
                 .map(Outline::bytes);
     }
 
-    private static @Nullable ValueWriter writeUpTo(@Nullable Object value, int limit) {
-        ValueWriter out = ValueWriter.keeping(limit);
+    private @Nullable ValueWriter writeUpTo(@Nullable Object value, int limit) {
+        ValueWriter out = withLayouts(ValueWriter.keeping(limit));
         try {
             write(out, value, () -> rootOf(value));
         } catch (ValueWriter.TooLarge e) {
@@ -173,8 +217,8 @@ public final class ValueCodec {
         return ByteSink.into(stream, drain -> drain(value, drain));
     }
 
-    private static void drain(@Nullable Object value, ByteSink drain) {
-        ValueWriter out = ValueWriter.draining(drain);
+    private void drain(@Nullable Object value, ByteSink drain) {
+        ValueWriter out = withLayouts(ValueWriter.draining(drain));
         write(out, value, () -> rootOf(value));
         out.finish();
     }
@@ -206,7 +250,12 @@ public final class ValueCodec {
 
     /** As {@link #decode(byte[])}, of the bytes from {@code from} to before {@code end}. */
     public @Nullable Object decode(byte[] bytes, int from, int end) {
-        return decode(new ValueReader(bytes, from, end, classes));
+        return decodeForeign(new ValueReader(bytes, from, end, classes));
+    }
+
+    /** As {@link #decode(byte[])}, but the classes must have the members that they had; for bytes that are compared or hashed. */
+    public @Nullable Object decodeExactly(byte[] bytes) {
+        return decodeForeign(reader(bytes).exact());
     }
 
     /**
@@ -219,7 +268,7 @@ public final class ValueCodec {
     public @Nullable Object decode(InputStream stream, long length) throws IOException {
         ValueReader in = new ValueReader(stream, length, classes);
         try {
-            return decode(in);
+            return decodeForeign(in);
         } catch (UndecodableException | NotAllowedException e) {
             stream.skipNBytes(in.unread());
             throw e;
@@ -254,6 +303,37 @@ public final class ValueCodec {
         ByteSink.Pieces pieces = new ByteSink.Pieces();
         drain(value, pieces);
         return decode(pieces.reader(present));
+    }
+
+    /**
+     * Whether two literals have the same content although their classes differ: they agree in the members that both have, and those
+     * that only the later one has are null, zero, false or empty. Makes no object of a user's class.
+     */
+    public static boolean haveSameContent(byte[] earlier, byte[] later) {
+        ValueCodec codec = new ValueCodec(AllowList.of(List.of()), ValueCodec.class.getClassLoader());
+        try {
+            Map<Integer, Layout> before = codec.reader(earlier).header();
+            Map<Integer, Layout> now = codec.reader(later).header();
+            return !before.equals(now)
+                    && Arrays.equals(
+                            codec.encode(codec.reader(earlier).value(MemberFilter.withoutLost(now))),
+                            codec.encode(codec.reader(later).value(MemberFilter.withoutGained(before))));
+        } catch (RuntimeException | StackOverflowError notComparable) {
+            return false;
+        }
+    }
+
+    private ValueReader reader(byte[] bytes) {
+        return new ValueReader(bytes, 0, bytes.length, classes);
+    }
+
+    /** The bytes may have been written with other classes. */
+    private static @Nullable Object decodeForeign(ValueReader in) {
+        try {
+            return decode(in);
+        } catch (UndecodableException e) {
+            throw e.fromElsewhere();
+        }
     }
 
     private static @Nullable Object decode(ValueReader in) {

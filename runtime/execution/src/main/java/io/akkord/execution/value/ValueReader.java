@@ -2,6 +2,12 @@ package io.akkord.execution.value;
 
 import io.akkord.api.Blob;
 import io.akkord.api.scratch.ScratchException;
+import io.akkord.execution.value.layout.Classless;
+import io.akkord.execution.value.layout.Layout;
+import io.akkord.execution.value.layout.MemberFilter;
+import io.akkord.execution.value.layout.Members;
+import io.akkord.execution.value.layout.Migration;
+import io.akkord.execution.value.layout.StoredType;
 import io.akkord.execution.value.type.ClassFinder;
 import io.akkord.execution.value.type.UndecodableException;
 import java.io.ByteArrayInputStream;
@@ -14,8 +20,10 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,9 +53,18 @@ final class ValueReader {
 
     private int depth;
     private long elementsLeft;
-    private @Nullable Class<?>[] types = new Class<?>[4];
+    private @Nullable StoredType[] types = new StoredType[4];
     private int typeCount;
     private Map<Long, Blob> leftOut = Map.of();
+    private Map<Integer, Layout> layouts = Map.of();
+
+    /** Above 0 while classes must be as they were. Libraries place and group objects by their bytes or their components. */
+    private int exactDepth;
+
+    private boolean hasMigrated;
+
+    /** Not null while objects are read without their classes. */
+    private @Nullable MemberFilter classless;
 
     ValueReader(byte[] bytes, int from, int end, ClassFinder classes) {
         this.bytes = bytes;
@@ -79,8 +96,8 @@ final class ValueReader {
         if (++depth > ValueWriter.MAX_DEPTH + 1) {
             throw damaged("values are nested more than " + ValueWriter.MAX_DEPTH + " deep");
         }
-        int tag = oneByte();
-        Form.Reading reading = tag < 0 ? null : Forms.reading(tag);
+        int tag = tagBehindLayouts();
+        Form.Reading reading = tag < 0 ? null : Forms.reading(classless == null ? tag : unsorted(tag));
         if (reading == null) {
             throw damaged("no value has the tag " + tag);
         }
@@ -89,12 +106,120 @@ final class ValueReader {
         return value;
     }
 
+    private int tagBehindLayouts() {
+        int tag = oneByte();
+        for (; tag == Tags.LAYOUT; tag = oneByte()) {
+            Layout layout = Layout.decode(bytes());
+            layouts = layouts.isEmpty() ? new HashMap<>() : layouts;
+            layouts.put(layout.key(), layout);
+        }
+        return tag;
+    }
+
+    /** The layouts in front of the value; nothing can be read afterwards. */
+    Map<Integer, Layout> header() {
+        tagBehindLayouts();
+        return layouts;
+    }
+
+    /** Objects without their classes cannot be compared. */
+    private static int unsorted(int tag) {
+        return tag == Tags.SORTED_SET ? Tags.LINKED_SET : tag == Tags.SORTED_MAP ? Tags.LINKED_MAP : tag;
+    }
+
+    /** The next value, with {@link Classless} objects as far as it has layouts; with classes if the filter is null. */
+    @Nullable
+    Object value(@Nullable MemberFilter filter) {
+        MemberFilter outer = classless;
+        classless = filter;
+        Object value = value();
+        classless = outer;
+        return value;
+    }
+
+    boolean isClassless() {
+        return classless != null;
+    }
+
+    /** The members of an object without its class; null if classes are wanted, or the value does not name the members. */
+    @Nullable
+    Classless classless(int tag, StoredType type) {
+        MemberFilter filter = classless;
+        Layout layout = filter == null ? null : layout(Layout.key(tag, type.name()));
+        if (filter == null || layout == null) {
+            return null;
+        }
+        Map<String, @Nullable Object> members = new TreeMap<>();
+        for (String name : layout.names()) {
+            Object value = value();
+            if (filter.keeps(layout, name, value)) {
+                members.put(name, value);
+            }
+        }
+        return new Classless(type.name(), members);
+    }
+
+    @Nullable
+    Layout layout(int key) {
+        return layouts.get(key);
+    }
+
+    /** From now on a class that has changed is a failure. */
+    ValueReader exact() {
+        exactDepth++;
+        return this;
+    }
+
+    /** Whether an object may be read into a class that has changed; the caller does so. */
+    boolean migrates() {
+        hasMigrated |= exactDepth == 0;
+        return exactDepth == 0;
+    }
+
+    /** How to read the members of an object; null if its class has not changed. */
+    @Nullable
+    Migration migration(StoredType type, Members present, int shape) {
+        if (exactDepth > 0 || present.isOfLibrary()) {
+            if (shape != present.shape()) {
+                throw present.changed();
+            }
+            return null;
+        }
+        Migration migration = type.migration(present, shape, layouts);
+        hasMigrated |= migration != null;
+        return migration;
+    }
+
+    /** The next value, which is a member of an object that has its class. */
+    @Nullable
+    Object member(Members of) {
+        int exact = of.isOfLibrary() ? 1 : 0;
+        exactDepth += exact;
+        Object value = value(null);
+        exactDepth -= exact;
+        return value;
+    }
+
+    /** The members of an object whose class has changed. */
+    @Nullable
+    Object[] members(Migration migration) {
+        return migration.read(() -> value(null), () -> value(MemberFilter.ALL));
+    }
+
+    /** Refuses a set or map that has become smaller because its keys differed only in members that are gone. */
+    void requireDistinct(int stored, int present) {
+        if (present != stored && (hasMigrated || classless != null)) {
+            throw new UndecodableException("a set or map had " + stored + " keys, and only " + present
+                    + " differ with the classes of this node; restore the members that told them apart");
+        }
+    }
+
     /** The next value, which was written {@linkplain ValueWriter#apart apart}. */
     @Nullable
     Object apart() {
-        @Nullable Class<?>[] outer = types;
+        @Nullable StoredType[] outer = types;
         int outerCount = typeCount;
-        types = new Class<?>[4];
+        types = new StoredType[4];
         typeCount = 0;
         Object value = value();
         types = outer;
@@ -279,7 +404,7 @@ final class ValueReader {
             return Blob.read(all, length);
         } catch (ScratchException e) {
             // As a broken stream it would have a good result made again, without end.
-            throw new UndecodableException(String.valueOf(e.getMessage()), e);
+            throw UndecodableException.permanent(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -297,28 +422,30 @@ final class ValueReader {
         return new String(bytes, at - length, length, StandardCharsets.UTF_8);
     }
 
-    /** A class that this node allows as a value, of the shape that it has here. */
-    Class<?> type() {
+    /** The class of a name that was read; it must be allowed as a value. */
+    Class<?> find(StoredType type) {
+        return type.type(classes);
+    }
+
+    /** The name of a class, which is not looked for yet. */
+    StoredType type() {
         long place = unsigned();
         if (place == 0) {
             return newType();
         }
-        Class<?> known = place < 0 || place > typeCount ? null : types[(int) place - 1];
+        StoredType known = place < 0 || place > typeCount ? null : types[(int) place - 1];
         if (known == null) {
             throw damaged("there is no class number " + place);
         }
         return known;
     }
 
-    private Class<?> newType() {
+    private StoredType newType() {
         int length = length(1);
         if (length > MAX_NAME) {
             throw damaged("a class name has " + length + " bytes");
         }
-        String name = text(length);
-        int shape = fixedInt();
-        Class<?> type = classes.find(name);
-        TypeNames.requireShape(type, shape);
+        StoredType type = new StoredType(text(length), fixedInt());
         if (typeCount < ValueWriter.MAX_TYPES) {
             if (typeCount == types.length) {
                 types = Arrays.copyOf(types, typeCount * 2);

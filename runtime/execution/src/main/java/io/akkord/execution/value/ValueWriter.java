@@ -5,6 +5,8 @@ import io.akkord.api.Operation;
 import io.akkord.api.Portable;
 import io.akkord.execution.instance.NamedInstances;
 import io.akkord.execution.instance.ProgramInstances;
+import io.akkord.execution.value.layout.Layout;
+import io.akkord.execution.value.layout.Members;
 import io.akkord.execution.value.type.Unencodable;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -33,6 +35,15 @@ final class ValueWriter implements ByteSink {
         }
     }
 
+    /** Where the {@link Layout}s of a value's classes are written. */
+    enum Layouts {
+        NOWHERE,
+        /** Before the first object of each class, so that the bytes can be handed on as they are made. */
+        AT_FIRST_USE,
+        /** As a {@link LayoutHeader}; only for bytes that are kept. */
+        IN_FRONT
+    }
+
     static final int MAX_DEPTH = 500;
     static final int MAX_TYPES = 64;
     private static final int MAX_ARRAY = Integer.MAX_VALUE - 8;
@@ -47,6 +58,9 @@ final class ValueWriter implements ByteSink {
     private byte[] bytes;
     private int size;
     private int depth;
+    private Layouts layouts = Layouts.NOWHERE;
+    private @Nullable List<Layout> described;
+    private int libraryDepth;
     private @Nullable List<Class<?>> types;
     private @Nullable List<Outline.Gap> gaps;
     private @Nullable Function<Operation, byte[]> naming;
@@ -68,8 +82,20 @@ final class ValueWriter implements ByteSink {
         return new ValueWriter(64, DRAINED_PIECE, drain);
     }
 
+    ValueWriter with(Layouts place) {
+        layouts = place;
+        return this;
+    }
+
     byte[] toBytes() {
-        return gaps == null ? kept() : toOutline().toBytes();
+        byte[] value = gaps == null ? kept() : toOutline().toBytes();
+        if (layouts != Layouts.IN_FRONT || described == null) {
+            return value;
+        }
+        ValueWriter whole = keeping(Integer.MAX_VALUE);
+        described.forEach(whole::writeLayout);
+        whole.raw(value);
+        return whole.toBytes();
     }
 
     Outline toOutline() {
@@ -130,6 +156,7 @@ final class ValueWriter implements ByteSink {
      */
     Outline apart(@Nullable Object value, long pending) {
         ValueWriter own = keeping((int) Math.max(0, (drain == null ? limit - size : MAX_ARRAY - 2 * SLACK) - pending));
+        own.layouts = layouts == Layouts.AT_FIRST_USE && libraryDepth == 0 ? layouts : Layouts.NOWHERE;
         own.depth = depth;
         own.refused = refused;
         try {
@@ -325,5 +352,49 @@ final class ValueWriter implements ByteSink {
         }
         unsigned(0);
         raw(described);
+    }
+
+    /** Begins a record or an object of fields, before its tag. What a library's object holds gets no layouts. */
+    void enter(Members members) {
+        enter();
+        if (members.isOfLibrary()) {
+            libraryDepth++;
+        } else {
+            describe(members.layout());
+        }
+    }
+
+    void leave(Members members) {
+        leave();
+        if (members.isOfLibrary()) {
+            libraryDepth--;
+        }
+    }
+
+    /** Writes a layout unless the value has it already; before the tag of an object. */
+    void describe(Layout layout) {
+        if (layouts == Layouts.NOWHERE || libraryDepth > 0) {
+            return;
+        }
+        List<Layout> known = described;
+        if (known == null) {
+            known = described = new ArrayList<>(4);
+        }
+        for (int i = 0; i < known.size(); i++) {
+            if (known.get(i).key() == layout.key()) {
+                return;
+            }
+        }
+        known.add(layout);
+        if (layouts == Layouts.AT_FIRST_USE) {
+            writeLayout(layout);
+        }
+    }
+
+    private void writeLayout(Layout layout) {
+        byte[] encoded = layout.encode();
+        oneByte(Tags.LAYOUT);
+        unsigned(encoded.length);
+        raw(encoded);
     }
 }

@@ -41,7 +41,7 @@ class HostileBytesTest {
         }
         int decoded = 0;
         originals.forEach(codec::decode);
-        for (int i = -100; i < INPUTS; i++) {
+        for (int i = -2_000; i < INPUTS; i++) {
             byte[] bytes =
                     mutate(originals.get(random.nextInt(originals.size())).clone(), random);
             long before = threads.getCurrentThreadAllocatedBytes();

@@ -50,8 +50,11 @@ public final class TaskRerun {
         this.run = run;
         this.graph = run.graph();
         this.checkpoints = checkpoints;
-        this.codec = new ValueCodec(AllowList.everything(), classes);
-        this.bodies = new TaskBodies(new OperationResolver(AllowList.everything(), classes, codec), codec);
+        ValueCodec oldest = new ValueCodec(AllowList.everything(), classes);
+        this.codec = graph.operationCount() == 0
+                ? oldest
+                : oldest.forCluster(graph.operationAt(0).program().readableVersion());
+        this.bodies = new TaskBodies(new OperationResolver(AllowList.everything(), classes, oldest), codec);
         List<OperationSpec> operations = new ArrayList<>();
         for (int row = 0; row < graph.operationCount(); row++) {
             operations.add(graph.operationAt(row));

@@ -5,16 +5,22 @@ import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamWriteConstraints;
 import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
 import com.fasterxml.jackson.databind.module.SimpleModule;
+import com.fasterxml.jackson.databind.type.TypeFactory;
+import com.fasterxml.jackson.databind.util.LRUMap;
 import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import com.fasterxml.jackson.module.paramnames.ParameterNamesModule;
+import java.lang.ref.WeakReference;
+import java.util.Map;
+import java.util.WeakHashMap;
 
 /**
  * Jackson as it is used here: by fields, so that the whole state travels; in a fixed order, so that equal values have
@@ -29,9 +35,32 @@ public final class Cbor {
 
     private static final int MAX_DEPTH = 200;
 
-    public static final ObjectMapper MAPPER = mapper();
+    /** A mapper remembers every class that it has met. So each class loader has its own, which only its classes keep alive. */
+    private static final Map<ClassLoader, WeakReference<ObjectMapper>> BY_LOADER = new WeakHashMap<>();
+
+    private static final ClassValue<ObjectMapper> MAPPERS = new ClassValue<>() {
+        @Override
+        protected ObjectMapper computeValue(Class<?> type) {
+            return ofLoader(type.getClassLoader());
+        }
+    };
 
     private Cbor() {}
+
+    /** The mapper for objects of this class. */
+    public static ObjectMapper of(Class<?> type) {
+        return MAPPERS.get(type);
+    }
+
+    private static synchronized ObjectMapper ofLoader(ClassLoader loader) {
+        WeakReference<ObjectMapper> known = BY_LOADER.get(loader);
+        ObjectMapper mapper = known == null ? null : known.get();
+        if (mapper == null) {
+            mapper = mapper();
+            BY_LOADER.put(loader, new WeakReference<>(mapper));
+        }
+        return mapper;
+    }
 
     private static ObjectMapper mapper() {
         CBORFactory factory = CBORFactory.builder()
@@ -46,6 +75,7 @@ public final class Cbor {
                         .build())
                 .build();
         return CBORMapper.builder(factory)
+                .typeFactory(TypeFactory.defaultInstance().withCache(new LRUMap<Object, JavaType>(16, 200)))
                 .addModules(new ParameterNamesModule(), new Jdk8Module(), new JavaTimeModule(), refusals())
                 .visibility(PropertyAccessor.ALL, Visibility.NONE)
                 .visibility(PropertyAccessor.FIELD, Visibility.ANY)

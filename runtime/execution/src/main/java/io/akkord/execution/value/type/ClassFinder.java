@@ -130,6 +130,14 @@ public final class ClassFinder {
         }
     }
 
+    public boolean allows(String className) {
+        return allowed.permitsValue(className);
+    }
+
+    public ClassLoader loader() {
+        return loader;
+    }
+
     private void requireAllowed(String name) {
         int dimensions = 0;
         while (dimensions < name.length() && name.charAt(dimensions) == '[') {

@@ -34,11 +34,17 @@ public final class Instances {
                 return each;
             }
         }
+        return allocating(type, Object.class.getConstructor());
+    }
+
+    /** A constructor that makes an object of the class, and runs only this constructor of one of its superclasses. */
+    public static Constructor<?> allocating(Class<?> type, Constructor<?> inherited)
+            throws ReflectiveOperationException {
         // Of the module jdk.unsupported, which the compiler warns about wherever it is named.
         Class<?> factory = Class.forName("sun.reflect.ReflectionFactory");
         Method make = factory.getMethod("newConstructorForSerialization", Class.class, Constructor.class);
         Object instance = factory.getMethod("getReflectionFactory").invoke(null);
-        return (Constructor<?>) make.invoke(instance, type, Object.class.getConstructor());
+        return (Constructor<?>) make.invoke(instance, type, inherited);
     }
 
     public Object next() {

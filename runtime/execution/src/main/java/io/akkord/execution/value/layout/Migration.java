@@ -1,0 +1,95 @@
+package io.akkord.execution.value.layout;
+
+import io.akkord.execution.value.type.CollectionCoercion;
+import io.akkord.execution.value.type.UndecodableException;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Gives the members of stored objects to the members that their class has now, by name. Immutable. */
+public final class Migration {
+    private static final int LOST = -1;
+
+    private final Class<?> type;
+    private final List<Member> members;
+    private final List<String> stored;
+
+    /** For each stored member, its place among the present ones. */
+    private final int[] places;
+
+    private final BitSet gained = new BitSet();
+
+    Migration(Class<?> type, List<Member> members, List<String> stored) {
+        this.type = type;
+        this.members = members;
+        this.stored = stored;
+        this.places = new int[stored.size()];
+        Arrays.fill(places, LOST);
+        gained.set(0, members.size());
+        match((member, name) -> member.name().equals(name));
+        match((member, name) -> FormerNames.isAlias(member.field(), name));
+    }
+
+    private void match(BiPredicate<Member, String> isSame) {
+        for (int i = 0; i < places.length; i++) {
+            for (int place = 0; place < members.size() && places[i] == LOST; place++) {
+                if (gained.get(place) && isSame.test(members.get(place), stored.get(i))) {
+                    places[i] = place;
+                    gained.clear(place);
+                }
+            }
+        }
+    }
+
+    /** Whether a present member was not stored. */
+    public boolean isGained(int place) {
+        return gained.get(place);
+    }
+
+    /**
+     * Reads the members of one object.
+     *
+     * @param kept reads the next value
+     * @param lost reads the next value, whose classes may be gone
+     * @return a value for each present member
+     * @throws UndecodableException if a value does not fit its member, or may belong to a new one
+     */
+    public @Nullable Object[] read(Supplier<@Nullable Object> kept, Supplier<@Nullable Object> lost) {
+        @Nullable Object[] values = new Object[members.size()];
+        gained.stream().forEach(place -> values[place] = members.get(place).absent());
+        for (int i = 0; i < places.length; i++) {
+            if (places[i] == LOST) {
+                drop(stored.get(i), lost.get());
+            } else {
+                values[places[i]] = fit(members.get(places[i]), kept.get());
+            }
+        }
+        return values;
+    }
+
+    private void drop(String name, @Nullable Object value) {
+        if (value != null && !Member.isAbsent(value) && !FormerNames.isDropped(type, name)) {
+            gained.stream()
+                    .mapToObj(members::get)
+                    .filter(member -> member.couldHold(value))
+                    .findFirst()
+                    .ifPresent(member -> {
+                        throw FormerNames.mayBeRenamed(type, name, member.name());
+                    });
+        }
+    }
+
+    private @Nullable Object fit(Member member, @Nullable Object read) {
+        Object value = CollectionCoercion.fit(member.type(), member.widen(read));
+        if (!member.fits(value)) {
+            throw new UndecodableException("\"" + member.name() + "\" of " + type.getName() + " is declared as "
+                    + member.field().getGenericType().getTypeName()
+                    + " on this node, and the encoded value has another type. Restore the"
+                    + " former type, and add a member with another name for the new one");
+        }
+        return value;
+    }
+}
