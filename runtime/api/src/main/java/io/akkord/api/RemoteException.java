@@ -1,6 +1,9 @@
 package io.akkord.api;
 
-/** Stands for an exception whose class this JVM does not have or cannot make: carries its name, message and stack. */
+/**
+ * Stands for an exception whose class this JVM does not have or allow, or whose fields cannot travel. It carries the name of the class,
+ * the message, the stack trace and the causes.
+ */
 public final class RemoteException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

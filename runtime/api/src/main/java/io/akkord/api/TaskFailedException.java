@@ -3,8 +3,8 @@ package io.akkord.api;
 import java.util.List;
 
 /**
- * A task failed. The cause is the exception of the user's code as it was on the worker: its type where this JVM has it
- * (else a {@link RemoteException} that names it), its message, its stack trace and its own causes.
+ * A task failed. The cause is the exception of the user's code as it was on the worker: its type where this JVM has it and its fields can travel
+ * (else a {@link RemoteException} that names it), its message, its fields, its stack trace and its own causes.
  */
 public final class TaskFailedException extends AkkordException {
     private static final long serialVersionUID = 1L;
@@ -12,7 +12,7 @@ public final class TaskFailedException extends AkkordException {
     private final String key;
     private final String node;
     private final int attempt;
-    private final transient List<String> inputs;
+    private final List<String> inputs;
 
     public TaskFailedException(String key, String node, int attempt, List<String> inputs, Throwable cause) {
         super(

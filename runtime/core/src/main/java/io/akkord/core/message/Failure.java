@@ -2,6 +2,8 @@ package io.akkord.core.message;
 
 import io.akkord.api.internal.UnicodeText;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * An exception as it travels and is journaled: bounded text, never an object. Lone surrogates are replaced with
@@ -9,10 +11,26 @@ import java.util.List;
  *
  * @param type class name
  * @param message its message; empty if it had none
- * @param stack one entry a frame: {@code class|method|file|line}, the outermost last
+ * @param stack one entry a frame: {@code class|method|file|line}, the outermost last; behind them its {@link Note}s
  * @param causes the cause if there is one, as a list of at most one
  */
 public record Failure(String type, String message, List<String> stack, List<Failure> causes) {
+
+    /** What a failure says beside its exception. Notes are stored among the frames, where every build keeps them. */
+    public enum Note {
+        /** The encoded fields of the exception. */
+        FIELDS("#fields "),
+        /** The task could not decode a value with the classes of its worker. */
+        UNDECODABLE("#undecodable "),
+        /** The worker does not have the operation of the task. */
+        MISSING_CODE("#missing-code ");
+
+        private final String prefix;
+
+        Note(String prefix) {
+            this.prefix = prefix;
+        }
+    }
 
     public Failure {
         type = UnicodeText.replaceLoneSurrogates(type);
@@ -24,6 +42,26 @@ public record Failure(String type, String message, List<String> stack, List<Fail
     /** A failure that the runtime itself found, without a stack. */
     public static Failure of(String type, String message) {
         return new Failure(type, message, List.of(), List.of());
+    }
+
+    /** The stack without the notes. */
+    public List<String> frames() {
+        return stack.stream().filter(entry -> !entry.startsWith("#")).toList();
+    }
+
+    public Optional<String> note(Note note) {
+        return stack.stream()
+                .filter(entry -> entry.startsWith(note.prefix))
+                .map(entry -> entry.substring(note.prefix.length()))
+                .findFirst();
+    }
+
+    public Failure with(Note note, String text) {
+        return new Failure(
+                type,
+                message,
+                Stream.concat(stack.stream(), Stream.of(note.prefix + text)).toList(),
+                causes);
     }
 
     @Override

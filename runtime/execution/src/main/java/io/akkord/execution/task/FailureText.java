@@ -2,6 +2,8 @@ package io.akkord.execution.task;
 
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.core.message.Failure;
+import io.akkord.execution.failure.ExceptionFields;
+import io.akkord.execution.value.ValueCodec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -17,10 +19,21 @@ final class FailureText {
     private static final int MOST_FRAMES = 200;
     private static final int MOST_CAUSES = 20;
     private static final int MOST_WORD_CHARS = 500;
+    private static final int MOST_FIELD_BYTES = 12_000;
+
+    /** An exception without fields, and one with a few, is written however little room is left. */
+    private static final int LEAST_FIELD_BYTES = 64;
+
+    private final @Nullable ValueCodec codec;
 
     private final Set<Throwable> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     /** Three bytes a character at most, so that all stays below 64 KiB. */
     private int left = MOST_CHARS;
+
+    /** @param codec null if no fields are written */
+    FailureText(@Nullable ValueCodec codec) {
+        this.codec = codec;
+    }
 
     Failure write(Throwable thrown) {
         List<Throwable> chain = new ArrayList<>();
@@ -46,6 +59,7 @@ final class FailureText {
         int before = left;
         String type = take(thrown.getClass().getName(), MOST_WORD_CHARS);
         String message = take(messageOf(thrown), Math.min(MOST_MESSAGE_CHARS, share / 2));
+        String fields = codec == null ? null : fieldsOf(thrown, codec, share - (before - left));
         List<String> stack = new ArrayList<>();
         StackTraceElement[] frames = framesOf(thrown);
         int end = Math.min(MOST_FRAMES, RuntimeFrames.userEnd(frames));
@@ -56,7 +70,16 @@ final class FailureText {
             }
             stack.add(take(frame, frame.length()));
         }
-        return new Failure(type, message, stack, List.of());
+        Failure failure = new Failure(type, message, stack, List.of());
+        return fields == null ? failure : failure.with(Failure.Note.FIELDS, fields);
+    }
+
+    /** The text is ASCII, so three of its characters take the room of one. */
+    private String fieldsOf(Throwable thrown, ValueCodec values, int room) {
+        String fields = ExceptionFields.write(
+                thrown, values, Math.max(LEAST_FIELD_BYTES, Math.min(MOST_FIELD_BYTES, 2 * room)));
+        left -= Math.min(left, fields.length() / 3);
+        return fields;
     }
 
     private String take(String text, int most) {

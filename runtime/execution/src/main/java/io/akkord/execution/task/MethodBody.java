@@ -2,6 +2,7 @@ package io.akkord.execution.task;
 
 import io.akkord.api.Parts;
 import io.akkord.execution.value.ValueCodec;
+import io.akkord.execution.value.type.UndecodableException;
 import java.util.Arrays;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -29,10 +30,10 @@ record MethodBody(Supplier<TaskBody> method, ValueCodec codec) implements TaskBo
         } catch (InterruptedException | OutOfMemoryError ofThisAttempt) {
             throw ofThisAttempt;
         } catch (Throwable thrown) {
-            if (Thread.currentThread().isInterrupted()) {
+            if (Thread.currentThread().isInterrupted() || UndecodableException.dependsOnCode(thrown)) {
                 throw thrown;
             }
-            return Parts.of(Arrays.asList(before, null, AnswerBody.asValue(Failures.of(thrown))));
+            return Parts.of(Arrays.asList(before, null, AnswerBody.asValue(Failures.of(thrown, codec))));
         }
     }
 

@@ -2,19 +2,24 @@ package io.akkord.execution.task;
 
 import io.akkord.api.RemoteException;
 import io.akkord.core.message.Failure;
+import io.akkord.execution.failure.ExceptionFields;
+import io.akkord.execution.value.ValueCodec;
 import java.lang.reflect.Constructor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Makes an exception by its class name, message and cause, through the constructors that exceptions usually have. */
+/**
+ * Makes an exception of a {@link Failure}: of its fields if it has them, else through the constructors that exceptions usually have. A
+ * failure of an older format has no fields, and gives what it always gave, so that a replay takes the same path.
+ */
 final class ThrowableMaker {
 
     private ThrowableMaker() {}
 
-    static Throwable make(Failure failure, @Nullable Throwable cause, ClassLoader loader) {
-        Throwable made = readable(original(failure, cause, loader));
+    static Throwable make(Failure failure, @Nullable Throwable cause, ValueCodec codec) {
+        Throwable made = readable(original(failure, cause, codec));
         return withCause(made == null ? new RemoteException(failure.type(), failure.message()) : made, cause);
     }
 
@@ -29,11 +34,23 @@ final class ThrowableMaker {
         }
     }
 
-    private static @Nullable Throwable original(Failure failure, @Nullable Throwable cause, ClassLoader loader) {
+    private static @Nullable Throwable original(Failure failure, @Nullable Throwable cause, ValueCodec codec) {
         try {
-            Class<?> type = Class.forName(failure.type(), false, loader);
+            Class<?> type = Class.forName(failure.type(), false, codec.loader());
             String message = failure.message().isEmpty() ? null : failure.message();
-            return Throwable.class.isAssignableFrom(type) ? construct(type, message, cause) : null;
+            if (!Throwable.class.isAssignableFrom(type)) {
+                return null;
+            }
+            String fields = failure.note(Failure.Note.FIELDS).orElse(null);
+            // A constructor also sets the transient fields.
+            Throwable constructed =
+                    fields != null && ExceptionFields.areIn(type) ? null : construct(type, message, cause);
+            return fields == null
+                            || (constructed != null
+                                    && Objects.equals(messageOf(constructed), message)
+                                    && hasCause(constructed, cause))
+                    ? constructed
+                    : ExceptionFields.read(fields, type, message, cause, codec);
         } catch (ReflectiveOperationException | LinkageError e) {
             return null;
         }
@@ -74,6 +91,14 @@ final class ThrowableMaker {
                                 || String.valueOf(messageOf(each)).contains(message))
                         .findFirst())
                 .orElse(null);
+    }
+
+    private static boolean hasCause(Throwable made, @Nullable Throwable cause) {
+        try {
+            return withCause(made, cause).getCause() == cause;
+        } catch (RuntimeException | Error e) {
+            return false;
+        }
     }
 
     private static void add(List<Throwable> all, @Nullable Throwable made) {

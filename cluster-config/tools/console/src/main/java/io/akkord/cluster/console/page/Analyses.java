@@ -132,7 +132,7 @@ final class Analyses {
         return Json.object()
                 .put("type", failure.type())
                 .put("message", failure.message())
-                .put("stack", failure.stack())
+                .put("stack", failure.frames())
                 .put("causes", failure.causes().stream().map(Analyses::thrown).toList());
     }
 }
