@@ -1,5 +1,7 @@
 package io.akkord.execution.task;
 
+import java.security.AccessController;
+import java.security.PrivilegedAction;
 import org.jspecify.annotations.Nullable;
 
 /** A thread that runs bodies; leaves no trace of one body for the next. */
@@ -83,7 +85,7 @@ final class Slot extends Thread {
             return false;
         }
         try {
-            new Slot(executor, number).start();
+            successor().start();
         } catch (OutOfMemoryError noThread) {
             return false;
         }
@@ -91,6 +93,12 @@ final class Slot extends Thread {
         lent = true;
         setName("akkord-waiting-" + number);
         return true;
+    }
+
+    /** Up to Java 23 a new thread keeps the class loaders of all callers, and hands them on to the threads that it starts. */
+    @SuppressWarnings("removal") // nothing else leaves the callers out
+    private Slot successor() {
+        return AccessController.doPrivileged((PrivilegedAction<Slot>) () -> new Slot(executor, number));
     }
 
     boolean isOf(SlotExecutor slots) {

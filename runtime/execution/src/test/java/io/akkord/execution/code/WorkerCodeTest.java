@@ -4,17 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.Task;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.execution.allow.AllowList;
+import io.akkord.execution.operation.ProgramClasses;
+import io.akkord.execution.task.SlotExecutor;
+import io.akkord.execution.task.TaskRun;
 import java.io.IOException;
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
@@ -112,6 +121,75 @@ class WorkerCodeTest {
                 .hasMessageContaining("WorkerCodeTest$1 does not say where its classes are");
     }
 
+    /** Each version has a bean encoded, and waits in a slot, which makes it start the slot's next thread. */
+    @Test
+    void ofTwoHundredVersionsOnlyEightStayLoaded() throws Exception {
+        Path folder = compiled(1);
+        WorkerCode worker = worker();
+        List<WeakReference<ClassLoader>> loaders = new ArrayList<>();
+        try (SlotExecutor slots = new SlotExecutor(1, getClass().getClassLoader())) {
+            for (int version = 0; version < 200; version++) {
+                String list = directory.resolve("resources " + version).toString();
+                Files.writeString(
+                        Files.createDirectory(Path.of(list)).resolve("number.txt"), Integer.toString(version));
+                loaders.add(run((SentCode) worker.of(sent(folder, Path.of(list))), slots));
+            }
+            for (int collections = 0; collections < 10 && alive(loaders) > 8; collections++) {
+                System.gc();
+            }
+            assertThat(alive(loaders)).isEqualTo(8);
+            Reference.reachabilityFence(worker);
+        }
+    }
+
+    private static long alive(List<WeakReference<ClassLoader>> loaders) {
+        return loaders.stream().filter(each -> !each.refersTo(null)).count();
+    }
+
+    private static WeakReference<ClassLoader> run(SentCode code, SlotExecutor slots) throws Exception {
+        CompletableFuture<Thread> ended = new CompletableFuture<>();
+        TaskRun run = new TaskRun() {
+            @Override
+            protected Object run() throws Exception {
+                code.enter();
+                Runnable waits = () -> assertThat(keepThread()).isTrue();
+                return code.codec()
+                        .encode(code.loader()
+                                .loadClass("Steps")
+                                .getMethod("around", Runnable.class)
+                                .invoke(null, waits));
+            }
+        };
+        run.onDone(() -> ended.complete(Thread.currentThread()));
+        slots.submit(run);
+        ended.get(1, TimeUnit.MINUTES).join(60_000);
+        assertThat(run.error()).isNull();
+        return new WeakReference<>(code.loader());
+    }
+
+    @Test
+    void codeThatIsSentComesBeforeAnotherVersionThatAClientInThisJvmHasLoaded() throws Exception {
+        ClassLoader ofClient = loader(compiled(1));
+        ProgramClasses.know(ofClient.loadClass("Steps"));
+        WorkerCode worker = new WorkerCode(
+                AllowList.everything(),
+                ProgramClasses.ofThisThread(),
+                new WorkerCode.Stores(CodeStore.among(directory), new CodeStore(directory.resolve("kept"))));
+
+        assertThat(worker.of(sent(compiled(2)))).isInstanceOf(SentCode.class);
+        Reference.reachabilityFence(ofClient);
+    }
+
+    @Test
+    void resultsHaveNoNewerFormatThanTheClientOfTheirGraphReads() throws IOException {
+        ProgramCode program = sent(compiled(1));
+        for (ProgramCode each : List.of(program, ProgramCode.NONE)) {
+            assertThat(worker().of(each).codec().writesLayouts()).isFalse();
+            assertThat(worker().of(each.reading(ClusterVersion.NEWEST)).codec().writesLayouts())
+                    .isTrue();
+        }
+    }
+
     private WorkerCode worker(Path... classPath) throws IOException {
         return new WorkerCode(
                 AllowList.everything(),
@@ -119,7 +197,7 @@ class WorkerCodeTest {
                 new WorkerCode.Stores(CodeStore.among(directory), new CodeStore(directory.resolve("kept"))));
     }
 
-    private ProgramCode sent(Path entry) throws IOException {
+    private ProgramCode sent(Path... entry) throws IOException {
         List<CodeFile> files = ProgramFiles.of(new ProgramOrigin(loader(entry), Set.of()));
         for (CodeFile file : files) {
             CodeStoreTest.send(file, CodeStore.among(directory));
@@ -141,7 +219,8 @@ class WorkerCodeTest {
         Files.writeString(folder.resolve("version.txt"), Integer.toString(version));
         Path source = Files.writeString(
                 folder.resolve("Steps.java"),
-                "public class Steps { public static int answer() { return Library.version(); } }"
+                "public class Steps { public static int answer() { return Library.version(); } String name = \"bean\";"
+                        + " public static Object around(Runnable inner) { inner.run(); return new Steps(); } }"
                         + " class Library { static int version() { return " + version + "; } }");
         assertThat(ToolProvider.getSystemJavaCompiler()
                         .run(null, null, null, "-cp", folder.toString(), source.toString()))
