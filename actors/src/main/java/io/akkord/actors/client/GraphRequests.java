@@ -60,6 +60,7 @@ record GraphRequests(Session session, GatewayClient gateway, Submitter submitter
                         name,
                         client -> new GraphCommand.SetSchedule(
                                 times.cron(), times.zone().getId(), run, client)));
+        new StaleRuns(session, submitter).replace(name, run);
         return schedule;
     }
 

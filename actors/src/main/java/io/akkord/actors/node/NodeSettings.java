@@ -89,6 +89,7 @@ public record NodeSettings(
      * @param bandwidth bytes a second that the network between two workers is taken to carry
      * @param rootMemoryPercent share of the workers' memory that results may fill before tasks without inputs stand back
      * @param executingDeaths at so many deaths of its worker's process while it runs, a task is not run again
+     * @param acceptsChangedCode whether a graph takes changed code without an operator
      */
     public record Scheduling(
             Duration horizon,
@@ -96,7 +97,8 @@ public record NodeSettings(
             Duration priorityAgeing,
             long bandwidth,
             int rootMemoryPercent,
-            int executingDeaths) {}
+            int executingDeaths,
+            boolean acceptsChangedCode) {}
 
     /**
      * Settings of a worker.

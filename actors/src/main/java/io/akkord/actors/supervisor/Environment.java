@@ -9,7 +9,9 @@ import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.DirectoryCommand;
 import io.akkord.api.GraphId;
 import io.akkord.core.space.CompactionRule;
+import io.akkord.core.supervisor.decision.DeployPolicy;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
+import io.akkord.execution.value.ValueCodec;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -59,6 +61,7 @@ public record Environment(
                 scheduling.bandwidth(),
                 scheduling.rootMemoryPercent(),
                 settings.storage().bytesPerSecond(),
-                scheduling.executingDeaths());
+                scheduling.executingDeaths(),
+                new DeployPolicy(scheduling.acceptsChangedCode(), ValueCodec::haveSameContent));
     }
 }

@@ -11,6 +11,7 @@ import io.akkord.execution.allow.NotAllowedException;
 import io.akkord.execution.call.SuspendedException;
 import io.akkord.execution.operation.OperationMissingException;
 import io.akkord.execution.task.Failures;
+import io.akkord.execution.value.type.UndecodableException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeoutException;
@@ -62,9 +63,22 @@ final class BodyEnds {
             late(run);
         } else {
             Throwable thrown = error == null ? new IllegalStateException("the run has no outcome") : error;
-            boolean retriable = !(thrown instanceof NotAllowedException || thrown instanceof OperationMissingException);
-            core.failed(run.row(), Failures.of(thrown), retriable && isCovered(run, thrown.getClass()));
+            boolean retriable = !(thrown instanceof NotAllowedException
+                    || thrown instanceof OperationMissingException
+                    || UndecodableException.dependsOnCode(thrown));
+            core.failed(run.row(), failureOf(run, thrown), retriable && isCovered(run, thrown.getClass()));
         }
+    }
+
+    /** The notes let the supervisor wait for a worker with other code. */
+    private Failure failureOf(BodyRun run, Throwable thrown) {
+        Failure failure = Failures.of(thrown, host.codec(run.row().graphId()));
+        if (UndecodableException.dependsOnCode(thrown)) {
+            return failure.with(Failure.Note.UNDECODABLE, "");
+        }
+        return thrown instanceof OperationMissingException && run.endedWithoutBody()
+                ? failure.with(Failure.Note.MISSING_CODE, "")
+                : failure;
     }
 
     /** A body that runs for a moment between its waits may pass its deadline without a timer's seeing it. */

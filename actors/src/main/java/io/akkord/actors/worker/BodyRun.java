@@ -51,6 +51,9 @@ public final class BodyRun extends TaskRun {
     private volatile boolean leaked;
     private boolean settled;
 
+    /** For the slot's thread, and for whoever has learnt that the run has ended. */
+    private boolean isResolving;
+
     BodyRun(WorkerHost host) {
         this.host = host;
         this.calls = new SlotCalls(host, this);
@@ -153,7 +156,9 @@ public final class BodyRun extends TaskRun {
         host.gated().requireAdmitted(graph);
         TaskBodies bodies = host.bodies(graph).orElseThrow(() -> new CancellationException("the graph has ended"));
         bodies.code().enter();
+        isResolving = true;
         TaskBody body = bodies.body(task.operation());
+        isResolving = false;
         Object value = calls.run(task, body);
         if (recalled) {
             throw new CancellationException("the application shuts down");
@@ -317,6 +322,11 @@ public final class BodyRun extends TaskRun {
     /** Marks the run as one that took too long, before it is cancelled. */
     void markPastDeadline() {
         pastDeadline = true;
+    }
+
+    /** Whether the run has ended while it looked for the operation of its task, so that no body ran. */
+    boolean endedWithoutBody() {
+        return isResolving;
     }
 
     boolean isPastDeadline() {

@@ -24,6 +24,7 @@ import io.akkord.execution.task.Failures;
 import io.akkord.execution.task.TaskBodies;
 import io.akkord.execution.task.TaskBody;
 import io.akkord.execution.value.ValueCodec;
+import io.akkord.execution.value.type.UndecodableException;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.function.Supplier;
@@ -116,7 +117,10 @@ final class SlotCalls implements CallingBody.Worker {
         try {
             value = runLogged(task, body, inputs);
         } catch (Exception | LinkageError | AssertionError thrown) {
-            if (failsForGood(task, thrown) && !task.options().effect() && !(thrown instanceof InterruptedException)) {
+            if (failsForGood(task, thrown)
+                    && !task.options().effect()
+                    && !(thrown instanceof InterruptedException)
+                    && !UndecodableException.dependsOnCode(thrown)) {
                 session.requireMayEnd("throws " + thrown.getClass().getName());
             }
             throw thrown;
@@ -172,17 +176,17 @@ final class SlotCalls implements CallingBody.Worker {
 
     private Supplier<@Nullable Object> answer(TaskRow task, ToWorker.Answer answer) throws InputGoneException {
         CallFailure failure = answer.failure().orElse(null);
+        ValueCodec codec = host.codec(task.graphId());
         if (failure != null) {
             return () -> {
-                throw exception(failure);
+                throw exception(failure, codec);
             };
         }
-        ValueCodec codec = host.codec(task.graphId());
         ResultSnapshot value = ResultSnapshot.shared(run.input(task.graphId(), answer.result(), true));
         return () -> value.read(codec, false);
     }
 
-    private static AkkordException exception(CallFailure failure) {
+    private static AkkordException exception(CallFailure failure, ValueCodec codec) {
         if (failure.equals(CallFailure.INTERRUPTED)) {
             return new GraphCancelledException(failure.cause().message());
         }
@@ -196,6 +200,6 @@ final class SlotCalls implements CallingBody.Worker {
                         failure.node(),
                         failure.attempt(),
                         failure.inputs(),
-                        Failures.toThrowable(failure.cause()));
+                        Failures.toThrowable(failure.cause(), codec));
     }
 }

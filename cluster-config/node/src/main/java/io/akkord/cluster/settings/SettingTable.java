@@ -45,6 +45,7 @@ public final class SettingTable {
             new Texts("akkord.local.java-options", "a list of options, or one text with commas");
     static final Texts ALLOW = new Texts("akkord.allow", "a list of entries, or one text with commas");
     static final Choice ALLOW_CODE = new Choice("akkord.allow-code", List.of("auto", "on", "off"));
+    static final Choice CODE_CHANGED = new Choice("akkord.code.changed", List.of("wait", "accept"));
     static final Texts FILES_ALLOW =
             new Texts("akkord.files.allow", "a list of folders and URLs, or one text with commas");
 
@@ -153,6 +154,7 @@ public final class SettingTable {
             LOCAL_JAVA_OPTIONS,
             ALLOW,
             ALLOW_CODE,
+            CODE_CHANGED,
             FILES_ALLOW,
             LEASE,
             ADOPTION_GRACE,

@@ -128,6 +128,10 @@ public final class Recorder {
         }
     }
 
+    public WorkerSessions sessions() {
+        return sessions;
+    }
+
     public boolean isAdopted(int worker) {
         WorkerSession session = sessions.get(worker);
         return session != null && session.adopted;

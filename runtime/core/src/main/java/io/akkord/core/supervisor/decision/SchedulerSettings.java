@@ -25,7 +25,32 @@ public record SchedulerSettings(
         long bytesPerSecond,
         int rootMemoryPercent,
         long storeBytesPerSecond,
-        int executingDeaths) {
+        int executingDeaths,
+        DeployPolicy deploys) {
+
+    /** With {@link DeployPolicy#STRICT}. */
+    public SchedulerSettings(
+            int window,
+            long horizonMicros,
+            long adoptionGraceNanos,
+            long unsatisfiableNanos,
+            long ageingMicros,
+            long bytesPerSecond,
+            int rootMemoryPercent,
+            long storeBytesPerSecond,
+            int executingDeaths) {
+        this(
+                window,
+                horizonMicros,
+                adoptionGraceNanos,
+                unsatisfiableNanos,
+                ageingMicros,
+                bytesPerSecond,
+                rootMemoryPercent,
+                storeBytesPerSecond,
+                executingDeaths,
+                DeployPolicy.STRICT);
+    }
 
     /** As a node has them by default. */
     public static final SchedulerSettings USUAL = new SchedulerSettings(
@@ -55,7 +80,8 @@ public record SchedulerSettings(
                 bytesPerSecond,
                 rootMemoryPercent,
                 storeBytesPerSecond,
-                most);
+                most,
+                deploys);
     }
 
     /** Less work than this ahead of a slot is done before it could have been moved to another: a few messages. */

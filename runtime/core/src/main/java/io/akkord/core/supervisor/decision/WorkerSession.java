@@ -44,7 +44,10 @@ public final class WorkerSession {
 
     /** The code there of the operations that it said to be changed, by row. */
     public final TreeMap<Integer, Long> changedCode = new TreeMap<>();
-    /** Rows whose tasks it does not run for that, fused ones included. */
+    /** Why it could not run a task of a row: it lacks the operation, or cannot decode a value. */
+    public final TreeMap<Integer, String> unusableCode = new TreeMap<>();
+
+    /** Rows whose tasks it does not run for either reason, fused ones included. */
     public final BitSet refusedOperations = new BitSet();
     /** The call that each of its bodies waits for, by their tasks. */
     public final Map<Integer, Integer> waitsFor = new HashMap<>();

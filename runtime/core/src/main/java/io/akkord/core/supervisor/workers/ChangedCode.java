@@ -1,15 +1,19 @@
 package io.akkord.core.supervisor.workers;
 
+import io.akkord.core.await.UnbegunGraphs;
 import io.akkord.core.graph.CodeFingerprint;
 import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
+import io.akkord.core.supervisor.decision.DeployPolicy;
 import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.decision.WorkerSession;
 import io.akkord.core.supervisor.decision.WorkerSessions;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.state.TaskTable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -19,6 +23,7 @@ import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * Which workers have other code for operations than the graph: none of their tasks is given to them. Workers say it when
@@ -27,12 +32,19 @@ import java.util.TreeSet;
 public final class ChangedCode {
 
     private static final int NAMED = 5;
+    private static final String NOTHING_TO_ACCEPT = "there is nothing to accept";
 
     private final GraphView state;
     private final WorkerSessions sessions;
     private final Recorder recorder;
     /** Operations of tasks that wait because of it, as far as was tried since workers last came, went or spoke. */
     private final BitSet inTheWay = new BitSet();
+
+    /** The {@link WorkerSessions#version} at which the setting last tried to accept a change. */
+    private long triedAt = -1;
+
+    /** Whether workers are to compare their code although they get no task. */
+    private boolean compares;
 
     public ChangedCode(GraphView state, WorkerSessions sessions, Recorder recorder) {
         this.state = state;
@@ -64,6 +76,7 @@ public final class ChangedCode {
                     Arrays.stream(state.graph().operationAt(row).steps()).anyMatch(session.refusedOperations::get);
             session.refusedOperations.set(row, step || session.changedCode.containsKey(row));
         }
+        session.unusableCode.keySet().forEach(session.refusedOperations::set);
         sessions.changed();
     }
 
@@ -79,18 +92,40 @@ public final class ChangedCode {
 
     /** What the graph's status says. */
     public Optional<String> message() {
-        return changedCode().or(() -> MissingInstances.message(state, sessions, rowsOf(inTheWay)));
+        return changedCode()
+                .or(() -> MissingInstances.message(state, sessions, rowsOf(inTheWay)))
+                .or(() -> UnusableCode.message(sessions, inTheWay))
+                .map(text -> hasBegun() ? text : UnbegunGraphs.message(text));
     }
 
+    /** It advises to accept the change only if that would not be refused. */
     private Optional<String> changedCode() {
         List<String> all = describe(rowsOf(inTheWay), present());
         return all.isEmpty()
                 ? Optional.empty()
-                : Optional.of("waits because code has changed since it was submitted: "
-                        + String.join("; ", all.subList(0, Math.min(NAMED, all.size())))
-                        + (all.size() > NAMED ? "; and " + (all.size() - NAMED) + " operations more" : "")
-                        + ". Start a worker with the old jar, or accept the change with: akkord resume GRAPH"
-                        + " --accept-changed");
+                : Optional.of(
+                        "waits because code has changed since it was submitted: "
+                                + String.join("; ", all.subList(0, Math.min(NAMED, all.size())))
+                                + (all.size() > NAMED ? "; and " + (all.size() - NAMED) + " operations more" : "")
+                                + refusal(changes())
+                                        .map(reason -> ". The change cannot be accepted, because " + reason)
+                                        .orElse(
+                                                ". Start a worker with the old jar, or accept the change with: akkord resume GRAPH --accept-changed"));
+    }
+
+    /** An attempt that was lost may have had an effect; one that a worker refused has had none. */
+    private boolean hasBegun() {
+        TaskTable tasks = state.tasks();
+        boolean mayHaveLostAttempts = !UnusableCode.isAsSubmitted(state, sessions);
+        return IntStream.range(0, tasks.count())
+                .filter(task -> !state.graph().operation(task).className().isEmpty()
+                        || state.graph().operation(task).steps().length > 0)
+                .anyMatch(task -> tasks.isFinal(task)
+                        || state.calls().lastBy(task) != CallTable.NONE
+                        || (tasks.has(task, TaskTable.DISPATCHED) && tasks.openInputs(task) == 0)
+                        || (mayHaveLostAttempts
+                                && tasks.attempt(task) > 0
+                                && state.graph().options(task).impure()));
     }
 
     private List<String> describe(BitSet rows, Map<Integer, NavigableSet<Long>> present) {
@@ -140,28 +175,77 @@ public final class ChangedCode {
 
     /** Takes what the workers have for the graph's code, of operations that still have to run; the refusal, if it cannot. */
     public Optional<String> accept(String by, long wallMillis) {
+        Map<Integer, NavigableSet<Long>> wanted = changes();
+        compares |= wanted.isEmpty();
+        Optional<String> refusal = refusal(wanted);
+        if (refusal.isEmpty()) {
+            record(wanted, by, wallMillis);
+        }
+        return refusal;
+    }
+
+    /** Whether a refusal says that no change is known. Workers are asked then, so a later request may be taken. */
+    public static boolean isNothingToAccept(String refusal) {
+        return refusal.contains(NOTHING_TO_ACCEPT);
+    }
+
+    /** Follows each dispatch; whether it has accepted a change, so that further tasks can be dispatched. */
+    public boolean advance(DeployPolicy policy, long wallMillis) {
+        if (compares) {
+            sessions.all().stream().filter(session -> session.adopted).forEach(this::defineAll);
+        }
+        if (!policy.acceptsChangedCode()
+                || triedAt == sessions.version()
+                || describe(rowsOf(inTheWay), present()).isEmpty()) {
+            return false;
+        }
+        triedAt = sessions.version();
+        return accept("the setting akkord.code.changed", wallMillis).isEmpty();
+    }
+
+    /** A graph that only waits has told no worker of its operations. */
+    private void defineAll(WorkerSession session) {
+        int count = state.graph().operationCount();
+        if (session.definedOperations < count) {
+            List<OperationSpec> rows = IntStream.range(session.definedOperations, count)
+                    .mapToObj(state.graph()::operationAt)
+                    .toList();
+            recorder.send(session.worker, new ToWorker.DefineOperations(session.definedOperations, rows));
+            session.definedOperations = count;
+        }
+    }
+
+    /** What the workers have, of changed operations that still have to run. */
+    private Map<Integer, NavigableSet<Long>> changes() {
         Map<Integer, NavigableSet<Long>> wanted = present();
-        wanted.keySet().retainAll(rowsOf(stillToRun()).stream().boxed().toList());
-        if (wanted.isEmpty()) {
-            return Optional.of("no registered worker has other code for an operation that the graph still has to run;"
-                    + " there is nothing to accept");
+        BitSet needed = rowsOf(stillToRun());
+        wanted.keySet().removeIf(row -> !needed.get(row));
+        return wanted;
+    }
+
+    private Optional<String> refusal(Map<Integer, NavigableSet<Long>> changes) {
+        return changes.isEmpty()
+                ? Optional.of("no registered worker has other code for an operation that the graph still has to run; "
+                        + NOTHING_TO_ACCEPT)
+                : changes.entrySet().stream()
+                        .flatMap(each -> refusal(state.graph().operationAt(each.getKey()), each.getValue()).stream())
+                        .findFirst();
+    }
+
+    private static Optional<String> refusal(OperationSpec spec, NavigableSet<Long> present) {
+        if (present.size() > 1) {
+            return Optional.of("the workers do not agree on the code of " + spec.displayName() + ": "
+                    + present.stream().map(ChangedCode::hex).toList()
+                    + "; give all of them the same jar, then accept it");
         }
-        for (Map.Entry<Integer, NavigableSet<Long>> each : wanted.entrySet()) {
-            OperationSpec spec = state.graph().operationAt(each.getKey());
-            if (each.getValue().size() > 1) {
-                return Optional.of("the workers do not agree on the code of " + spec.displayName() + ": "
-                        + each.getValue().stream().map(ChangedCode::hex).toList()
-                        + "; give all of them the same jar, then accept it");
-            }
-            if (spec.lambda()
-                    && !CodeFingerprint.haveSameInstructions(
-                            spec.fingerprint(), each.getValue().first())) {
-                return Optional.of("operation " + spec.displayName() + " is a lambda: its name is made by the compiler,"
-                        + " and may be that of another one now. Start a worker with the old jar, or submit the graph"
-                        + " under a new id");
-            }
+        if (spec.lambda() && !CodeFingerprint.haveSameInstructions(spec.fingerprint(), present.first())) {
+            return Optional.of("operation " + spec.displayName() + " is a lambda: its name is made by the compiler,"
+                    + " and may be that of another one now. "
+                    + (CodeFingerprint.is(spec.fingerprint())
+                            ? "Put the former lambda back into its class, where it may stay unused, or start a worker with the old jar"
+                            : "Start a worker with the old jar")
+                    + ", or submit the graph under a new id");
         }
-        record(wanted, by, wallMillis);
         return Optional.empty();
     }
 
@@ -188,6 +272,7 @@ public final class ChangedCode {
         }
         for (WorkerSession session : sessions.all()) {
             session.changedCode.keySet().removeAll(accepted.keySet());
+            session.unusableCode.clear();
             refuse(session);
             List<OperationSpec> known = table.subList(0, session.definedOperations);
             recorder.send(session.worker, new ToWorker.DefineOperations(0, List.copyOf(known)));

@@ -40,6 +40,7 @@ public final class TaskReports {
     private final TasksByWorker unwanted = new TasksByWorker();
     private final List<Completion> stack = new ArrayList<>();
     private final SourceUpdates moves;
+    private final UnusableCode unusable;
     private @Nullable CompletionColumns open;
     private boolean someFailed;
 
@@ -53,6 +54,7 @@ public final class TaskReports {
         this.tasks = state.tasks();
         this.recorder = recorder;
         this.moves = new SourceUpdates(state);
+        this.unusable = new UnusableCode(state, recorder);
     }
 
     /** Whether a completion of this task by this worker waits for its inputs. */
@@ -253,7 +255,12 @@ public final class TaskReports {
     }
 
     public void failed(int worker, ToSupervisor.Failed report) {
-        if (endsLastAttempt(worker, report)) {
+        if (!endsLastAttempt(worker, report)) {
+            return;
+        }
+        if (unusable.holdsBack(worker, report)) {
+            lose(report.task(), worker);
+        } else {
             record(new GraphEvent.TaskFailed(
                     report.task(), report.attempt(), worker, report.tries(), report.failure()));
         }

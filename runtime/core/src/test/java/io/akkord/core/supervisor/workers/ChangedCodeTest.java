@@ -4,7 +4,9 @@ import static io.akkord.core.message.Completions.INLINE;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.api.GraphId;
+import io.akkord.core.await.UnbegunGraphs;
 import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.message.Failure;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.SchedulerBench;
@@ -117,5 +119,69 @@ class ChangedCodeTest {
         saysOther("a", 2);
         bench.complete("a", INLINE, 0, 1);
         assertThat(bench.scheduler.acceptChangedCode("ada", 0)).isPresent();
+    }
+
+    private void fails(String worker, int task, Failure.Note note) {
+        Failure failure = Failure.of("a.Failure", "Order has changed").with(note, "");
+        bench.scheduler.received(
+                bench.number(worker),
+                new ToSupervisor.Failed(task, bench.view().tasks().attempt(task), 1, failure));
+        bench.decide();
+    }
+
+    @Test
+    void aTaskWhoseValueCannotBeDecodedWaitsForAnotherWorker() {
+        bench.submit(NONE);
+        bench.join("new");
+
+        fails("new", 0, Failure.Note.UNDECODABLE);
+
+        assertThat(bench.dispatched("new")).isEmpty();
+        assertThat(bench.view().counts().failed()).isZero();
+        assertThat(message())
+                .get()
+                .asString()
+                .contains("cannot be decoded", "Order has changed")
+                .doesNotContain("--accept-changed");
+        bench.join("fixed");
+        assertThat(bench.dispatched("fixed")).containsExactly(0);
+        assertThat(message()).isEmpty();
+    }
+
+    @Test
+    void aMissingOperationFailsANewGraph() {
+        bench.submit(NONE);
+        bench.join("a");
+
+        fails("a", 0, Failure.Note.MISSING_CODE);
+
+        assertThat(bench.view().counts().failed()).isOne();
+    }
+
+    @Test
+    void anOperationThatADeployHasRemovedMakesItsGraphWait() {
+        bench.submit(NONE, NONE);
+        bench.join("old");
+        bench.complete("old", INLINE, 0);
+        bench.leave("old");
+        bench.join("new");
+
+        fails("new", 1, Failure.Note.MISSING_CODE);
+
+        assertThat(bench.view().counts().failed()).isZero();
+        assertThat(message()).get().asString().contains("is missing on");
+        assertThat(UnbegunGraphs.isOne(bench.scheduler.status(new GraphId("g"))))
+                .isFalse();
+    }
+
+    @Test
+    void theStatusDoesNotAdviseToAcceptWhatWouldBeRefused() {
+        bench.submit(NONE, NONE);
+        bench.join("a");
+        saysOther("a", 2, 0, 1);
+        bench.join("b");
+        saysOther("b", 3, 0, 1);
+
+        assertThat(message()).get().asString().contains("do not agree").doesNotContain("--accept-changed");
     }
 }

@@ -1,19 +1,27 @@
 package io.akkord.cluster.cli.graph;
 
+import io.akkord.api.GraphFilter;
 import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.cluster.cli.command.ClusterOptions;
 import io.akkord.cluster.cli.command.CommandContext;
-import io.akkord.cluster.cli.command.GraphArgument;
+import io.akkord.cluster.cli.command.GraphIdConverter;
+import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.node.ClusterAccess;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Graphs go on by themselves; this is for one that waits for a person's word. */
 @Command(
@@ -29,8 +37,24 @@ public final class ResumeCommand implements Callable<Integer> {
     @Mixin
     private final ClusterOptions cluster = new ClusterOptions();
 
-    @Mixin
-    private final GraphArgument graph = new GraphArgument();
+    @Parameters(
+            index = "0",
+            arity = "0..1",
+            paramLabel = "GRAPH",
+            converter = GraphIdConverter.class,
+            description = "Id of the graph.")
+    private @Nullable GraphId graph;
+
+    @Option(
+            names = "--prefix",
+            paramLabel = "TEXT",
+            description =
+                    "With --accept-changed, instead of GRAPH: all unfinished graphs whose ids begin with this text.")
+    private @Nullable String prefix;
+
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private CommandSpec command;
 
     @Option(
             names = "--accept-changed",
@@ -69,14 +93,39 @@ public final class ResumeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (prefix != null && graph == null && acceptChanged && divergence == null) {
+            return acceptAll(prefix);
+        }
+        if (prefix != null || graph == null) {
+            throw new ParameterException(
+                    command.commandLine(),
+                    "give either GRAPH, or --prefix with --accept-changed and no other decision");
+        }
+        return resume(graph);
+    }
+
+    private int acceptAll(String beginning) {
         try (ClusterAccess access = cluster.connect(context)) {
-            GraphStatus status = Answers.status(access, graph.id());
+            GraphFilter unfinished = GraphFilter.ALL
+                    .withPrefix(beginning)
+                    .withStates(GraphStatus.State.RUNNING, GraphStatus.State.IDLE, GraphStatus.State.NOT_ANSWERING);
+            List<GraphId> graphs = Answers.of(access.session().graphs(unfinished)).stream()
+                    .map(GraphStatus::id)
+                    .toList();
+            CodeAcceptance outcome = CodeAcceptance.of(access.session(), graphs, user());
+            context.terminal().data(cluster.json() ? outcome.json() : outcome.text());
+            return outcome.hasRefusals() ? ExitCode.FAILED : ExitCode.OK;
+        }
+    }
+
+    private int resume(GraphId id) {
+        try (ClusterAccess access = cluster.connect(context)) {
+            GraphStatus status = Answers.status(access, id);
             if (acceptChanged && !status.state().isFinal()) {
-                status = Answers.of(access.session().attach(graph.id()).acceptChanged(user()));
+                status = Answers.of(CodeAcceptance.accept(access.session().attach(id), user()));
             }
             if (divergence != null && !status.state().isFinal()) {
-                status = Answers.of(
-                        access.session().attach(graph.id()).resolveDivergence(divergence.resolution(), user()));
+                status = Answers.of(access.session().attach(id).resolveDivergence(divergence.resolution(), user()));
             }
             StatusView.print(status, cluster.json(), context.terminal());
             return StatusView.exitCode(status);

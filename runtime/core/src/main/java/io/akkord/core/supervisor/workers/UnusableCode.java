@@ -1,0 +1,74 @@
+package io.akkord.core.supervisor.workers;
+
+import io.akkord.api.internal.UnicodeText;
+import io.akkord.core.message.Failure;
+import io.akkord.core.message.ToSupervisor;
+import io.akkord.core.supervisor.decision.Instruction;
+import io.akkord.core.supervisor.decision.Recorder;
+import io.akkord.core.supervisor.decision.WorkerSession;
+import io.akkord.core.supervisor.decision.WorkerSessions;
+import io.akkord.core.supervisor.state.GraphView;
+import java.util.BitSet;
+import java.util.Optional;
+
+/**
+ * Lets a task wait instead of fail if its worker cannot decode one of its values, or has lost its operation in a deploy. That worker gets
+ * no further task of the operation; every other one is tried, also one that starts later. This is not recorded: the next life of the
+ * supervisor finds it out by another attempt.
+ */
+final class UnusableCode {
+    private static final int MOST_REASON_CHARS = 1_000;
+
+    private final GraphView state;
+    private final Recorder recorder;
+    private final WorkerSessions sessions;
+
+    UnusableCode(GraphView state, Recorder recorder) {
+        this.state = state;
+        this.recorder = recorder;
+        this.sessions = recorder.sessions();
+    }
+
+    /** Takes the failure of a task's only attempt; whether the task is to wait for another worker. */
+    boolean holdsBack(int worker, ToSupervisor.Failed report) {
+        WorkerSession session = sessions.get(worker);
+        Failure failure = report.failure();
+        int row = state.graph().operationRow(report.task());
+        boolean isUndecodable = failure.note(Failure.Note.UNDECODABLE).isPresent();
+        if (session == null
+                || !(isUndecodable
+                        || (failure.note(Failure.Note.MISSING_CODE).isPresent() && mayFindCode(session, row)))) {
+            return false;
+        }
+        String reason = "task " + state.graph().key(report.task())
+                + (isUndecodable ? " has a value that cannot be decoded on " : " has an operation that is missing on ")
+                + session.info.node() + ": " + UnicodeText.abbreviate(failure.message(), MOST_REASON_CHARS, "…");
+        if (session.unusableCode.putIfAbsent(row, reason) == null) {
+            session.refusedOperations.set(row);
+            sessions.changed();
+            recorder.instruct(new Instruction.Warn(reason));
+        }
+        return true;
+    }
+
+    /** A new graph whose operation no worker has is a mistake of its client, which learns of it at once. */
+    private boolean mayFindCode(WorkerSession reporting, int row) {
+        return !isAsSubmitted(state, sessions)
+                || sessions.all().stream().anyMatch(other -> other != reporting && !other.refusedOperations.get(row));
+    }
+
+    /** Whether the graph is in its first life, and has all workers that it has ever had. */
+    static boolean isAsSubmitted(GraphView state, WorkerSessions sessions) {
+        return state.epoch() <= 1 && state.workers().count() <= sessions.all().size();
+    }
+
+    /** What the graph's status says if tasks of these rows wait for it. */
+    static Optional<String> message(WorkerSessions sessions, BitSet rows) {
+        return sessions.all().stream()
+                .flatMap(session -> session.unusableCode.entrySet().stream())
+                .filter(each -> rows.get(each.getKey()))
+                .findFirst()
+                .map(each -> "waits because " + each.getValue()
+                        + ". The graph goes on when a worker starts that has the former code, or corrected code");
+    }
+}
