@@ -222,7 +222,7 @@ class BeanStepsTest {
                 .hasMessageContaining("\"euros\", and a task would work on a copy");
         assertThat(akkord.compute(Task.call((Prices prices) -> "at " + prices.tea, spring.getBean(Prices.class))))
                 .isEqualTo("at 7");
-        assertThat(akkord.compute(Task.call(Map::size, System.getenv())))
+        assertThat(akkord.<Integer>compute(Task.call(Map::size, System.getenv())))
                 .isEqualTo(System.getenv().size());
     }
 

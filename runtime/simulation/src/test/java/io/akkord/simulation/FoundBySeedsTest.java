@@ -18,7 +18,9 @@ class FoundBySeedsTest {
             "a recorded result, not taken while another attempt's was hidden here, is asked for again (ImpureResultsTest)",
             8264L,
             "a standstill says what a person must do before what passes by itself (StandstillTest)",
-            75781L);
+            75781L,
+            "the result of a cancelled body is dropped although a later attempt waits (CancelledBodyTest)",
+            15872L);
 
     @TestFactory
     Stream<DynamicTest> whatOnceWasWrongStaysRight() {

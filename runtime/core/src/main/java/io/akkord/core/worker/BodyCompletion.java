@@ -117,9 +117,16 @@ final class BodyCompletion {
         LocalTask local = graph.find(row.task);
         if (local != null && row.isImpure()) {
             inputs.stopped(graph, local);
-        } else if (local == null || (!local.held && local.row == null)) {
+        } else if (local == null || (!local.held && !mayBeStoring(local))) {
             port.release(graph.id, new int[] {row.task});
         }
+    }
+
+    /** Whether a later attempt, or a fetch for it, may have put the result into the store. One that waits has not, and may never run. */
+    private static boolean mayBeStoring(LocalTask local) {
+        TaskRow later = local.row;
+        return later != null
+                && (local.fetching || later.state == TaskRow.State.STARTED || later.state == TaskRow.State.BUNDLED);
     }
 
     void recorded(WorkerGraph graph, int[] tasks) {

@@ -2,6 +2,8 @@ package io.akkord.core.worker;
 
 import io.akkord.api.Ordering;
 import io.akkord.api.TaskOptions;
+import io.akkord.core.coordination.Permit;
+import io.akkord.core.coordination.Precedence;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.worker.slots.WorkerSettings;
@@ -13,6 +15,7 @@ import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
@@ -31,6 +34,13 @@ final class OneWorker {
     final List<Integer> stored = new ArrayList<>();
 
     final List<Integer> fetched = new ArrayList<>();
+
+    final List<Integer> released = new ArrayList<>();
+
+    /** The position that each permit was asked with. */
+    final Map<FakePermit, Precedence> permits = new LinkedHashMap<>();
+
+    long nanos;
     /** Messages to the supervisor and to other workers. */
     final List<Object> said = new ArrayList<>();
 
@@ -52,6 +62,12 @@ final class OneWorker {
                         case "store" -> stored.add((Integer) arguments[1]);
                         case "fetch" -> fetched.add((Integer) arguments[1]);
                         case "toSupervisor", "toPeer" -> said.add(arguments[1]);
+                        case "release" -> Arrays.stream((int[]) arguments[1]).forEach(released::add);
+                        case "permit" -> {
+                            FakePermit permit = new FakePermit();
+                            permits.put(permit, (Precedence) arguments[1]);
+                            return permit;
+                        }
                         default -> {}
                     }
                     return answer(method.getName());
@@ -64,7 +80,7 @@ final class OneWorker {
             case "isCounted" -> counted;
             case "running" -> List.copyOf(running);
             case "unreachable" -> Set.copyOf(unreachable);
-            case "nanos" -> 0L;
+            case "nanos" -> nanos;
             case "hasRoomToSupervisor" -> true;
             default -> null;
         };
@@ -175,5 +191,34 @@ final class OneWorker {
 
     <T> List<T> said(Class<T> type) {
         return said.stream().filter(type::isInstance).map(type::cast).toList();
+    }
+
+    final class FakePermit implements Permit {
+        boolean granted;
+
+        @Override
+        public boolean isHeld() {
+            return granted;
+        }
+
+        @Override
+        public boolean begin() {
+            return granted;
+        }
+
+        @Override
+        public boolean isInUse() {
+            return false;
+        }
+
+        @Override
+        public void end() {
+            leave();
+        }
+
+        @Override
+        public void leave() {
+            permits.remove(this);
+        }
     }
 }
