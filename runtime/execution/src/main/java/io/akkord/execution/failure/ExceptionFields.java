@@ -26,13 +26,11 @@ public final class ExceptionFields {
     /** The text for fields that cannot travel. */
     private static final String REFUSED = "-";
 
-    private final Class<?> type;
     private final JdkState jdk;
     private final List<Field> fields;
     private final Members members;
 
     private ExceptionFields(Class<?> type) {
-        this.type = type;
         this.jdk = new JdkState(type);
         this.fields = declared(type)
                 .filter(field -> BeanTypes.isState(field)

@@ -13,6 +13,7 @@ import com.fasterxml.jackson.databind.jsontype.BasicPolymorphicTypeValidator;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.type.TypeFactory;
 import com.fasterxml.jackson.databind.util.LRUMap;
+import com.fasterxml.jackson.databind.util.LookupCache;
 import com.fasterxml.jackson.dataformat.cbor.CBORFactory;
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
@@ -74,8 +75,10 @@ public final class Cbor {
                         .maxNestingDepth(MAX_DEPTH)
                         .build())
                 .build();
+        // The default cache of types is shared by all mappers.
+        LookupCache<Object, JavaType> types = new LRUMap<>(16, 200);
         return CBORMapper.builder(factory)
-                .typeFactory(TypeFactory.defaultInstance().withCache(new LRUMap<Object, JavaType>(16, 200)))
+                .typeFactory(TypeFactory.defaultInstance().withCache(types))
                 .addModules(new ParameterNamesModule(), new Jdk8Module(), new JavaTimeModule(), refusals())
                 .visibility(PropertyAccessor.ALL, Visibility.NONE)
                 .visibility(PropertyAccessor.FIELD, Visibility.ANY)
