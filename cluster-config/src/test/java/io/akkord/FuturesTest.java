@@ -14,6 +14,7 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.OpenGraph;
 import io.akkord.api.Operation8;
+import io.akkord.api.RemoteException;
 import io.akkord.api.Results;
 import io.akkord.api.RetryPolicy;
 import io.akkord.api.Session;
@@ -237,5 +238,39 @@ class FuturesTest extends InEverySession {
 
     private static int attempts(Session session, Task<?> task) {
         return ((TaskFailedException) catchThrowable(() -> session.compute(task))).attempt();
+    }
+
+    static final class Declined extends RuntimeException {
+        final Object detail;
+
+        Declined(Object detail) {
+            super("declined");
+            this.detail = detail;
+        }
+    }
+
+    static Object decline(boolean travels) {
+        throw new Declined(travels ? 51 : new Thread());
+    }
+
+    static Object detailOfRefusal() {
+        try {
+            return Session.current().compute(Task.call(FuturesTest::decline, true));
+        } catch (TaskFailedException e) {
+            return ((Declined) e.getCause()).detail;
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
+    void anExceptionHasItsFieldsWhereverItIsCaughtOrIsARemoteOne(Session akkord) {
+        Task<Object> declined = Task.call(FuturesTest::decline, true);
+
+        assertThat(akkord.compute(Task.call(FuturesTest::detailOfRefusal))).isEqualTo(51);
+        assertThat(akkord.compute(declined.recover(Declined.class, e -> Task.literal(e.detail))))
+                .isEqualTo(51);
+        assertThatThrownBy(() -> akkord.compute(declined)).cause().hasFieldOrPropertyWithValue("detail", 51);
+        assertThatThrownBy(() -> akkord.compute(Task.call(FuturesTest::decline, false)))
+                .hasCauseInstanceOf(RemoteException.class);
     }
 }

@@ -26,6 +26,7 @@ import io.akkord.api.Task;
 import io.akkord.core.await.OutsideValues;
 import io.akkord.core.await.ScheduleState;
 import io.akkord.core.explain.Explanation;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.Provenance;
@@ -79,7 +80,7 @@ public final class GatewaySession implements ClusterSession {
     private final KnownVersion version;
     private final TransferClient transfer;
     private final ValueCodec codec;
-    private final OperationEncoder encoder;
+
     private volatile Supplier<ValueEncoder> encoders;
     private final ResultFetcher fetcher;
     private final Submitter submitter;
@@ -103,9 +104,8 @@ public final class GatewaySession implements ClusterSession {
         this.version = clients.version();
         this.transfer = transfer;
         this.codec = codec;
-        this.encoder = new OperationEncoder(codec, ProgramCode.NONE, version);
-        this.encoders = () -> encoder;
-        this.fetcher = new ResultFetcher(gateway, transfer, codec, ProgramClasses.ofThisThread());
+        this.encoders = this::encoder;
+        this.fetcher = new ResultFetcher(gateway, transfer, codec);
         this.submitter = new Submitter(gateway);
         this.requests = new GraphRequests(this, gateway, submitter);
         this.isInTask = isInTask;
@@ -149,7 +149,7 @@ public final class GatewaySession implements ClusterSession {
         session.gateway.endWithSystem();
         if (pass.isPresent()) {
             ProgramCode owned = ProgramCode.NONE.from(session.provenance(GatewaySession.class));
-            session.encoders = () -> new OperationEncoder(session.codec, owned, session.version);
+            session.encoders = () -> session.encoder(owned);
         }
         return session;
     }
@@ -160,6 +160,16 @@ public final class GatewaySession implements ClusterSession {
                 new GatewaySession(new Clients(patient, patient, coordinating, version), transfer, codec, () -> false);
         session.encoders = () -> new OperationEncoder(codec, program, version);
         return session;
+    }
+
+    private OperationEncoder encoder() {
+        return encoder(ProgramCode.NONE);
+    }
+
+    /** An encoder of the formats that the cluster allows now. */
+    private OperationEncoder encoder(ProgramCode program) {
+        int known = version.getAsInt();
+        return new OperationEncoder(codec.forCluster(known), program.reading(known), version);
     }
 
     /** The node has another actor system, and a gateway there: everything that was begun goes on by that one. */
@@ -308,12 +318,12 @@ public final class GatewaySession implements ClusterSession {
 
     @Override
     public void signal(GraphId graph, String name, Object value) {
-        requests.signal(graph, GraphNames.unique(), name, value, encoder);
+        requests.signal(graph, GraphNames.unique(), name, value, encoder());
     }
 
     @Override
     public void signal(GraphId graph, String name, Object value, String idempotencyKey) {
-        requests.signal(graph, OutsideValues.signalId(name, idempotencyKey), name, value, encoder);
+        requests.signal(graph, OutsideValues.signalId(name, idempotencyKey), name, value, encoder());
     }
 
     @Override
@@ -323,7 +333,7 @@ public final class GatewaySession implements ClusterSession {
 
     @Override
     public <T> Task<T> scatter(T value) {
-        return requests.scatter(value, encoder);
+        return requests.scatter(value, encoder());
     }
 
     @Override
@@ -370,7 +380,7 @@ public final class GatewaySession implements ClusterSession {
 
     @Override
     public Coordination coordination() {
-        return coordinating.coordination().coordination(codec);
+        return coordinating.coordination().coordination(codec.forCluster(ClusterVersion.OLDEST));
     }
 
     /** For the permits of this node's worker: it goes on when the session is closed. */
@@ -383,7 +393,7 @@ public final class GatewaySession implements ClusterSession {
         CodeSender sender = new CodeSender(gateway);
         List<Class<?>> callers = ProgramOrigin.callers(caller);
         Provenance provenance = provenance(caller);
-        encoders = () -> new SendingEncoder(encoder, sender, callers, provenance);
+        encoders = () -> new SendingEncoder(encoder(), sender, callers, provenance);
     }
 
     private Provenance provenance(Class<?> caller) {

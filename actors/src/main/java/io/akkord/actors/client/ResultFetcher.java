@@ -38,18 +38,11 @@ final class ResultFetcher {
     private final GatewayClient gateway;
     private final TransferClient transfer;
     private final ValueCodec codec;
-    private final ClassLoader loader;
 
-    /**
-     * A fetcher.
-     *
-     * @param loader finds the classes of exceptions
-     */
-    ResultFetcher(GatewayClient gateway, TransferClient transfer, ValueCodec codec, ClassLoader loader) {
+    ResultFetcher(GatewayClient gateway, TransferClient transfer, ValueCodec codec) {
         this.gateway = gateway;
         this.transfer = transfer;
         this.codec = codec;
-        this.loader = loader;
     }
 
     /** The value of an output or a task with a key, once it has ended. */
@@ -118,7 +111,7 @@ final class ResultFetcher {
                     failed.node(),
                     failed.attempt(),
                     failed.inputs(),
-                    Failures.toThrowable(failed.failure(), loader)));
+                    Failures.toThrowable(failed.failure(), codec)));
         }
         return CompletableFuture.failedFuture(exception(reply));
     }

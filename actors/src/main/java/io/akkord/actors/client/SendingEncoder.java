@@ -100,7 +100,7 @@ final class SendingEncoder implements ValueEncoder {
     /** Waits until the cluster has the code. */
     @Override
     public ProgramCode program() {
-        return code().from(provenance);
+        return code().from(provenance).reading(encoder.program().readableVersion());
     }
 
     private ProgramCode code() {

@@ -6,6 +6,7 @@ import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.core.graph.compiler.ValueEncoder;
+import io.akkord.core.packed.LayoutHeader;
 import io.akkord.core.packed.PackedWriter;
 import io.akkord.core.packed.Sha256;
 import java.util.HexFormat;
@@ -47,6 +48,7 @@ public final class OutsideValues {
 
     /** The graph of a scattered value: the same in every program, so that a named graph which reads it stays the same work. */
     public static GraphId scatteredAs(byte[] encoded) {
-        return StandingGraphs.scattered(HexFormat.of().formatHex(Sha256.of(encoded), 0, HASH_BYTES));
+        return StandingGraphs.scattered(
+                HexFormat.of().formatHex(Sha256.of(LayoutHeader.strip(encoded)), 0, HASH_BYTES));
     }
 }

@@ -13,6 +13,7 @@ import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.supervisor.calls.BodyCalls;
 import io.akkord.core.supervisor.calls.Divergences;
 import io.akkord.core.supervisor.decision.Decision;
+import io.akkord.core.supervisor.decision.DeployPolicy;
 import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
 import io.akkord.core.supervisor.decision.WorkerSessions;
@@ -69,6 +70,7 @@ public final class GraphScheduler {
     private final Adoption adoption;
     private final Stealing stealing;
     private final ChangedCode changedCode;
+    private final DeployPolicy deploys;
     private final Quarantine quarantine;
     private final WorkerDrain leaving;
     private final LimitGate limits;
@@ -138,7 +140,8 @@ public final class GraphScheduler {
                 links,
                 calls,
                 waits.retries());
-        this.submission = new Submission(state, recorder);
+        this.deploys = settings.deploys();
+        this.submission = new Submission(state, recorder, deploys.values());
         this.missing = new MissingWorkers(state, arrivals, settings);
         this.ending = new GraphCompletion(state, truth.pending(), recorder, cleanUps);
         this.hindrances = new GraphBlockers(
@@ -397,6 +400,9 @@ public final class GraphScheduler {
         ending.settle();
         if (pause.isEmpty()) {
             dispatcher.dispatch(nowNanos);
+            if (changedCode.advance(deploys, wallMillis)) {
+                dispatcher.dispatch(nowNanos);
+            }
             speculation.copyStragglers(nowNanos);
         }
         if (state.hasChoices() && !state.isEnded()) {

@@ -3,6 +3,7 @@ package io.akkord.core.supervisor;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.SegmentComparison;
+import io.akkord.core.graph.ValueComparison;
 import io.akkord.core.supervisor.state.GraphView;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,11 +16,13 @@ import java.util.List;
 final class Resubmission {
 
     private final GraphView state;
+    private final ValueComparison values;
     private final List<byte[]> parts = new ArrayList<>();
     private long sequence;
     private boolean wanted;
 
-    Resubmission(GraphView state) {
+    Resubmission(GraphView state, ValueComparison values) {
+        this.values = values;
         this.state = state;
     }
 
@@ -64,6 +67,7 @@ final class Resubmission {
             return new SubmissionReply.Refused("the graph is malformed: " + malformed.getMessage());
         }
         List<GraphSegment> sent = state.submission().segments();
-        return SubmissionReply.of(SegmentComparison.refusal(state.graphAsSent(), sent.get((int) sequence), given));
+        return SubmissionReply.of(
+                SegmentComparison.refusal(state.graphAsSent(), sent.get((int) sequence), given, values));
     }
 }

@@ -3,6 +3,7 @@ package io.akkord.core.supervisor;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.graph.ValueComparison;
 import io.akkord.core.graph.growth.LateTasks;
 import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -26,10 +27,10 @@ final class Submission {
     private final Resubmission again;
     private boolean refused;
 
-    Submission(GraphView state, Recorder recorder) {
+    Submission(GraphView state, Recorder recorder, ValueComparison values) {
         this.state = state;
         this.recorder = recorder;
-        this.again = new Resubmission(state);
+        this.again = new Resubmission(state, values);
     }
 
     /** Takes a part; returns the index of the part that is wanted next. */

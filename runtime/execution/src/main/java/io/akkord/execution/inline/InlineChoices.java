@@ -2,6 +2,7 @@ package io.akkord.execution.inline;
 
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.TaskFailedException;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.growth.Decided;
 import io.akkord.core.graph.growth.FailureReach;
@@ -11,6 +12,7 @@ import io.akkord.core.message.FailureTypes;
 import io.akkord.core.replay.LosingWaits;
 import io.akkord.core.supervisor.futures.FutureChanges;
 import io.akkord.execution.task.Failures;
+import io.akkord.execution.value.ValueCodec;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
@@ -35,6 +37,7 @@ final class InlineChoices {
     private final InlineRunner runner;
     private final InlineCalls calls;
     private final InlineWaits waits;
+    private final ValueCodec codec;
     private final LosingWaits losers;
 
     /** Late tasks that are not to run. */
@@ -51,7 +54,8 @@ final class InlineChoices {
 
     private boolean isSettling;
 
-    InlineChoices(InlineTasks tasks, InlineRunner runner, InlineCalls calls, InlineWaits waits) {
+    InlineChoices(InlineTasks tasks, InlineRunner runner, InlineCalls calls, InlineWaits waits, ValueCodec codec) {
+        this.codec = codec.forCluster(ClusterVersion.NEWEST);
         this.tasks = tasks;
         this.growth = tasks.growth;
         this.runner = runner;
@@ -73,7 +77,7 @@ final class InlineChoices {
         if (!growth.hasChoices() && cleaned.isEmpty()) {
             return false;
         }
-        Failure failure = Failures.of(thrown);
+        Failure failure = Failures.of(thrown, codec);
         if (cleaned.contains(task)) {
             return FailureTypes.isCancellation(failure);
         }

@@ -15,6 +15,7 @@ import io.akkord.core.graph.growth.NextSegment;
 import io.akkord.execution.call.BodySession;
 import io.akkord.execution.coordination.InlineLimits;
 import io.akkord.execution.result.ResultSnapshot;
+import io.akkord.execution.task.Failures;
 import io.akkord.execution.task.TaskBodies;
 import io.akkord.execution.task.TaskBody;
 import java.util.ArrayList;
@@ -69,7 +70,7 @@ final class InlineRunner {
         bodies.useVersion(ClusterVersion.NEWEST);
         this.waits = waits;
         this.calls = new InlineCalls(id, world, tasks, waits, this);
-        this.choices = new InlineChoices(tasks, this, calls, waits);
+        this.choices = new InlineChoices(tasks, this, calls, waits, world.codec);
         this.limits = new InlineLimits(world.coordination, graph);
     }
 
@@ -211,7 +212,7 @@ final class InlineRunner {
                 graph.options(task).retry(),
                 () -> calls.isUnwound(task) || calls.isOverdue() || givenUp.getAsBoolean(),
                 world.clock);
-        Throwable thrown = outcome.thrown();
+        Throwable thrown = outcome.thrown() == null ? null : Failures.asFromWorker(outcome.thrown(), world.codec);
         if (calls.isUnwound(task)) {
             return;
         }

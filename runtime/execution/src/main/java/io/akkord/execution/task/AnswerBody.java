@@ -1,16 +1,17 @@
 package io.akkord.execution.task;
 
 import io.akkord.core.message.Failure;
+import io.akkord.execution.value.ValueCodec;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Returns or throws as a method of a stateful object did. Its inputs are the answer and the failure that a {@link MethodBody} gave. */
-record AnswerBody() implements TaskBody {
+record AnswerBody(ValueCodec codec) implements TaskBody {
 
     @Override
     public @Nullable Object run(byte[] literals, @Nullable Object[] inputs) throws Throwable {
         if (inputs[1] instanceof List<?> thrown) {
-            throw Failures.toThrowable(asFailure(thrown));
+            throw Failures.toThrowable(asFailure(thrown), codec);
         }
         return inputs[0];
     }

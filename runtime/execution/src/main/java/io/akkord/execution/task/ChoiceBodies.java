@@ -44,7 +44,7 @@ final class ChoiceBodies {
                 return GrowingBody.inputAsResult(codec);
             }
             Object[] thrown = LiteralBlock.decode(literals).stream()
-                    .map(literal -> Failures.toThrowable(FailureCodec.read(new PackedReader(literal.value()))))
+                    .map(literal -> Failures.toThrowable(FailureCodec.read(new PackedReader(literal.value())), codec))
                     .toArray();
             return handler.get().runWith(thrown);
         }

@@ -124,7 +124,7 @@ public final class TaskBodies {
             case CALL -> new Bodies.Call(code.resolve(spec), codec);
             case FOLD -> new Bodies.Fold(requireTwo(code.resolve(spec)), codec);
             case METHOD -> new MethodBody(() -> new Bodies.Call(code.resolve(spec), codec), codec);
-            case ANSWER -> new AnswerBody();
+            case ANSWER -> new AnswerBody(codec);
             case GATHER -> new Bodies.Gather(codec);
             case CONSTANT, PART -> new Bodies.Constant(codec);
             case AWAIT -> new AwaitingBody(codec, stored);

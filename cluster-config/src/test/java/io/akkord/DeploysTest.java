@@ -1,0 +1,187 @@
+package io.akkord;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import io.akkord.api.GraphFilter;
+import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphId;
+import io.akkord.api.Results;
+import io.akkord.api.Session;
+import io.akkord.api.Task;
+import io.akkord.cluster.cli.CommandRun;
+import io.akkord.cluster.node.AkkordNode;
+import io.akkord.cluster.node.ClusterClient;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node starts with one version of a service after another. [[a|b]] is a in the first version and b in the second. */
+@Timeout(300)
+class DeploysTest {
+
+    private static final String SOURCE =
+            """
+            import io.akkord.api.*;
+            import java.util.*;
+            record Order(String item[[|, String coupon]]) {}
+            record Payment([[String|int]] amount) {}
+            class Declined extends RuntimeException {
+              final int code; [[|String reason;]]
+              Declined(int code) { super("declined"); this.code = code; }
+            }
+            class Steps {
+              static List<String> ledger;
+              static Order charge(Order order) { ledger.add(order.item()); return order; }
+              static int decline() { throw new Declined(51); }
+              static String saga(Order order) {
+                Session own = Session.current();
+                Order charged = own.compute(Task.call(Steps::charge, order).effect());
+                int code = 0;
+                try { own.compute(Task.call(Steps::decline).effect()); } catch (TaskFailedException e) { code = ((Declined) e.getCause()).code; }
+                own.compute(Task.awaiting("go", Boolean.class));
+                return charged + " " + code;
+              }
+              static String book(Payment payment, boolean go) { return "booked " + payment; }
+              static String edited(boolean go) { return [["old"|"new"]]; }
+            }
+            public class Deployed implements java.util.function.BiFunction<Session, String, Object> {
+              public Deployed(List<String> ledger) { Steps.ledger = ledger; }
+              public Object apply(Session akkord, String name) {
+                Task<Boolean> go = Task.awaiting("go", Boolean.class);
+                return switch (name) {
+                  case "saga" -> akkord.submit(name, Task.call(Steps::saga, new Order("tea"[[|, null]])).impure());
+                  case "retyped" -> akkord.submit(name, Task.combine(Steps::book, Task.literal(new Payment([["5"|5]])), go));
+                  case "lambda" -> akkord.submit(name, go.map(yes -> [["old"|"new"]]));
+                  case "report" -> akkord.schedule(name, Schedule.every("* * * * * *"), due -> due.map(time -> [["old"|"new"]]));
+                  default -> akkord.submit(name, go.map(Steps::edited));
+                };
+              }
+            }
+            """;
+
+    @TempDir
+    Path directory;
+
+    private final List<String> ledger = new CopyOnWriteArrayList<>();
+
+    private record Service(AkkordNode node, BiFunction<Session, String, Object> program) {
+        GraphHandle<?> submit(String name) {
+            return (GraphHandle<?>) program.apply(node.akkord(), name);
+        }
+
+        GraphHandle<String> graph(String name) {
+            return node.akkord().attach(name, String.class);
+        }
+
+        GraphHandle<String> go(String name) {
+            node.akkord().signal(name, "go", true);
+            return graph(name);
+        }
+
+        /** A run of the schedule that waits for the code of the other version. */
+        GraphId awaitStaleRun() {
+            while (true) {
+                for (var run : Results.await(node.akkord().graphs(GraphFilter.ALL.withPrefix("report.")))) {
+                    if (run.message().orElse("").contains("No operation of the graph has run yet")) {
+                        return run.id();
+                    }
+                }
+                node.akkord().compute(Task.after(Duration.ofMillis(100)));
+            }
+        }
+    }
+
+    @Test
+    void noWorkflowIsStrandedByADeploy() throws Exception {
+        ClassLoader first = compile(1);
+        ClassLoader second = compile(2);
+        run(first, "wait", service -> {
+            List.of("saga", "retyped", "lambda", "order-1", "order-2", "later")
+                    .forEach(name -> Statuses.awaitMessage(service.submit(name), "go"));
+            service.submit("report");
+        });
+        run(second, "wait", service -> {
+            service.submit("saga");
+            assertThat(service.go("saga").await()).isEqualTo("Order[item=tea, coupon=null] 51");
+            assertThat(ledger).containsExactly("tea");
+
+            assertThat(Statuses.awaitMessage(service.go("retyped"), "cannot be decoded"))
+                    .contains("\"amount\" of Payment");
+            assertThat(Statuses.awaitMessage(service.go("lambda"), "has changed"))
+                    .contains("is a lambda")
+                    .doesNotContain("--accept-changed");
+
+            // One of them has met the change, and the other still waits for its signal.
+            Statuses.awaitMessage(service.go("order-1"), "--accept-changed");
+            CommandRun resume = CommandRun.of(
+                    ClusterClient::connect,
+                    "resume",
+                    "--prefix",
+                    "order-",
+                    "--accept-changed",
+                    "--json",
+                    "--cluster",
+                    service.node().address().toString());
+            assertThat(resume.out()).contains("\"accepted\":[\"order-1\",\"order-2\"]");
+            assertThat(List.of(
+                            service.graph("order-1").await(),
+                            service.go("order-2").await()))
+                    .containsOnly("new");
+
+            GraphId stale = service.awaitStaleRun();
+            service.submit("report");
+            assertThat(service.graph(stale.value()).await()).isEqualTo("new");
+            service.node().akkord().delete(new GraphId("report"));
+        });
+        run(second, "accept", service -> assertThat(service.go("later").await()).isEqualTo("new"));
+        run(first, "wait", service -> {
+            assertThat(service.graph("retyped").await()).isEqualTo("booked Payment[amount=5]");
+            assertThat(service.graph("lambda").await()).isEqualTo("old");
+        });
+    }
+
+    private ClassLoader compile(int version) throws IOException {
+        Path classes = Files.createDirectory(directory.resolve("v" + version));
+        Path source = Files.writeString(
+                classes.resolve("Deployed.java"), SOURCE.replaceAll("\\[\\[(.*?)\\|(.*?)]]", "$" + version));
+        Path api = Path.of(URI.create(
+                Task.class.getProtectionDomain().getCodeSource().getLocation().toString()));
+        assertThat(ToolProvider.getSystemJavaCompiler()
+                        .run(null, null, null, "-proc:none", "-cp", api.toString(), source.toString()))
+                .isZero();
+        return new URLClassLoader(
+                new URL[] {classes.toUri().toURL()}, getClass().getClassLoader());
+    }
+
+    @SuppressWarnings("unchecked") // the source says so
+    private void run(ClassLoader version, String changed, Consumer<Service> steps) throws ReflectiveOperationException {
+        Object program =
+                version.loadClass("Deployed").getConstructor(List.class).newInstance(ledger);
+        Thread.currentThread().setContextClassLoader(version);
+        try (AkkordNode node = AkkordNode.start(ConfigFactory.parseMap(Map.of(
+                        "akkord.directory", directory.resolve("data").toString(),
+                        "akkord.code.changed", changed,
+                        "akkord.local.resume", "on",
+                        "akkord.coordinator.lease", "4 s",
+                        "akkord.coordinator.adoption-grace", "4 s"))
+                .withFallback(ConfigFactory.load()))) {
+            steps.accept(new Service(node, (BiFunction<Session, String, Object>) program));
+        } finally {
+            Thread.currentThread().setContextClassLoader(getClass().getClassLoader());
+        }
+    }
+}
