@@ -1,5 +1,7 @@
 package io.akkord.actors.client;
 
+import java.util.function.Supplier;
+import io.akkord.core.graph.ProgramCode;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphDamagedException;
@@ -31,7 +33,7 @@ final class ClusterGraphHandle<T> implements GraphHandle<T>, OutputNames {
     private final GraphId id;
     private final Function<Map<String, Object>, T> shape;
     private final Optional<List<String>> outputs;
-    private final Map<String, CompletionStage<ClientReply>> early;
+    private final Map<String, CompletionStage<ClientReply>> early; private final Supplier<ProgramCode> program;
 
     /**
      * A handle.
@@ -39,6 +41,7 @@ final class ClusterGraphHandle<T> implements GraphHandle<T>, OutputNames {
      * @param shape makes the handle's result of the map of outputs
      * @param outputs their names, if they are known; they are asked for otherwise
      * @param early results that were asked for already, by output
+ * @param program sends the code of the session's program
      */
     ClusterGraphHandle(
             GatewayClient gateway,
@@ -46,7 +49,7 @@ final class ClusterGraphHandle<T> implements GraphHandle<T>, OutputNames {
             GraphId id,
             Function<Map<String, Object>, T> shape,
             Optional<List<String>> outputs,
-            Map<String, CompletionStage<ClientReply>> early) {
+            Map<String, CompletionStage<ClientReply>> early, Supplier<ProgramCode> program) { this.program = program;
         this.gateway = gateway;
         this.fetcher = fetcher;
         this.id = id;
@@ -158,7 +161,9 @@ final class ClusterGraphHandle<T> implements GraphHandle<T>, OutputNames {
         return UserFuture.of(control().terminate(bounded(reason)));
     }
 
-    @Override
+    @Override public CompletionStage<GraphStatus> replaceCode(String by) { return UserFuture.of(control().replaceCode(program.get(), bounded(by))); }
+
+@Override
     public CompletionStage<GraphStatus> retry(String by) {
 
         return UserFuture.of(control().retry(bounded(by)));

@@ -162,7 +162,9 @@ public final class GatewaySession implements ClusterSession {
         return session;
     }
 
-    private OperationEncoder encoder() {
+    private ProgramCode program() { return encoders.get().program(); }
+
+private OperationEncoder encoder() {
         return encoder(ProgramCode.NONE);
     }
 
@@ -274,8 +276,7 @@ public final class GatewaySession implements ClusterSession {
                 fetcher,
                 id,
                 shape,
-                Optional.of(List.copyOf(graph.outputs().keySet())),
-                early);
+                Optional.of(List.copyOf(graph.outputs().keySet())), early, this::program);
         return new Submitted<>(handle, accepted);
     }
 
@@ -302,7 +303,7 @@ public final class GatewaySession implements ClusterSession {
 
     @Override
     public GraphHandle<Map<String, Object>> attach(GraphId id) {
-        return new ClusterGraphHandle<>(gateway, fetcher, asked(id), outputs -> outputs, Optional.empty(), Map.of());
+        return new ClusterGraphHandle<>(gateway, fetcher, asked(id), outputs -> outputs, Optional.empty(), Map.of(), this::program);
     }
 
     @Override

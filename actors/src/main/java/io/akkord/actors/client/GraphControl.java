@@ -1,5 +1,8 @@
 package io.akkord.actors.client;
 
+import io.akkord.core.graph.ProgramCode;
+import java.util.function.Function;
+import akka.actor.typed.ActorRef;
 import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.protocol.ClientReply;
@@ -17,7 +20,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Cancels and retries one graph. Safe for use by several threads. */
+/** Cancels and retries one graph, and replaces its code. Safe for use by several threads. */
 record GraphControl(GatewayClient gateway, GraphId id, Supplier<CompletionStage<GraphStatus>> status) {
 
     private static final Duration CLEAN_UP_PATIENCE = Duration.ofSeconds(10);
@@ -72,13 +75,25 @@ record GraphControl(GatewayClient gateway, GraphId id, Supplier<CompletionStage<
     }
 
     private CompletionStage<GraphStatus> retry(String by, long epoch) {
-        return gateway.ask(id.value(), client -> new GraphCommand.RetryGraph(epoch, by, client))
-                .thenCompose(reply -> reply instanceof ClientReply.Status
-                        ? soon(() -> retry(by, epoch))
-                        : CompletableFuture.completedStage(accepted(reply)));
-    }
+    return askTwoLives(client -> new GraphCommand.RetryGraph(epoch, by, client));
+}
 
-    private static CompletionStage<GraphStatus> soon(Supplier<CompletionStage<GraphStatus>> request) {
+CompletionStage<GraphStatus> replaceCode(ProgramCode code, String by) {
+    if (code.hash().isEmpty() || id.isTransient()) {
+        return refused(id.isTransient() ? "graph " + id + " has no journal; submit it again with the new code"
+            : "this session sends no code, so it has none to give to graph " + id + (code.whyNotSent().isEmpty() ? "" : ": " + code.whyNotSent()));
+    }
+    return hasNewestVersion().thenCompose(mayReplace -> mayReplace ? status.get() : refused(ClusterVersion.lacking("the replacement of sent code")))
+        .thenCompose(known -> askTwoLives(client -> new GraphCommand.ReplaceCode(code.hash(), by, client)));
+}
+
+/** A supervisor that ends its life with a request answers with its status, and the next one acknowledges the request. */
+private CompletionStage<GraphStatus> askTwoLives(Function<ActorRef<ClientReply>, GraphCommand> request) {
+    return gateway.ask(id.value(), request::apply)
+        .thenCompose(reply -> reply instanceof ClientReply.Status ? soon(() -> askTwoLives(request)) : CompletableFuture.completedStage(accepted(reply)));
+}
+
+private static CompletionStage<GraphStatus> soon(Supplier<CompletionStage<GraphStatus>> request) {
         return CompletableFuture.supplyAsync(request, SOON).thenCompose(answer -> answer);
     }
 

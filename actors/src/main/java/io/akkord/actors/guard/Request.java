@@ -37,7 +37,7 @@ record Request(Action action, String target, Optional<ActorRef<?>> asker) {
             Map.entry(GraphCommand.SendSignal.class, Action.SIGNAL),
             Map.entry(GraphCommand.CancelGraph.class, Action.CANCEL),
             Map.entry(GraphCommand.RequestCancel.class, Action.CANCEL),
-            Map.entry(GraphCommand.RetryGraph.class, Action.RETRY_TASK),
+            Map.entry(GraphCommand.RetryGraph.class, Action.RETRY_TASK), Map.entry(GraphCommand.ReplaceCode.class, Action.ACCEPT_CODE),
             Map.entry(GraphCommand.CancelTask.class, Action.CANCEL_TASK),
             Map.entry(GraphCommand.RetryTask.class, Action.RETRY_TASK),
             Map.entry(GraphCommand.ResolveDivergence.class, Action.RESOLVE_DIVERGENCE),

@@ -189,7 +189,8 @@ final class ClientRequests {
             afterRecord(() -> accept(cancel.replyTo()));
         } else if (command instanceof GraphCommand.RetryGraph retry) {
             retry(retry);
-        } else if (command instanceof GraphCommand.AcceptChanged accept) {
+        } else if (command instanceof GraphCommand.ReplaceCode replace) {
+answerOrHandOver(scheduler.replaceCode(replace.hash(), replace.by(), System.currentTimeMillis()), replace.replyTo()); } else if (command instanceof GraphCommand.AcceptChanged accept) {
             Optional<String> refusal = scheduler.acceptChangedCode(accept.by(), System.currentTimeMillis());
             answer(refusal, accept.replyTo());
         } else if (command instanceof GraphCommand.ResolveDivergence resolve) {
@@ -204,19 +205,18 @@ final class ClientRequests {
         return true;
     }
 
-    /** The life after the one that records the retry acknowledges it, once the catalogue has the graph again. */
     private void retry(GraphCommand.RetryGraph retry) {
-        if (!scheduler.isEnded() || scheduler.endedEpoch() > retry.epoch()) {
-            afterRecord(() -> entry.accept(retry.replyTo()));
-        } else {
-            answer(
-                    SubmissionReply.of(scheduler.retry(retry.by(), System.currentTimeMillis())),
-                    retry.replyTo(),
-                    () -> lines.send(retry.replyTo(), status()));
-        }
-    }
+    boolean isRepetition = !scheduler.isEnded() || scheduler.endedEpoch() > retry.epoch();
+    answerOrHandOver(isRepetition ? Optional.empty() : scheduler.retry(retry.by(), System.currentTimeMillis()), retry.replyTo());
+}
 
-    private boolean ofOneTask(GraphCommand command) {
+/** If a request ends this life, the next one acknowledges it, once the catalogue has the graph. */
+private void answerOrHandOver(Optional<String> refusal, ActorRef<ClientReply> client) {
+    boolean handsOver = scheduler.handsOver();
+    answer(SubmissionReply.of(refusal), client, () -> { if (handsOver) { lines.send(client, status()); } else { entry.accept(client); } });
+}
+
+private boolean ofOneTask(GraphCommand command) {
         if (command instanceof GraphCommand.GetTask get) {
             tellState(get.task(), get.replyTo());
         } else if (command instanceof GraphCommand.CancelTask cancel) {

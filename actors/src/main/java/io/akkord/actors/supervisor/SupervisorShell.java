@@ -159,8 +159,8 @@ final class SupervisorShell {
         if (dormancy.hasPassivated() || hasHandedOver) {
             return Outcome.OUTLIVED;
         }
-        if (scheduler.hasResumed() && !(command instanceof SupervisorMessage.Decide)) {
-            // Nobody is told of the retry before it is recorded. Senders repeat what they ask.
+        if (scheduler.handsOver() && !(command instanceof SupervisorMessage.Decide)) {
+            // Nobody is told of the change before it is recorded. Senders repeat what they ask.
             return Outcome.NOTHING;
         }
         if (dormancy.endsWith(command)) {
@@ -395,7 +395,7 @@ final class SupervisorShell {
             errands.end(scheduler.status(id).state() == GraphStatus.State.FAILED && !id.isTransient());
         }
         requests.recorded(news);
-        hasHandedOver = scheduler.hasResumed();
+        hasHandedOver = scheduler.handsOver();
         if (dormancy.hasPassivated() || hasHandedOver) {
             context.getSelf().tell(new SupervisorMessage.Expire());
         }

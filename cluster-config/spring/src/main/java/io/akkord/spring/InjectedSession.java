@@ -30,7 +30,10 @@ record InjectedSession(Session outer) implements InvocationHandler {
         if (method.getDeclaringClass() == ForwardingSession.class) {
             return outer;
         }
-        boolean ofTask = CurrentSession.isBound()
+        if (method.getName().equals("entity")) {
+// The entity keeps this session, so that a bean may hold it in a field and call it from its tasks.
+return InvocationHandler.invokeDefault(proxy, method, arguments); }
+boolean ofTask = CurrentSession.isBound()
                 && method.getDeclaringClass() != Object.class
                 && !method.getName().equals("close");
         try {

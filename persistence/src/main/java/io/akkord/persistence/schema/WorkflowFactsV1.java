@@ -3,7 +3,7 @@ package io.akkord.persistence.schema;
 import io.akkord.core.graph.growth.Decided;
 import io.akkord.core.supervisor.event.GraphEvent;
 
-/** Version 1 of the facts about choices, clean-ups, resumed graphs and exposed values. Never change a field here: add a version beside it. */
+/** Version 1 of the facts about choices, clean-ups, resumed graphs, replaced code and exposed values. Never change a field here: add a version beside it. */
 final class WorkflowFactsV1 {
 
     private WorkflowFactsV1() {}
@@ -30,7 +30,7 @@ final class WorkflowFactsV1 {
                 CancelRequested::of,
                 CancelRequested::event);
         all.writes(1, GraphEvent.GraphResumed.class, GraphResumed.class, GraphResumed::of, GraphResumed::event);
-        all.writes(1, GraphEvent.ValueExposed.class, ValueExposed.class, ValueExposed::of, ValueExposed::event);
+        all.writes(1, GraphEvent.CodeReplaced.class, CodeReplaced.class, CodeReplaced::of, CodeReplaced::event); all.writes(1, GraphEvent.ValueExposed.class, ValueExposed.class, ValueExposed::of, ValueExposed::event);
     }
 
     record ChoiceMade(int vertex, int input, byte[] failure) {
@@ -103,4 +103,9 @@ final class WorkflowFactsV1 {
             return new GraphEvent.ValueExposed(name, value);
         }
     }
+
+record CodeReplaced(String hash, String by, long wallMillis) {
+static CodeReplaced of(GraphEvent.CodeReplaced e) { return new CodeReplaced(e.hash(), e.by(), e.wallMillis()); }
+
+GraphEvent.CodeReplaced event() { return new GraphEvent.CodeReplaced(hash, by, wallMillis); } }
 }

@@ -78,7 +78,7 @@ public final class SampleEvents {
                 new GraphEvent.ChoiceMade(new Decided(-3, Decided.FAILED, new byte[] {1, -1})),
                 new GraphEvent.TasksSkipped(new int[] {-2, 7}),
                 new GraphEvent.CleanUpsRequested(new int[] {-4, 8}),
-                new GraphEvent.CallInterrupted(6),
+                new GraphEvent.CallInterrupted(6), new GraphEvent.CodeReplaced("9f86d081", "ada@büro", 1_767_225_600_995L),
                 new GraphEvent.CancelRequested("zu spät", 1_767_225_600_993L),
                 new GraphEvent.GraphResumed("ada@büro", 1_767_225_600_994L),
                 new GraphEvent.ValueExposed("state", new byte[] {10, 0}),

@@ -25,9 +25,10 @@ class SoakTest {
     /** A worker is seldom lost just while a body of it has run for long, so a few seeds more may be needed for that. */
     private static final int MOST_SEEDS = 5000;
 
-    /** Simulated journals are deleted by nobody, and keep their end. Signals are sent only at a cluster version that records their types. */
+    /** Simulated journals are deleted by nobody, and keep their end. Signals are sent only at a cluster version that records their types.
+ * The simulator has no choices, clean-ups, resumed graphs, replaced code or exposed values; tests with real nodes cover them. */
     private static final Set<Class<?>> NOT_SIMULATED =
-            Set.of(GraphEvent.GraphPruned.class, GraphEvent.EventsLost.class, GraphEvent.SignalReceived.class);
+            Set.of(GraphEvent.ChoiceMade.class, GraphEvent.TasksSkipped.class, GraphEvent.CleanUpsRequested.class, GraphEvent.CallInterrupted.class, GraphEvent.CancelRequested.class, GraphEvent.GraphResumed.class, GraphEvent.CodeReplaced.class, GraphEvent.ValueExposed.class, GraphEvent.GraphPruned.class,  GraphEvent.EventsLost.class, GraphEvent.SignalReceived.class);
 
     @Test
     void randomGraphsSurviveRandomFaultsAndNothingThatMustHoldIsEverBroken() {

@@ -180,7 +180,13 @@ public final class CompiledGraph {
         operationTable.set(row, operationTable.get(row).withFingerprint(fingerprint));
     }
 
-    public int operationCount() {
+    /** From now on the graph runs with the sent code that has this hash. */
+public void replaceCode(String hash) {
+    OperationSpec first = operationTable.get(0);
+    operationTable.set(0, first.withProgram(first.program().replacedBy(hash)));
+}
+
+public int operationCount() {
         return operationTable.size();
     }
 

@@ -47,7 +47,12 @@ public record ProgramCode(String hash, String hindrance, List<ClassVersion> clas
         return new ProgramCode(hash, hindrance, all);
     }
 
-    /** See {@link #reading}. */
+    /** Another version of the same program. Its fingerprints are not known without looking into the jars. */
+ProgramCode replacedBy(String otherHash) {
+    return new ProgramCode(otherHash, hindrance, operationClasses().stream().map(each -> new ClassVersion(each.name(), 0)).toList()).reading(readableVersion());
+}
+
+/** See {@link #reading}. */
     public int readableVersion() {
         return (int) Math.max(ClusterVersion.OLDEST, fingerprintOf(""));
     }

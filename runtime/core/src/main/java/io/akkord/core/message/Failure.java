@@ -20,7 +20,9 @@ public record Failure(String type, String message, List<String> stack, List<Fail
     public enum Note {
         /** The encoded fields of the exception. */
         FIELDS("#fields "),
-        /** The task could not decode a value with the classes of its worker. */
+        /** The names of the superclasses of the exception, separated by spaces. */
+SUPERCLASSES("#extends "),
+/** The task could not decode a value with the classes of its worker. */
         UNDECODABLE("#undecodable "),
         /** The worker does not have the operation of the task. */
         MISSING_CODE("#missing-code ");

@@ -1,5 +1,6 @@
 package io.akkord.execution.code;
 
+import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.graph.CodeFingerprint;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
@@ -35,7 +36,10 @@ record SentCode(ProgramCode program, ProgramLoader loader, ValueCodec codec) imp
     /** Asked under the worker's lock, where nobody waits for jars. */
     @Override
     public long presentFingerprint(OperationSpec spec) {
-        return CodeFingerprint.is(spec.fingerprint()) || spec.className().isEmpty()
+        if (!InstanceReferences.in(spec).isEmpty()) {
+// Code that was sent has no application around it.
+return InstanceReferences.MISSING; }
+return CodeFingerprint.is(spec.fingerprint()) || spec.className().isEmpty()
                 ? 0
                 : program.fingerprintOf(spec.className());
     }

@@ -1,5 +1,6 @@
 package io.akkord.execution.operation;
 
+import io.akkord.api.EntityGraph;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.naming.StableNames;
@@ -39,11 +40,11 @@ final class MethodFinder {
     }
 
     /**
-     * Whether it is an operation of a collection, such as arrays. These change nothing that they are given, and nothing that they
+     * Whether it is an operation of an entity, or of a collection such as arrays. These change nothing that they are given, and nothing that they
      * have returned: so chunks of arrays and samples of images pass between them without being copied.
      */
     boolean isOwn(OperationSpec spec) {
-        return names.isOfLibrary(spec.className()) && !spec.className().startsWith("io.akkord.api.");
+        return spec.className().equals(EntityGraph.class.getName()) || (names.isOfLibrary(spec.className()) && !spec.className().startsWith("io.akkord.api."));
     }
 
     /** Whether it is an instance method that no subclass can override. */

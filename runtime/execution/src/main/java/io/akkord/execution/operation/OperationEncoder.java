@@ -72,7 +72,9 @@ public final class OperationEncoder implements ValueEncoder {
         return operation.fingerprint() != Fingerprints.NONE && writesCodeFingerprints();
     }
 
-    private boolean writesCodeFingerprints() {
+    @Override public int clusterVersion() { return version.getAsInt(); }
+
+private boolean writesCodeFingerprints() {
         return version.getAsInt() >= ClusterVersion.CHECKED_REPLAY;
     }
 

@@ -1,5 +1,7 @@
 package io.akkord.execution.task;
 
+import java.util.stream.Stream;
+import java.util.stream.Collectors;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.core.message.Failure;
 import io.akkord.execution.failure.ExceptionFields;
@@ -41,9 +43,11 @@ final class FailureText {
             chain.add(next);
             next = causeOf(next);
         }
-        List<Failure> parts = new ArrayList<>();
+        String superclasses = codec == null ? null : take(superclassesOf(thrown), MOST_MESSAGE_CHARS / 2);
+List<Failure> parts = new ArrayList<>();
         for (Throwable next : chain) {
-            parts.add(write(next, chain.size() - parts.size()));
+            Failure part = write(next, chain.size() - parts.size());
+parts.add(parts.isEmpty() && superclasses != null ? part.with(Failure.Note.SUPERCLASSES, superclasses) : part);
         }
         Failure whole = parts.get(parts.size() - 1);
         for (int i = parts.size() - 2; i >= 0; i--) {
@@ -53,7 +57,10 @@ final class FailureText {
         return whole;
     }
 
-    /** One of the chain; it may use half of what is left, unless it is the last. */
+    private static String superclassesOf(Throwable thrown) {
+return Stream.<Class<?>>iterate(thrown.getClass().getSuperclass(), type -> type != Object.class, Class::getSuperclass).map(Class::getName).collect(Collectors.joining(" ")); }
+
+/** One of the chain; it may use half of what is left, unless it is the last. */
     private Failure write(Throwable thrown, int remaining) {
         int share = remaining == 1 ? left : left / 2;
         int before = left;

@@ -9,6 +9,7 @@ import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.placement.Placement;
 import io.akkord.core.supervisor.decision.Recorder;
+import io.akkord.core.supervisor.decision.TaskHistory;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
 import io.akkord.core.supervisor.decision.SourceUpdates;
 import io.akkord.core.supervisor.decision.WorkerSession;

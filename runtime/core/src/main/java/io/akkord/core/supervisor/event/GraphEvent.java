@@ -203,7 +203,12 @@ public sealed interface GraphEvent {
         }
     }
 
-    /** A worker said that it is about to leave: it is given no more tasks, and what only it has goes to others. */
+    /** The graph runs with other sent code from now on, which this hash names. Workers that it has met count as unknown. */
+record CodeReplaced(String hash, String by, long wallMillis) implements GraphEvent {
+    public CodeReplaced { by = UnicodeText.replaceLoneSurrogates(by); }
+}
+
+/** A worker said that it is about to leave: it is given no more tasks, and what only it has goes to others. */
     record WorkerLeaving(int worker) implements GraphEvent {}
 
     /**

@@ -324,4 +324,6 @@ final class GraphTruth implements GraphView {
     public ExposedValues exposed() {
         return exposed;
     }
+
+@Override public boolean hasReplacedCode() { return !code.replacement().isEmpty(); }
 }

@@ -116,7 +116,10 @@ public interface GraphView extends Vertices {
     /** What is being cleaned up after a cancellation. */
     CleanUpTable cleanUps();
 
-    /** The values that tasks have exposed. */
+    /** Whether the code that was sent with the graph has been replaced. */
+boolean hasReplacedCode();
+
+/** The values that tasks have exposed. */
     ExposedValues exposed();
 
     /** Why a task, late or not, does not run: {@link TaskTable#FAILED}, {@link TaskTable#BARRED}, {@link TaskTable#CANCELLED}, or 0. */

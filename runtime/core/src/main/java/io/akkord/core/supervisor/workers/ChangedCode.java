@@ -194,13 +194,13 @@ public final class ChangedCode {
         if (compares) {
             sessions.all().stream().filter(session -> session.adopted).forEach(this::defineAll);
         }
-        if (!policy.acceptsChangedCode()
+        if (!(policy.acceptsChangedCode() || state.hasReplacedCode())
                 || triedAt == sessions.version()
                 || describe(rowsOf(inTheWay), present()).isEmpty()) {
             return false;
         }
         triedAt = sessions.version();
-        return accept("the setting akkord.code.changed", wallMillis).isEmpty();
+        return accept(state.hasReplacedCode() ? "the replacement of the sent code" : "the setting akkord.code.changed", wallMillis).isEmpty();
     }
 
     /** A graph that only waits has told no worker of its operations. */

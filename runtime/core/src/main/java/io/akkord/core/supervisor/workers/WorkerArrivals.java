@@ -1,5 +1,6 @@
 package io.akkord.core.supervisor.workers;
 
+import java.util.stream.IntStream;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.ToWorker;
@@ -127,7 +128,10 @@ public final class WorkerArrivals {
                 info.memoryBytes()));
     }
 
-    /** Gives up a worker that has not come back in this life, so that nobody knows what it was running. */
+    /** Gives up all workers with what they have of the graph. */
+public void loseAll() { IntStream.range(0, state.workers().count()).forEach(this::lose); }
+
+/** Gives up a worker that has not come back in this life, so that nobody knows what it was running. */
     void lose(int worker) {
         lose(worker, ExecutingTasks.NOTHING);
     }

@@ -23,11 +23,11 @@ import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Graphs go on by themselves; this is for one that waits for a person's word. */
+/** Resumes a graph that needs the decision of an operator. */
 @Command(
         name = "resume",
         description = {
-            "Resume a graph that waits because its code has changed or a replay has diverged, and show its state.",
+            "Resume a graph that has failed, or that waits because its code has changed or a replay has diverged, and show its state.",
             "After every other interruption a graph resumes by itself."
         })
 public final class ResumeCommand implements Callable<Integer> {
@@ -64,7 +64,10 @@ public final class ResumeCommand implements Callable<Integer> {
             })
     private boolean acceptChanged;
 
-    @ArgGroup
+    @Option(names = "--failed", description = "Run the failed tasks of a failed graph again, with the same effect tokens.")
+private boolean failed;
+
+@ArgGroup
     private @Nullable Divergence divergence;
 
     /** At most one of these may be given. */
@@ -93,7 +96,7 @@ public final class ResumeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        if (prefix != null && graph == null && acceptChanged && divergence == null) {
+        if (prefix != null && graph == null && acceptChanged && divergence == null && !failed) {
             return acceptAll(prefix);
         }
         if (prefix != null || graph == null) {
@@ -121,7 +124,8 @@ public final class ResumeCommand implements Callable<Integer> {
     private int resume(GraphId id) {
         try (ClusterAccess access = cluster.connect(context)) {
             GraphStatus status = Answers.status(access, id);
-            if (acceptChanged && !status.state().isFinal()) {
+            if (failed) { status = Answers.of(access.session().attach(id).retry(user())); }
+if (acceptChanged && !status.state().isFinal()) {
                 status = Answers.of(CodeAcceptance.accept(access.session().attach(id), user()));
             }
             if (divergence != null && !status.state().isFinal()) {

@@ -1,4 +1,4 @@
-package io.akkord.core.supervisor.dispatch;
+package io.akkord.core.supervisor.decision;
 
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.message.EarlierCall;
@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** Collects what a worker must know of a task's earlier tries before it runs the next one. */
-final class TaskHistory {
+public final class TaskHistory {
 
     private TaskHistory() {}
 
     /** Empty if they have left nothing. */
-    static Optional<ToWorker.EarlierTries> of(GraphView state, int task) {
+    public static Optional<ToWorker.EarlierTries> of(GraphView state, int task) {
         CallTable calls = state.calls();
         int failures = state.retries().failures(task);
         if (failures == 0 && calls.lastBy(task) == CallTable.NONE) {
