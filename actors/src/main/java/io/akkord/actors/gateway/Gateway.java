@@ -1,5 +1,7 @@
 package io.akkord.actors.gateway;
 
+import java.util.Optional;
+import io.akkord.actors.membership.ClusterVersions;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
@@ -71,16 +73,20 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
 
     /** Whoever reaches the node may send any name: one that no graph can have is refused, and ends nothing here. */
     private Behavior<GatewayCommand> onToGraph(GatewayCommand.ToGraph to) {
-        GraphId id;
-        try {
-            id = new GraphId(to.graph());
-        } catch (IllegalArgumentException e) {
-            RefusingReplies.answer(to.graph(), to.command(), new ClientReply.Refused(String.valueOf(e.getMessage())));
-            return this;
-        }
-        supervisors.tell(id.value(), to.command());
-        return this;
-    }
+        
+refusalOf(to.graph()).ifPresentOrElse(
+ why -> RefusingReplies.answer(to.graph(), to.command(), new ClientReply.Refused(why)),
+ () -> supervisors.tell(to.graph(), to.command()));
+ return this;
+ }
+
+ private Optional<String> refusalOf(String name) {
+ try {
+ return ClusterVersions.get(getContext().getSystem()).refusalOf(new GraphId(name));
+ } catch (IllegalArgumentException e) {
+ return Optional.of(String.valueOf(e.getMessage()));
+ }
+ }
 
     /** Without an answer of the graph the client asks again. */
     private Behavior<GatewayCommand> onDelete(GatewayCommand.DeleteGraph delete) {

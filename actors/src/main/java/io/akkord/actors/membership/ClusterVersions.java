@@ -1,5 +1,6 @@
 package io.akkord.actors.membership;
 
+import io.akkord.api.GraphId;
 import akka.actor.Address;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
@@ -197,5 +198,14 @@ public final class ClusterVersions implements Extension {
         public ClusterVersions createExtension(ActorSystem<?> system) {
             return new ClusterVersions(system);
         }
+    }
+
+    /** Why a graph cannot have this name yet: nodes of older releases know only names that are their own keys. */
+    public Optional<String> refusalOf(GraphId graph) {
+        return version >= ClusterVersion.CHECKED_REPLAY || graph.key().equals(graph.value())
+                ? Optional.empty()
+                : Optional.of("the name \"" + graph + "\" needs version " + ClusterVersion.CHECKED_REPLAY
+                        + " of the cluster; run \"akkord upgrade\", or use at most 100 letters, digits, dots, dashes and"
+                        + " underscores, with a letter or digit first");
     }
 }

@@ -1,5 +1,6 @@
 package io.akkord.actors.supervisor;
 
+import io.akkord.persistence.store.GraphHistories;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.PostStop;
@@ -101,7 +102,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
     }
 
     public static PersistenceId persistenceId(String graphId) {
-        return PersistenceId.of("graph", graphId);
+        return PersistenceId.ofUniqueId(GraphHistories.idOf(graphId));
     }
 
     /** The behavior of one graph's entity. */

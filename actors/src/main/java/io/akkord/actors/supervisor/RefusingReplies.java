@@ -1,5 +1,8 @@
 package io.akkord.actors.supervisor;
 
+import java.time.Duration;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.Behavior;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
@@ -7,7 +10,9 @@ import io.akkord.actors.protocol.GraphCommand;
 /** Answers every client command with the same reply. */
 public final class RefusingReplies {
 
-    private RefusingReplies() {}
+    static final Duration STANDING_IN = Duration.ofSeconds(5);
+
+private RefusingReplies() {}
 
     public static void answer(String graph, GraphCommand command, ClientReply reply) {
         if (command instanceof GraphCommand.OfClient asked) {
@@ -17,5 +22,19 @@ public final class RefusingReplies {
         } else if (command instanceof GraphCommand.WakeGraph wake) {
             wake.replyTo().tell(new CatalogueCommand.GraphAwake(graph));
         }
+    }
+
+    /** Stands in for a supervisor for a few seconds; the next command after that tries anew. */
+    static Behavior<GraphCommand> briefly(String graph, ClientReply reply) {
+        return Behaviors.withTimers(timers -> {
+            timers.startSingleTimer(new SupervisorMessage.Expire(), STANDING_IN);
+            return Behaviors.receiveMessage(command -> {
+                if (command instanceof SupervisorMessage.Expire) {
+                    return Behaviors.stopped();
+                }
+                answer(graph, command, reply);
+                return Behaviors.same();
+            });
+        });
     }
 }

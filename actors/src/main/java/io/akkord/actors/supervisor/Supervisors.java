@@ -1,5 +1,7 @@
 package io.akkord.actors.supervisor;
 
+import io.akkord.actors.membership.ClusterVersions;
+import io.akkord.actors.protocol.ClientReply;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Extension;
@@ -30,10 +32,15 @@ public interface Supervisors extends Extension {
 
     /** What the supervisor of this graph does. */
     static Behavior<GraphCommand> behavior(String graph, Environment environment) {
-        Behavior<GraphCommand> supervisor = new GraphId(graph).isTransient()
-                ? TransientSupervisor.create(graph, environment)
-                : GraphSupervisor.create(graph, environment);
-        return LogFields.WANTED ? namingGraph(graph, supervisor) : supervisor;
+        GraphId id = new GraphId(graph);
+ // The gateway of a worker, which its tasks use, does not know the cluster's version.
+ Behavior<GraphCommand> supervisor = Behaviors.setup(context -> ClusterVersions.get(context.getSystem())
+ .refusalOf(id)
+ .map(why -> RefusingReplies.briefly(graph, new ClientReply.Refused(why)))
+ .orElseGet(() -> id.isTransient()
+ ? TransientSupervisor.create(graph, environment)
+ : GraphSupervisor.create(graph, environment)));
+return LogFields.WANTED ? namingGraph(graph, supervisor) : supervisor;
     }
 
     /** Not for commands only: much is logged when the journal has answered. */

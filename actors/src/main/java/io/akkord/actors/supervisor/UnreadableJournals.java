@@ -23,11 +23,11 @@ import java.util.concurrent.TimeoutException;
  */
 public final class UnreadableJournals {
 
-    private static final Duration STANDING_IN = Duration.ofSeconds(5);
+    
 
     private record Finding(Damage damage, long nanos) {
         boolean isRecent() {
-            return System.nanoTime() - nanos < STANDING_IN.toNanos();
+            return System.nanoTime() - nanos < RefusingReplies.STANDING_IN.toNanos();
         }
     }
 
@@ -79,16 +79,6 @@ public final class UnreadableJournals {
 
     /** Answers every command with the damage until it is time to try again. */
     static Behavior<GraphCommand> refusing(String graph, Damage damage) {
-        ClientReply answer = new ClientReply.Damaged(damage.message());
-        return Behaviors.withTimers(timers -> {
-            timers.startSingleTimer(new SupervisorMessage.Expire(), STANDING_IN);
-            return Behaviors.receiveMessage(command -> {
-                if (command instanceof SupervisorMessage.Expire) {
-                    return Behaviors.stopped();
-                }
-                RefusingReplies.answer(graph, command, answer);
-                return Behaviors.same();
-            });
-        });
-    }
+        return RefusingReplies.briefly(graph, new ClientReply.Damaged(damage.message()));
+}
 }

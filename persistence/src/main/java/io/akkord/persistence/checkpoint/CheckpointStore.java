@@ -258,7 +258,7 @@ public final class CheckpointStore {
 
     private static Optional<GraphId> graphOf(String folder) {
         try {
-            return Optional.of(new GraphId(folder));
+            return Optional.of(GraphId.ofKey(folder));
         } catch (IllegalArgumentException e) {
             return Optional.empty();
         }
@@ -269,7 +269,7 @@ public final class CheckpointStore {
     }
 
     private String placeOf(GraphId graph) {
-        return place.resolve(graph.value());
+        return place.resolve(graph.key());
     }
 
     String placeOf(GraphId graph, int task) {

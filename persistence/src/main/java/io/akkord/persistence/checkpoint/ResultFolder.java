@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The folder of one graph's stored results. People share directories: what is not recognisably a result of this very graph, by its
- * name and its header, is not deleted, and neither is the folder then. A graph's id has no separators and does not begin with
+ * name and its header, is not deleted, and neither is the folder then. A graph's key has no separators and does not begin with
  * a dot, so it stays within the store.
  */
 record ResultFolder(ResultFiles files, GraphId graph) {
@@ -29,12 +29,12 @@ record ResultFolder(ResultFiles files, GraphId graph) {
     }
 
     private String within(String name) {
-        return graph.value() + "/" + name;
+        return graph.key() + "/" + name;
     }
 
     /** Whether there is a result of the graph, or what a writer that died has left of one. */
     boolean hasResults() throws IOException {
-        return files.names(graph.value()).stream().anyMatch(this::isResult);
+        return files.names(graph.key()).stream().anyMatch(this::isResult);
     }
 
     /** Whether results of these tasks are there, and each is another one than this. */
@@ -46,12 +46,12 @@ record ResultFolder(ResultFiles files, GraphId graph) {
     }
 
     void delete() throws IOException {
-        for (String name : files.names(graph.value())) {
+        for (String name : files.names(graph.key())) {
             if (isResult(name)) {
                 files.delete(within(name));
             }
         }
-        if (!files.deleteIfEmpty(graph.value())) {
+        if (!files.deleteIfEmpty(graph.key())) {
             if (hasResults()) {
                 throw new IOException("results were stored there meanwhile");
             }
@@ -62,8 +62,8 @@ record ResultFolder(ResultFiles files, GraphId graph) {
     /** Renames the folder, and says to what. */
     String setAside() throws IOException {
         for (int i = 1; ; i++) {
-            String aside = graph.value() + ".set-aside-" + i;
-            if (files.rename(graph.value(), aside)) {
+            String aside = graph.key() + ".set-aside-" + i;
+            if (files.rename(graph.key(), aside)) {
                 return aside;
             }
         }

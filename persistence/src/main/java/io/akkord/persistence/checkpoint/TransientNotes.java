@@ -60,7 +60,7 @@ public final class TransientNotes {
         try (Stream<Path> files = Files.list(directory)) {
             return files.map(file -> file.getFileName().toString())
                     .filter(name -> name.endsWith(SUFFIX))
-                    .map(name -> new GraphId(name.substring(0, name.length() - SUFFIX.length())))
+                    .map(name -> GraphId.ofKey(name.substring(0, name.length() - SUFFIX.length())))
                     .toList();
         } catch (NoSuchFileException e) {
             return List.of();
@@ -70,6 +70,6 @@ public final class TransientNotes {
     }
 
     private Path fileOf(GraphId graph) {
-        return directory.resolve(graph + SUFFIX);
+        return directory.resolve(graph.key() + SUFFIX);
     }
 }

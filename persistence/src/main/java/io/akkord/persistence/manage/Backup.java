@@ -1,5 +1,6 @@
 package io.akkord.persistence.manage;
 
+import io.akkord.persistence.store.GraphHistories;
 import io.akkord.api.GraphId;
 import io.akkord.api.StandingGraphs;
 import io.akkord.persistence.chain.ChainPosition;
@@ -41,7 +42,6 @@ import java.util.stream.Stream;
  */
 public final class Backup {
 
-    private static final String GRAPH = "graph|";
     private static final int LISTINGS = 2;
 
     /** Gives the stored result of a task; empty if it is not there intact. */
@@ -200,7 +200,7 @@ public final class Backup {
         }
 
         private GraphId graph() {
-            return new GraphId(id.substring(GRAPH.length()));
+            return GraphHistories.graphOf(id);
         }
 
         /** A scattered value counts as used now: when it was is not in its history. */
@@ -209,7 +209,7 @@ public final class Backup {
             ends.put(id, history.end());
             events += history.events().size();
             results += history.stored().size();
-            if (id.startsWith(GRAPH)) {
+            if (GraphHistories.isGraph(id)) {
                 String graph = graph().value();
                 history.outcome()
                         .ifPresentOrElse(

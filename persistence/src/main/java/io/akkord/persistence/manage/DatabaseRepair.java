@@ -1,5 +1,6 @@
 package io.akkord.persistence.manage;
 
+import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.schema.EventSchema;
 import io.akkord.persistence.store.JournalUnavailableException;
@@ -11,7 +12,6 @@ import java.util.Set;
  */
 public final class DatabaseRepair {
 
-    private static final String GRAPH = "graph|";
 
     private DatabaseRepair() {}
 
@@ -30,12 +30,12 @@ public final class DatabaseRepair {
                 CatalogueHistory catalogue = CatalogueHistory.upTo(edit.histories(), last);
                 put(edit, catalogue, Set.of(), GraphCensus.of(edit.histories()).graphs());
             } else if (last == 0
-                    && persistenceId.startsWith(GRAPH)
+                    && GraphHistories.isGraph(persistenceId)
                     && edit.histories().persistenceIds().contains(CatalogueHistory.ID)) {
                 put(
                         edit,
                         CatalogueHistory.read(edit.histories()),
-                        Set.of(persistenceId.substring(GRAPH.length())),
+                        Set.of(GraphHistories.graphOf(persistenceId).value()),
                         Set.of());
             }
             edit.apply();

@@ -1,5 +1,6 @@
 package io.akkord.persistence.manage;
 
+import io.akkord.persistence.store.GraphHistories;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.RecordDecoder;
 import io.akkord.persistence.replay.GraphJournal;
@@ -29,7 +30,7 @@ public record DiscardedEvents(String persistenceId, long kept, long events, long
             histories.forEachStored(persistenceId, entry -> {
                 if (entry.sequenceNumber() > kept) {
                     counts[0]++;
-                    counts[1] += persistenceId.startsWith("graph|") ? completions(entry) : 0;
+                    counts[1] += GraphHistories.isGraph(persistenceId) ? completions(entry) : 0;
                 }
             });
         } catch (UncheckedIOException e) {

@@ -1,5 +1,6 @@
 package io.akkord.persistence.manage;
 
+import io.akkord.persistence.store.GraphHistories;
 import io.akkord.api.StandingGraphs;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -23,13 +24,12 @@ import java.util.TreeSet;
 public record GraphCensus(
         Set<String> graphs, List<RetentionPolicy.Ended> ended, List<String> freeIds, List<String> halfDeleted) {
 
-    private static final String GRAPH = "graph|";
 
     /** Reads all histories. */
     public static GraphCensus of(GraphJournal histories) {
         GraphCensus census = new GraphCensus(new TreeSet<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         for (String id : histories.persistenceIds()) {
-            if (id.startsWith(GRAPH) && histories.highestSequenceNumber(id) > 0) {
+            if (GraphHistories.isGraph(id) && histories.highestSequenceNumber(id) > 0) {
                 histories.readAgainIfChanged(id, () -> census.add(histories, id));
             }
         }
@@ -45,7 +45,7 @@ public record GraphCensus(
     }
 
     private void add(GraphJournal histories, String id) {
-        String graph = id.substring(GRAPH.length());
+        String graph = GraphHistories.graphOf(id).value();
         long[] endedAt = new long[1];
         boolean[] free = new boolean[1];
         int[] events = new int[1];

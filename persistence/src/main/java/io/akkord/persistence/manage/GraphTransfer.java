@@ -1,5 +1,6 @@
 package io.akkord.persistence.manage;
 
+import io.akkord.persistence.store.GraphHistories;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -32,7 +33,6 @@ import java.util.zip.CRC32C;
  */
 public final class GraphTransfer {
 
-    private static final String GRAPH = "graph|";
 
     private final String place;
     private final Supplier<GraphJournal> open;
@@ -73,7 +73,7 @@ public final class GraphTransfer {
      */
     public GraphArchive take(GraphId graph, Path file, Consumer<String> leftOut) throws IOException {
         try (GraphJournal histories = open.get()) {
-            String id = GRAPH + graph.value();
+            String id = GraphHistories.idOf(graph);
             int[] events = new int[1];
             CheckpointLedger stored = new CheckpointLedger();
             Optional<Damage> damage = histories.forEach(id, GraphEventSchema.INSTANCE, event -> {
@@ -114,7 +114,7 @@ public final class GraphTransfer {
      * @throws GraphRejectedException with both digests if the id is taken by another content
      */
     public boolean put(GraphArchive archive, long wallMillis) {
-        GraphId graph = new GraphId(archive.persistenceId().substring(GRAPH.length()));
+        GraphId graph = GraphHistories.graphOf(archive.persistenceId());
         try (HistoryEdit edit = edits.get()) {
             Optional<ChainPosition> present = end(edit.histories(), archive.persistenceId());
             if (present.isPresent()) {

@@ -1,5 +1,6 @@
 package io.akkord.persistence.manage;
 
+import io.akkord.persistence.store.GraphHistories;
 import static java.util.stream.Collectors.partitioningBy;
 
 import io.akkord.api.GraphId;
@@ -31,7 +32,6 @@ import java.util.stream.Stream;
  */
 public final class Housekeeping {
 
-    private static final String GRAPH = "graph|";
 
     private final Supplier<GraphJournal> open;
     private final Supplier<HistoryEdit> edits;
@@ -113,7 +113,7 @@ public final class Housekeeping {
                     staleSnapshots(kept),
                     folders.getOrDefault(true, List.of()),
                     folders.getOrDefault(false, List.of()).stream()
-                            .map(graph -> checkpoints.resolve(graph.value()))
+                            .map(graph -> checkpoints.resolve(graph.key()))
                             .toList());
         } catch (IOException e) {
             throw new UncheckedIOException("the directories beside the journal cannot be listed", e);
@@ -128,7 +128,7 @@ public final class Housekeeping {
         List<Path> stale = new ArrayList<>();
         for (String id : stored.ids()) {
             List<LocalSnapshots.Candidate> all = stored.candidates(id);
-            boolean wanted = !id.startsWith(GRAPH) || kept.contains(id.substring(GRAPH.length()));
+            boolean wanted = !GraphHistories.isGraph(id) || kept.contains(GraphHistories.graphOf(id).value());
             long newest = all.stream()
                     .filter(each -> wanted && each.problem().isEmpty())
                     .mapToLong(LocalSnapshots.Candidate::number)
@@ -142,7 +142,7 @@ public final class Housekeeping {
     /** Another cluster may have a graph of the same name, and store its results in the same folder. */
     private static Map<Integer, Integer> digests(GraphJournal histories, GraphId graph) {
         CheckpointLedger stored = new CheckpointLedger();
-        histories.forEach(GRAPH + graph.value(), GraphEventSchema.INSTANCE, event -> stored.apply(event.event()));
+        histories.forEach(GraphHistories.idOf(graph), GraphEventSchema.INSTANCE, event -> stored.apply(event.event()));
         return stored.digests();
     }
 
@@ -162,8 +162,8 @@ public final class Housekeeping {
     }
 
     private void change(HistoryEdit edit, Plan plan, long nowMillis) {
-        plan.graphs().forEach(graph -> edit.drop(GRAPH + graph));
-        plan.freeIds().forEach(graph -> edit.drop(GRAPH + graph));
+        plan.graphs().forEach(graph -> edit.drop(GraphHistories.idOf(graph)));
+        plan.freeIds().forEach(graph -> edit.drop(GraphHistories.idOf(graph)));
         plan.checkpointFolders().forEach(graph -> edit.delete(new StoredResults(checkpoints, graph)));
         if (edit.histories().persistenceIds().contains(CatalogueHistory.ID)) {
             CatalogueHistory catalogue = CatalogueHistory.read(edit.histories());

@@ -1,5 +1,6 @@
 package io.akkord.persistence.manage;
 
+import io.akkord.persistence.store.GraphHistories;
 import io.akkord.api.scratch.Fsync;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.HighWaterMark;
@@ -32,7 +33,6 @@ import org.slf4j.LoggerFactory;
 public final class JournalRepair {
 
     private static final Logger LOG = LoggerFactory.getLogger(JournalRepair.class);
-    private static final String GRAPH = "graph|";
 
     private final Path journal;
     private final LocalSnapshots snapshots;
@@ -71,12 +71,12 @@ public final class JournalRepair {
     /** The catalogue without a graph of which nothing is left: it would be woken for ever. */
     private Map<String, Series<JournalEntry>> withoutEntry(
             LevelDbJournalReader reader, String persistenceId, Map<String, ChainPosition> ends) {
-        if (!persistenceId.startsWith(GRAPH) || !reader.persistenceIds().contains(CatalogueHistory.ID)) {
+        if (!GraphHistories.isGraph(persistenceId) || !reader.persistenceIds().contains(CatalogueHistory.ID)) {
             return Map.of();
         }
         try {
             CatalogueHistory catalogue = CatalogueHistory.read(GraphJournal.of(reader, journal));
-            Set<String> graph = Set.of(persistenceId.substring(GRAPH.length()));
+            Set<String> graph = Set.of(GraphHistories.graphOf(persistenceId).value());
             Series<JournalEntry> entries = catalogue.without(graph, System.currentTimeMillis());
             ends.put(CatalogueHistory.ID, catalogue.end());
             return Map.of(CatalogueHistory.ID, entries);

@@ -31,7 +31,7 @@ public record StoredResults(StoreLocation checkpoints, GraphId graph) {
     /** Lines of a graph and the place. */
     static void writeAll(List<StoredResults> all, Path journal) throws IOException {
         List<String> lines = all.stream()
-                .map(each -> each.graph + " " + URLEncoder.encode(each.checkpoints.url(), StandardCharsets.UTF_8))
+                .map(each -> each.graph.key() + " " + URLEncoder.encode(each.checkpoints.url(), StandardCharsets.UTF_8))
                 .toList();
         Files.write(journal.resolve(FILE), lines);
         try (FileChannel file = FileChannel.open(journal.resolve(FILE), StandardOpenOption.WRITE)) {
@@ -49,7 +49,7 @@ public record StoredResults(StoreLocation checkpoints, GraphId graph) {
         for (String line : Files.readAllLines(file)) {
             String[] words = line.split(" ");
             all.add(new StoredResults(
-                    new StoreLocation(URLDecoder.decode(words[1], StandardCharsets.UTF_8)), new GraphId(words[0])));
+                    new StoreLocation(URLDecoder.decode(words[1], StandardCharsets.UTF_8)), GraphId.ofKey(words[0])));
         }
         all.forEach(StoredResults::delete);
         Files.delete(file);

@@ -1,5 +1,6 @@
 package io.akkord.persistence.verify;
 
+import io.akkord.persistence.store.GraphHistories;
 import io.akkord.api.GraphId;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.ChainPosition;
@@ -36,7 +37,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JournalCheck {
 
-    private static final String GRAPH = "graph|";
 
     private final Path journal;
     private final LocalSnapshots snapshots;
@@ -83,7 +83,7 @@ public final class JournalCheck {
         if (id.equals(CoordinationEventSchema.ID)) {
             return CoordinationEventSchema.INSTANCE;
         }
-        return id.startsWith(GRAPH) ? GraphEventSchema.INSTANCE : CatalogueEventSchema.INSTANCE;
+        return GraphHistories.isGraph(id) ? GraphEventSchema.INSTANCE : CatalogueEventSchema.INSTANCE;
     }
 
     private void run(Predicate<String> wanted) {
@@ -131,8 +131,8 @@ public final class JournalCheck {
         historiesWhole &= damage.isEmpty();
         tell(histories, new Finding.History(id, events[0], damage, damage.flatMap(found -> place(histories, found))));
         checkSnapshots(histories, id);
-        if (id.startsWith(GRAPH)) {
-            checkCheckpoints(histories, new GraphId(id.substring(GRAPH.length())), stored);
+        if (GraphHistories.isGraph(id)) {
+            checkCheckpoints(histories, GraphHistories.graphOf(id), stored);
         }
     }
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * tries may overlap for a moment if a worker was cut off, so the outside should decide by the token in one step: an
  * atomic rename, a unique key.
  *
- * @param graph id of the graph; if the user gave it, with a mark that no other graph of the name has, so that the effects of a
+ * @param graph the {@linkplain GraphId#key key} of the graph; if the user gave it, with a mark that no other graph of the name has, so that the effects of a
  *     new graph are not taken for those of a deleted one
  * @param task number of the task in it
  */

@@ -105,7 +105,7 @@ public final class StandingGraphs {
     public static GraphHandle<Void> openSchedule(Session session, String name) {
         if (name.length() > LONGEST_SCHEDULE || new GraphId(name).isTransient()) {
             throw new IllegalArgumentException("the schedule's name is \"" + name + "\"; give at most "
-                    + LONGEST_SCHEDULE + " characters, a letter or digit first");
+                    + LONGEST_SCHEDULE + " characters, and no ~ first");
         }
         return open(session, new GraphId(name), () -> session.submit(name, Task.<Void>awaiting(new Awaited.Runs())));
     }

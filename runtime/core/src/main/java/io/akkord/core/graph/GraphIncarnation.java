@@ -1,5 +1,6 @@
 package io.akkord.core.graph;
 
+import io.akkord.api.GraphId;
 import io.akkord.api.EffectToken;
 
 /**
@@ -13,6 +14,6 @@ public final class GraphIncarnation {
     /** The token of a task's effects. */
     public static EffectToken token(String graph, long life, int task) {
         String mark = life == 0 ? "" : "~" + Long.toUnsignedString(life, Character.MAX_RADIX);
-        return new EffectToken(graph + mark, task);
+        return new EffectToken(new GraphId(graph).key() + mark, task);
     }
 }

@@ -278,7 +278,7 @@ final class InlineRunner {
         if (!graph.options(task).effect()) {
             return body.run(waits.literals(task), inputs);
         }
-        try (EffectToken.Binding bound = new EffectToken(id.value(), task).bind()) {
+        try (EffectToken.Binding bound = new EffectToken(id.key(), task).bind()) {
             return body.run(waits.literals(task), inputs);
         }
     }

@@ -1,5 +1,6 @@
 package io.akkord.cluster.cli.command;
 
+import io.akkord.persistence.store.GraphHistories;
 import com.typesafe.config.Config;
 import io.akkord.actors.measure.MeasurementFiles;
 import io.akkord.api.GraphNotFoundException;
@@ -36,7 +37,6 @@ import picocli.CommandLine.Option;
 /** Where a journal lies, and what it is called in there. */
 public final class JournalOptions {
 
-    private static final String GRAPH = "graph|";
 
     private static final Path HOME = Path.of(".akkord");
 
@@ -219,8 +219,8 @@ public final class JournalOptions {
     public List<StoredSnapshot> snapshots(String graph) throws IOException {
         Optional<PostgresAccess> database = database();
         return database.isPresent()
-                ? new PostgresSnapshots(database.get()).of(GRAPH + graph)
-                : new LocalSnapshots(snapshotDirectory(graph)).of(GRAPH + graph);
+                ? new PostgresSnapshots(database.get()).of(GraphHistories.idOf(graph))
+                : new LocalSnapshots(snapshotDirectory(graph)).of(GraphHistories.idOf(graph));
     }
 
     /** What gives the space of the journal back. */
@@ -261,16 +261,16 @@ public final class JournalOptions {
     }
 
     public static boolean isGraph(String persistenceId) {
-        return persistenceId.startsWith(GRAPH);
+        return GraphHistories.isGraph(persistenceId);
     }
 
     /** The persistence id of a graph, whether or not a journal has it. */
     public static String historyOf(String graph) {
-        return GRAPH + graph;
+        return GraphHistories.idOf(graph);
     }
 
     public static String graphOf(String persistenceId) {
-        return persistenceId.substring(GRAPH.length());
+        return GraphHistories.graphOf(persistenceId).value();
     }
 
     /**
@@ -310,11 +310,11 @@ public final class JournalOptions {
 
     /** The name in the journal of a graph, or of anything else that is in there. */
     public static String persistenceId(GraphJournal journal, String name) {
-        List<String> candidates = List.of(GRAPH + name, name);
-        return candidates.stream()
-                .filter(journal.persistenceIds()::contains)
-                .findFirst()
-                .orElseThrow(() -> new GraphNotFoundException("the journal has no graph \"" + name + "\". "
+        return journal.persistenceIds().stream()
+ .filter(id -> isGraph(id) && graphOf(id).equals(name))
+ .findFirst()
+ .or(() -> Optional.of(name).filter(journal.persistenceIds()::contains))
+.orElseThrow(() -> new GraphNotFoundException("the journal has no graph \"" + name + "\". "
                         + SpellingSuggestion.to(name, graphs(journal))
                                 .map(near -> "Maybe you mean " + near + "; \"akkord journal list\" shows all")
                                 .orElse("It has none")));

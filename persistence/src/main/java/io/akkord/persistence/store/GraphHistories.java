@@ -1,0 +1,29 @@
+package io.akkord.persistence.store;
+
+import io.akkord.api.GraphId;
+/** The persistence ids under which a journal keeps the histories of graphs. */
+public final class GraphHistories {
+
+    private static final String PREFIX = "graph|";
+
+    private GraphHistories() {}
+
+    /** The persistence id of a graph, whether or not a journal has it. */
+    public static String idOf(GraphId graph) {
+        return PREFIX + graph.key();
+    }
+
+    /** As {@link #idOf(GraphId)}, by the graph's name. */
+    public static String idOf(String graph) {
+        return idOf(new GraphId(graph));
+    }
+
+    public static boolean isGraph(String persistenceId) {
+        return persistenceId.startsWith(PREFIX);
+    }
+
+    /** The graph of a persistence id that {@link #isGraph is a graph's}. */
+    public static GraphId graphOf(String persistenceId) {
+        return GraphId.ofKey(persistenceId.substring(PREFIX.length()));
+    }
+}
