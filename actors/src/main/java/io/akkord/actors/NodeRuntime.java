@@ -5,6 +5,7 @@ import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.typed.ClusterSingleton;
 import akka.cluster.typed.ClusterSingletonSettings;
 import akka.cluster.typed.SingletonActor;
@@ -20,6 +21,7 @@ import io.akkord.actors.gateway.Gateway;
 import io.akkord.actors.gateway.OldProtocolResponder;
 import io.akkord.actors.guard.Guard;
 import io.akkord.actors.guard.LocalAccessCheck;
+import io.akkord.actors.index.JournalIndex;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.membership.DataCentres;
@@ -54,8 +56,7 @@ import io.akkord.execution.executing.ExecutingFiles;
 import io.akkord.execution.transfer.TransferServer;
 import io.akkord.execution.value.encoded.EncodedValue;
 import io.akkord.persistence.checkpoint.CheckpointStore;
-import io.akkord.persistence.leveldb.LevelDbJournal;
-import io.akkord.persistence.store.JournalBackend;
+import io.akkord.persistence.store.GraphIndex;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -83,6 +84,7 @@ public final class NodeRuntime implements AutoCloseable {
     private final LatestWorkers workers = new LatestWorkers();
     private final AbandonedGraphs leftovers;
     private final ClusterVersions versions;
+    private final Optional<GraphIndex> index;
     private final GatewaySession session;
     private final ActorRef<CatalogueCommand> catalogue;
     private Runnable stopWorker = () -> {};
@@ -99,9 +101,7 @@ public final class NodeRuntime implements AutoCloseable {
         this.settings = settings;
         this.leftovers = leftovers;
         this.roles = Set.copyOf(system.settings().config().getStringList("akka.cluster.roles"));
-        if (roles.contains(NodeSettings.COORDINATOR) && settings.storage().backend() == JournalBackend.LEVELDB) {
-            LevelDbJournal.start(system);
-        }
+        this.index = roles.contains(NodeSettings.COORDINATOR) ? Optional.of(JournalIndex.of(system)) : Optional.empty();
         before.ifPresent(earlier -> ClusterVersions.get(system).follow(earlier.versions));
         this.versions = ClusterVersions.get(system);
         versions.announce();
@@ -129,7 +129,12 @@ public final class NodeRuntime implements AutoCloseable {
         AdminEndpoint.start(
                 system,
                 new AdminEndpoint.Node(
-                        settings, directory, () -> host.map(WorkerHost::figures), transferPort(host), inspection));
+                        settings,
+                        directory,
+                        () -> host.map(WorkerHost::figures),
+                        transferPort(host),
+                        inspection,
+                        index));
         ActorRef<GatewayCommand> gateway = startGateway(directory, inspection);
 
         before.ifPresent(earlier -> earlier.session.moveTo(system, gateway));
@@ -211,8 +216,8 @@ public final class NodeRuntime implements AutoCloseable {
     }
 
     private ActorRef<CatalogueCommand> startCatalogue() {
-        Behavior<CatalogueCommand> keeper =
-                CatalogueKeeper.create(settings.storage(), settings.coordinator(), leftovers);
+        Behavior<CatalogueCommand> keeper = Behaviors.setup(context ->
+                CatalogueKeeper.create(settings.storage(), settings.coordinator(), leftovers, index.orElseThrow()));
         if (Addresses.isAlone(system)) {
             return system.systemActorOf(keeper, CATALOGUE, ACTORS);
         }
@@ -235,7 +240,7 @@ public final class NodeRuntime implements AutoCloseable {
                 ? system.deadLetters()
                 : system.systemActorOf(CodeReceiver.create(settings), "akkord-code", DispatcherSelector.blocking());
         Behavior<GatewayCommand> behavior =
-                Gateway.create(catalogue, directory, code, () -> askedToLeave.complete(null));
+                Gateway.create(catalogue, directory, code, index, () -> askedToLeave.complete(null));
         String name = Addresses.gateway(own.protocol());
         if (Addresses.isAlone(system)) {
             return system.systemActorOf(behavior, name, ACTORS);
@@ -388,7 +393,8 @@ public final class NodeRuntime implements AutoCloseable {
     /** Completes when the ends of graphs that clients know are in the catalogue, or cannot be for now. */
     public CompletionStage<Void> settle() {
         return roles.contains(NodeSettings.COORDINATOR)
-                ? CatalogueSettling.settled(system, catalogue)
+                ? CatalogueSettling.settled(
+                        system, catalogue, !settings.storage().backend().isShared())
                 : CompletableFuture.<Void>completedFuture(null).minimalCompletionStage();
     }
 

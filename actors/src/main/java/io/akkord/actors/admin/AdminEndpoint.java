@@ -19,6 +19,7 @@ import io.akkord.actors.protocol.DirectoryCommand;
 import io.akkord.actors.statistics.WorkerMetrics;
 import io.akkord.api.Results;
 import io.akkord.core.admin.NodeReport;
+import io.akkord.persistence.store.GraphIndex;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -33,13 +34,15 @@ public final class AdminEndpoint {
      *
      * @param worker tells the load of its worker; empty if it has none
      * @param transferPort where stored results are served
+     * @param index of the journal; empty unless the node is a coordinator
      */
     public record Node(
             NodeSettings settings,
             ActorRef<DirectoryCommand> directory,
             Supplier<Optional<WorkerMetrics>> worker,
             int transferPort,
-            LocalAccessCheck inspection) {}
+            LocalAccessCheck inspection,
+            Optional<GraphIndex> index) {}
 
     private final ActorContext<AdminCommand> context;
     private final Node node;
@@ -93,6 +96,8 @@ public final class AdminEndpoint {
             return new WorkloadSurvey(system, node.worker()).answer(get);
         } else if (command instanceof AdminCommand.ListHistories list) {
             return journal.histories(list.behind());
+        } else if (command instanceof AdminCommand.ListNames list) {
+            return LiveJournal.names(node.index().orElseThrow(), list.behind());
         } else if (command instanceof AdminCommand.ReadEvents read) {
             return journal.events(read);
         } else if (command instanceof AdminCommand.ReadMeasurements read) {

@@ -12,6 +12,7 @@ import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.JournalRecord;
 import io.akkord.persistence.chain.RecordDecoder;
 import io.akkord.persistence.schema.GraphEventSchema;
+import io.akkord.persistence.store.GraphIndex;
 import io.akkord.persistence.store.JournalBackend;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -38,6 +39,16 @@ record LiveJournal(ActorSystem<?> system, JournalBackend backend) {
                 .runWith(Sink.seq(), system)
                 .thenApply(ids -> new AdminReply.Histories(
                         ids.stream().sorted().limit(PAGE_IDS).toList(), ids.size() > PAGE_IDS));
+    }
+
+    static CompletionStage<AdminReply> names(GraphIndex index, String behind) {
+        return index.names(behind, PAGE_IDS).thenApply(names -> {
+            int count = 0;
+            for (int bytes = 0; count < names.size() && bytes < PAGE_BYTES / 2; count++) {
+                bytes += names.get(count).key().length() + names.get(count).record().length;
+            }
+            return new AdminReply.Names(List.copyOf(names.subList(0, count)));
+        });
     }
 
     /** Where a stretch is empty its events were deleted, and the first that is left is looked for. */

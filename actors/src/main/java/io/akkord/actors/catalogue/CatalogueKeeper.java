@@ -11,6 +11,7 @@ import io.akkord.actors.protocol.CatalogueReply;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.persistence.schema.CoordinationEventSchema;
+import io.akkord.persistence.store.GraphIndex;
 import java.util.Optional;
 
 /**
@@ -26,12 +27,13 @@ public final class CatalogueKeeper extends AbstractBehavior<CatalogueCommand> {
             ActorContext<CatalogueCommand> context,
             NodeSettings.Storage storage,
             NodeSettings.Coordinator settings,
-            AbandonedGraphs leftovers) {
+            AbandonedGraphs leftovers,
+            GraphIndex index) {
         super(context);
         this.catalogue = new EntityIncarnations(
                 GraphCatalogue.NAME,
                 context,
-                lives -> GraphCatalogue.create(storage, settings.retention(), leftovers, lives));
+                lives -> GraphCatalogue.create(storage, settings.retention(), leftovers, index, lives));
         this.coordination = new EntityIncarnations(
                 CoordinationEventSchema.ID,
                 context,
@@ -46,8 +48,11 @@ public final class CatalogueKeeper extends AbstractBehavior<CatalogueCommand> {
      * @param leftovers is told which graphs are open
      */
     public static Behavior<CatalogueCommand> create(
-            NodeSettings.Storage storage, NodeSettings.Coordinator settings, AbandonedGraphs leftovers) {
-        return Behaviors.setup(context -> new CatalogueKeeper(context, storage, settings, leftovers));
+            NodeSettings.Storage storage,
+            NodeSettings.Coordinator settings,
+            AbandonedGraphs leftovers,
+            GraphIndex index) {
+        return Behaviors.setup(context -> new CatalogueKeeper(context, storage, settings, leftovers, index));
     }
 
     @Override
@@ -82,6 +87,8 @@ public final class CatalogueKeeper extends AbstractBehavior<CatalogueCommand> {
             list.replyTo().tell(unusable.get());
         } else if (unusable.isPresent() && command instanceof CatalogueCommand.AdmitGraph admit) {
             admit.replyTo().tell(unusable.get());
+        } else if (unusable.isPresent() && command instanceof GraphCatalogue.PruneNow prune) {
+            prune.done().complete(false);
         } else {
             catalogue.tell(command);
         }

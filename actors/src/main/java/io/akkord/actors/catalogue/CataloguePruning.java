@@ -45,6 +45,8 @@ final class CataloguePruning {
     private int allowance;
     private int unanswered;
 
+    private Runnable whenDone = () -> {};
+
     CataloguePruning(ActorContext<CatalogueCommand> context, RetentionPolicy retention) {
         this.context = context;
         this.retention = retention;
@@ -67,14 +69,28 @@ final class CataloguePruning {
 
     void eachSecond(CatalogueState state, long nowMillis) {
         seconds++;
-        RetentionPolicy present = state.open().isEmpty() ? retention : retention.whileOthersRun();
-        boolean tooMany = state.closed().size() - staying.size() > present.keepGraphs();
-        if (!tooMany && seconds % SECONDS_BETWEEN_LOOKS != 0) {
-            return;
+        boolean tooMany =
+                state.closed().size() - staying.size() > present(state).keepGraphs();
+        if (tooMany || seconds % SECONDS_BETWEEN_LOOKS == 0) {
+            look(state, nowMillis);
         }
+    }
+
+    private RetentionPolicy present(CatalogueState state) {
+        return state.open().isEmpty() ? retention : retention.whileOthersRun();
+    }
+
+    /** Does not wait for the next second, and says when all graphs that it has told have answered. */
+    void now(CatalogueState state, long nowMillis, Runnable done) {
+        whenDone = done;
+        look(state, nowMillis);
+    }
+
+    /** Finds out what is due, and begins with it. */
+    private void look(CatalogueState state, long nowMillis) {
         told.values().removeIf(at -> seconds - at > SECONDS_FOR_AN_ANSWER);
         due.clear();
-        present.expired(ended(state, nowMillis), nowMillis).stream()
+        present(state).expired(ended(state, nowMillis), nowMillis).stream()
                 .filter(graph -> !staying.contains(graph) && !told.containsKey(graph))
                 .forEach(due::add);
         looked = seconds;
@@ -90,6 +106,9 @@ final class CataloguePruning {
             allowance--;
             unanswered++;
             Supervisors.get(context.getSystem()).tell(graph, new GraphCommand.PruneGraph(context.getSelf()));
+        }
+        if (told.isEmpty()) {
+            whenDone.run();
         }
     }
 

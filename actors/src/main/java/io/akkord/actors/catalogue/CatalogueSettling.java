@@ -12,6 +12,7 @@ import io.akkord.actors.protocol.CatalogueReply;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Before a coordinator ends in good order the catalogue records what it was told. A supervisor tells it the end of its
@@ -25,9 +26,23 @@ public final class CatalogueSettling {
 
     private CatalogueSettling() {}
 
-    /** Completes when it has, and in any case after two seconds; at once if this node cannot reach all others. */
-    public static CompletionStage<Void> settled(ActorSystem<?> system, ActorRef<CatalogueCommand> catalogue) {
-        return isWhole(system) ? ask(system, catalogue) : CompletableFuture.completedFuture(null);
+    /**
+     * Completes when it has, and in any case after three seconds; at once if this node cannot reach all others.
+     *
+     * @param isOnlyCoordinator whether nobody prunes after this node. It then prunes first, for at most a second, because
+     * a program that is its own cluster may never live long enough to come to that.
+     */
+    public static CompletionStage<Void> settled(
+            ActorSystem<?> system, ActorRef<CatalogueCommand> catalogue, boolean isOnlyCoordinator) {
+        if (!isWhole(system)) {
+            return CompletableFuture.completedFuture(null);
+        }
+        if (!isOnlyCoordinator) {
+            return ask(system, catalogue);
+        }
+        CompletableFuture<Boolean> pruned = new CompletableFuture<>();
+        catalogue.tell(new GraphCatalogue.PruneNow(pruned));
+        return pruned.completeOnTimeout(false, 1, TimeUnit.SECONDS).thenCompose(done -> ask(system, catalogue));
     }
 
     private static boolean isWhole(ActorSystem<?> system) {

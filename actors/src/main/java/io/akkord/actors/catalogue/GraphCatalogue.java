@@ -14,19 +14,24 @@ import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.actors.statistics.Statistics;
 import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.actors.supervisor.Supervisors;
+import io.akkord.api.GraphId;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.persistence.catalogue.CatalogueState;
+import io.akkord.persistence.index.IndexCodec;
 import io.akkord.persistence.schema.CatalogueEvent;
 import io.akkord.persistence.schema.CatalogueEventSchema;
+import io.akkord.persistence.store.GraphIndex;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Which graphs are open. A persistent singleton on the coordinators: after a restart it wakes the supervisor of every
- * open graph, again and again until it answers, and again later, so that a supervisor that stopped comes back; graphs that
+ * open graph that the index does not know to be passivated, again and again until it answers, and again later, so that a supervisor that stopped comes back; graphs that
  * have ended and need not be kept it has deleted.
  *
  * <p>Ends of graphs are recorded with the next event, or within a second: nobody waits for them, and a graph whose end is lost
@@ -42,13 +47,24 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
 
     private static final int EVENTS_UNTIL_RESTATED = 1000;
 
+    /** Replaying one event takes about as long as reading so many graphs of a restatement. */
+    private static final int GRAPHS_AN_EVENT_OF_REPLAY = 16;
+
     private record Wake() implements CatalogueCommand.Local {}
+
+    /** Prunes what is due now. The stage completes when as much is done as may be in a second. */
+    record PruneNow(CompletableFuture<Boolean> done) implements CatalogueCommand.Local {}
+
+    /** What the index has of some graphs that were {@linkplain GraphWakeUps#toLookUp looked up}. */
+    private record LookedUp(Map<GraphId, byte[]> entries) implements CatalogueCommand.Local {}
 
     /** To itself, behind the entries that are in the mailbox already: they are recorded together. */
     private record RecordEntries() implements CatalogueCommand.Local {}
 
     private final RetentionPolicy retention;
     private final CataloguePruning pruning;
+    private final GraphIndex index;
+    private final NameExpiry names;
     private final AbandonedGraphs leftovers;
     private final GraphWakeUps calls = new GraphWakeUps();
     private final QuotaAccounting books = new QuotaAccounting();
@@ -61,10 +77,13 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
             NodeSettings.Storage storage,
             RetentionPolicy retention,
             AbandonedGraphs leftovers,
+            GraphIndex index,
             EntityIncarnations lives) {
         super(context, lives, storage, CatalogueEventSchema.INSTANCE);
         this.retention = retention;
         this.pruning = new CataloguePruning(context, retention);
+        this.index = index;
+        this.names = new NameExpiry(index, retention);
         this.leftovers = leftovers;
     }
 
@@ -78,10 +97,12 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
             NodeSettings.Storage storage,
             RetentionPolicy retention,
             AbandonedGraphs leftovers,
+            GraphIndex index,
             EntityIncarnations lives) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(new Wake(), WAKE);
-            return new GraphCatalogue(context, storage, retention, leftovers, lives).behindBacklog();
+
+            return new GraphCatalogue(context, storage, retention, leftovers, index, lives).behindBacklog();
         }));
     }
 
@@ -105,6 +126,8 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
                 .onCommand(CatalogueCommand.AdmitGraph.class, this::onAdmit)
                 .onCommand(CatalogueCommand.ReportUsage.class, this::onUsage)
                 .onCommand(Wake.class, this::onWake)
+                .onCommand(PruneNow.class, this::onPruneNow)
+                .onCommand(LookedUp.class, this::onLookedUp)
                 .onAnyCommand(() -> Effect().unhandled());
     }
 
@@ -117,6 +140,8 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
     void recovered(CatalogueState state) {
         leftovers.found(state.open());
         books.recovered(state);
+        calls.begin(state.open());
+        lookUp();
     }
 
     @Override
@@ -221,7 +246,7 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
             then.run();
             return Effect().none();
         }
-        int due = Math.max(EVENTS_UNTIL_RESTATED, state.size());
+        int due = Math.max(EVENTS_UNTIL_RESTATED, state.size() / GRAPHS_AN_EVENT_OF_REPLAY);
         if (state.eventsSinceRestated() < due) {
             return persist(events, recorded -> then.run());
         }
@@ -229,9 +254,9 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
         return restate(state, then);
     }
 
-    /** The events are in what is said again. Costs as much as there are graphs, once in as many events. */
+    /** The events are in what is said again. Costs as much as there are graphs, and is as much rarer. */
     private Effect<CatalogueEvent, CatalogueState> restate(CatalogueState state, Runnable then) {
-        int mostClosed = retention.equals(RetentionPolicy.EVERYTHING) ? CLOSED_KEPT : Integer.MAX_VALUE;
+        int mostClosed = retention.keepsEveryHistory() ? CLOSED_KEPT : Integer.MAX_VALUE;
         return persistInstead(state.restated(mostClosed), then);
     }
 
@@ -264,6 +289,32 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
         return record(state, () -> callAll(state));
     }
 
+    private Effect<CatalogueEvent, CatalogueState> onPruneNow(CatalogueState state, PruneNow now) {
+        return record(
+                state,
+                () -> pruning.now(
+                        state, System.currentTimeMillis(), () -> now.done().complete(true)));
+    }
+
+    /** If the index does not answer, the graphs are woken. */
+    private void lookUp() {
+        List<GraphId> graphs = calls.toLookUp().stream().map(GraphId::new).toList();
+        if (!graphs.isEmpty()) {
+            context.pipeToSelf(
+                    index.resting(graphs), (entries, error) -> new LookedUp(entries == null ? Map.of() : entries));
+        }
+    }
+
+    private Effect<CatalogueEvent, CatalogueState> onLookedUp(CatalogueState state, LookedUp answer) {
+        Map<String, Long> wakeMillis = new HashMap<>();
+        answer.entries().forEach((graph, entry) -> IndexCodec.resting(graph, entry)
+                .filter(resting -> !resting.status().state().isFinal())
+                .ifPresent(resting -> wakeMillis.put(graph.value(), resting.wakeMillis())));
+        calls.lookedUp(wakeMillis);
+        lookUp();
+        return Effect().none();
+    }
+
     private void callAll(CatalogueState state) {
         Statistics.get(context.getSystem()).catalogueHas(state.open().size());
         for (String graph : calls.due(state.open(), System.currentTimeMillis())) {
@@ -271,6 +322,8 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
                 Supervisors.get(context.getSystem()).tell(graph, new GraphCommand.WakeGraph(context.getSelf()));
             }
         }
+        lookUp();
+        names.eachSecond(System.currentTimeMillis());
         if (damage.isEmpty()) {
             pruning.eachSecond(state, System.currentTimeMillis());
         }

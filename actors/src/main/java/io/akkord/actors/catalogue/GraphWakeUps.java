@@ -3,14 +3,15 @@ package io.akkord.actors.catalogue;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /**
  * Decides when the catalogue wakes open graphs: each until it answers and again every few seconds, and a passivated one
- * when it is due. Nothing of this is recorded, so a new life of the catalogue wakes them all. For the catalogue's
- * thread.
+ * when it is due. Nothing of this is recorded. A new life of the catalogue looks all graphs up in the index, and wakes
+ * those that it does not find passivated. For the catalogue's thread.
  */
 final class GraphWakeUps {
 
@@ -19,47 +20,141 @@ final class GraphWakeUps {
     /** A passivated graph may have gone on and died, and the word of the first may have been lost. */
     private static final int SECONDS_BETWEEN_LOOKS = 900;
 
-    /** Each reads its journal. */
+    /** Of graphs that the index does not have: each reads its journal. */
     private static final int MOST_LOOKS_A_SECOND = 20;
 
-    private record Later(long wallMillis, long lookSecond) {}
+    private static final int MOST_LOOKED_UP_AT_ONCE = 500;
 
     private final Set<String> awake = new HashSet<>();
-    private final Map<String, Later> passivated = new HashMap<>();
+
+    /** When each passivated graph is due. */
+    private final Map<String, Long> passivated = new HashMap<>();
+
+    /** Those of them that the index has not confirmed: they are woken to make sure. */
+    private final Set<String> doubtful = new LinkedHashSet<>();
+
+    /** Graphs that are to be looked up, and those that are being looked up. */
+    private Set<String> unchecked = new LinkedHashSet<>();
+
+    private final Set<String> checking = new HashSet<>();
+    private boolean isLookingUp;
+
+    /** Before this time no passivated graph is due. */
+    private long earliestMillis = Long.MAX_VALUE;
+
+    /** Whether all open graphs were passivated when they were last gone through, and nothing was heard since. */
+    private boolean allRest;
+
+    private Long lastWakeMillis = 0L;
     private long seconds;
 
+    /** These graphs are open when a life of the catalogue begins. */
+    void begin(Set<String> open) {
+        unchecked.addAll(open);
+    }
+
     void awake(String graph) {
+        heardOf(graph);
         awake.add(graph);
-        passivated.remove(graph);
     }
 
     void asleep(String graph) {
-        awake.remove(graph);
-        passivated.remove(graph);
+        heardOf(graph);
     }
 
     void later(String graph, long wallMillis) {
-        awake.remove(graph);
-        passivated.put(graph, new Later(wallMillis, seconds + SECONDS_BETWEEN_LOOKS));
+        heardOf(graph);
+        passivate(graph, wallMillis);
     }
 
-    /** Those to wake now; asked once a second. */
+    /** Graphs that wait without a time limit all have the same time, and share one object for it. */
+    private void passivate(String graph, long wallMillis) {
+        if (lastWakeMillis != wallMillis) {
+            lastWakeMillis = wallMillis;
+        }
+        passivated.put(graph, lastWakeMillis);
+    }
+
+    /** What a graph says itself is newer than what the index may be about to say. */
+    private void heardOf(String graph) {
+        allRest = false;
+        awake.remove(graph);
+        passivated.remove(graph);
+        doubtful.remove(graph);
+        unchecked.remove(graph);
+        checking.remove(graph);
+    }
+
+    /** The next graphs to look up in the index; none until {@link #lookedUp} was told of the last ones. */
+    List<String> toLookUp() {
+        if (isLookingUp || unchecked.isEmpty()) {
+            return List.of();
+        }
+        List<String> next = unchecked.stream().limit(MOST_LOOKED_UP_AT_ONCE).toList();
+        next.forEach(unchecked::remove);
+        if (unchecked.isEmpty()) {
+            // A set keeps its table.
+            unchecked = new LinkedHashSet<>();
+        }
+        checking.addAll(next);
+        isLookingUp = true;
+        return next;
+    }
+
+    /** @param wakeMillis when those of the graphs are due that the index knows to be passivated */
+    void lookedUp(Map<String, Long> wakeMillis) {
+        for (String graph : checking) {
+            Long due = wakeMillis.get(graph);
+            if (due != null) {
+                passivate(graph, due);
+            } else if (passivated.containsKey(graph)) {
+                doubtful.add(graph);
+            }
+        }
+        checking.clear();
+        isLookingUp = false;
+        allRest = false;
+    }
+
+    /** Those to wake now; asked once a second. It takes no time while all graphs rest. */
     List<String> due(Set<String> open, long nowMillis) {
         if (++seconds % SECONDS_BETWEEN_CALLS == 0) {
             awake.clear();
-            passivated.keySet().retainAll(open);
         }
-        List<String> due = new ArrayList<>();
-        int looks = 0;
+        if (seconds % SECONDS_BETWEEN_LOOKS == 0) {
+            unchecked.addAll(passivated.keySet());
+        }
+        List<String> due =
+                new ArrayList<>(doubtful.stream().limit(MOST_LOOKS_A_SECOND).toList());
+        // One that does not answer is looked at again next time.
+        due.forEach(doubtful::remove);
+        if (!allRest || passivated.size() != open.size() || earliestMillis <= nowMillis) {
+            addDue(open, nowMillis, due);
+        }
+        return due;
+    }
+
+    private void addDue(Set<String> open, long nowMillis, List<String> due) {
+        int resting = 0;
+        earliestMillis = Long.MAX_VALUE;
         for (String graph : open) {
-            Later later = passivated.get(graph);
-            if (later == null
-                    ? !awake.contains(graph)
-                    : later.wallMillis() <= nowMillis
-                            || (later.lookSecond() <= seconds && looks++ < MOST_LOOKS_A_SECOND)) {
+            Long wakeMillis = passivated.get(graph);
+            if (wakeMillis != null) {
+                resting++;
+                earliestMillis = Math.min(earliestMillis, wakeMillis);
+            }
+            if (wakeMillis == null ? isSilent(graph) : wakeMillis <= nowMillis) {
                 due.add(graph);
             }
         }
-        return due;
+        allRest = resting == open.size();
+        if (resting < passivated.size()) {
+            passivated.keySet().retainAll(open);
+            doubtful.retainAll(open);
+        }
+    }
+
+    private boolean isSilent(String graph) {
+        return !awake.contains(graph) && !unchecked.contains(graph) && !checking.contains(graph);
     }
 }

@@ -6,12 +6,14 @@ import akka.actor.typed.javadsl.AskPattern;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.AdminLookup;
 import io.akkord.actors.membership.AwakeClock;
+import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.api.AkkordException;
 import io.akkord.api.ClusterVersionException;
 import io.akkord.api.Results;
+import io.akkord.core.graph.ClusterVersion;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,6 +30,7 @@ final class AdminChannel {
     private static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private final GatewayClient gateway;
+    private volatile boolean isNewest;
     private volatile @Nullable ActorRef<AdminCommand> endpoint;
 
     AdminChannel(GatewayClient gateway) {
@@ -46,6 +49,27 @@ final class AdminChannel {
             Results.await(pause);
         }
         throw gateway.unavailable(PATIENCE);
+    }
+
+    /** Whether a coordinator has the newest version in force. At least one must answer. */
+    boolean hasNewestVersion() {
+        if (!isNewest) {
+            isNewest = askVersions().contains(ClusterVersion.NEWEST);
+        }
+        return isNewest;
+    }
+
+    private List<Integer> askVersions() {
+        ClusterVersions own = ClusterVersions.get(gateway.system());
+        List<Integer> versions = own.isCoordinator()
+                ? List.of(own.version())
+                : gateway.coordinators().stream()
+                        .flatMap(node -> answer(ClusterVersions.of(gateway.system(), node)).stream())
+                        .toList();
+        if (versions.isEmpty()) {
+            throw gateway.unavailable(TRY);
+        }
+        return versions;
     }
 
     private static <R> R expect(Class<R> kind, AdminReply reply) {

@@ -59,7 +59,8 @@ public interface ClusterAdmin {
     /**
      * Deletes a graph if it has ended, and never ends one.
      *
+     * @param keepsName whether its name stays taken, if the cluster's version allows that
      * @throws io.akkord.api.GraphRejectedException if it stays
      */
-    void prune(GraphId graph);
+    void prune(GraphId graph, boolean keepsName);
 }

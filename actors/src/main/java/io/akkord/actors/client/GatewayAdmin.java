@@ -159,7 +159,15 @@ final class GatewayAdmin implements ClusterAdmin {
     }
 
     @Override
-    public void prune(GraphId graph) {
-        GraphRequests.deleteEnded(gateway, graph);
+    public void prune(GraphId graph, boolean keepsName) {
+        if (!keepsName || !channel.hasNewestVersion()) {
+            GraphRequests.deleteEnded(gateway, graph);
+            return;
+        }
+        ClientReply reply = Results.await(gateway.askGateway(
+                client -> new GatewayCommand.PruneHistory(graph.value(), client), Duration.ofSeconds(3)));
+        if (!(reply instanceof ClientReply.Deleted)) {
+            throw ResultFetcher.exception(reply);
+        }
     }
 }

@@ -25,10 +25,11 @@ final class GraphNames {
     GraphId of(GraphOptions options, String prefix) {
         GraphId id = options.id().orElseGet(() -> new GraphId(prefix + session + "-" + graphs.incrementAndGet()));
         if (id.isTransient() && options.durability() != Durability.NONE) {
- throw new IllegalArgumentException("the name " + id + " begins with ~, which marks a graph without a journal;"
- + " put something before it, or ask for Durability.NONE");
- }
- // A graph without a journal has an id that says so.
+            throw new IllegalArgumentException(
+                    "the name " + id + " begins with ~, which marks a graph without a journal;"
+                            + " put something before it, or ask for Durability.NONE");
+        }
+        // A graph without a journal has an id that says so.
         return options.durability() == Durability.NONE && !id.isTransient() ? new GraphId("~" + id.value()) : id;
     }
 

@@ -7,6 +7,7 @@ import io.akkord.persistence.chain.JournalRecord;
 import io.akkord.persistence.store.HistoryChangedException;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.JournalStore;
+import io.akkord.persistence.store.StoredName;
 import java.io.ByteArrayOutputStream;
 import java.util.HashMap;
 import java.util.List;
@@ -73,6 +74,20 @@ final class RemoteJournal implements JournalStore {
     @Override
     public void refresh(String persistenceId) {
         ends.remove(persistenceId);
+    }
+
+    @Override
+    public void forEachName(Consumer<StoredName> consumer) {
+        List<StoredName> page = channel.hasNewestVersion() ? namesBehind("") : List.of();
+        while (!page.isEmpty()) {
+            page.forEach(consumer);
+            page = namesBehind(page.get(page.size() - 1).key());
+        }
+    }
+
+    private List<StoredName> namesBehind(String key) {
+        return channel.ask(AdminReply.Names.class, asker -> new AdminCommand.ListNames(key, asker))
+                .names();
     }
 
     /** One pass over a history. */

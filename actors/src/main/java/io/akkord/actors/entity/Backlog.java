@@ -7,6 +7,9 @@ import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Holds back what arrives while an entity reads or writes its journal, and hands it over in the same order after that.
@@ -23,6 +26,7 @@ public final class Backlog<C> extends BehaviorInterceptor<C, C> {
     private final Deque<C> waiting = new ArrayDeque<>();
     private boolean busy = true;
     private boolean asked;
+    private @Nullable CompletableFuture<?> awaited;
 
     /**
      * That of an entity which is about to read its journal.
@@ -51,6 +55,15 @@ public final class Backlog<C> extends BehaviorInterceptor<C, C> {
         end();
     }
 
+    /** Hands the present command over once more when something has completed, in any way, and nothing before that. */
+    public void repeatAfter(CompletableFuture<?> event, C present) {
+        busy = true;
+        waiting.addFirst(present);
+        awaited = event;
+        CompletionStage<?> stage = event;
+        stage.whenComplete((value, error) -> self.tell(next));
+    }
+
     private void askNext() {
         if (!busy && !asked && !waiting.isEmpty()) {
             asked = true;
@@ -62,6 +75,10 @@ public final class Backlog<C> extends BehaviorInterceptor<C, C> {
     public Behavior<C> aroundReceive(TypedActorContext<C> context, C command, ReceiveTarget<C> target) {
         if (command.equals(next)) {
             asked = false;
+            if (awaited != null && awaited.isDone()) {
+                awaited = null;
+                busy = false;
+            }
             return busy || waiting.isEmpty() ? Behaviors.same() : handOver(context, waiting.remove(), target);
         }
         if (busy || !waiting.isEmpty()) {

@@ -1,7 +1,6 @@
 package io.akkord.actors.gateway;
 
-import java.util.Optional;
-import io.akkord.actors.membership.ClusterVersions;
+import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
@@ -10,6 +9,9 @@ import akka.actor.typed.javadsl.AskPattern;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import io.akkord.actors.connection.DirectConnections;
+import io.akkord.actors.membership.ClusterVersions;
+import io.akkord.actors.membership.Members;
+import io.akkord.actors.membership.VersionAnnouncement;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.CatalogueReply;
 import io.akkord.actors.protocol.ClientReply;
@@ -19,7 +21,18 @@ import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.actors.supervisor.RefusingReplies;
 import io.akkord.actors.supervisor.Supervisors;
 import io.akkord.api.GraphId;
+import io.akkord.api.Results;
+import io.akkord.core.name.UserNames;
+import io.akkord.persistence.store.GraphIndex;
+import io.akkord.persistence.store.IndexUnusableException;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** The door of a node for clients: passes commands to supervisors wherever they are, and gathers listings. */
 public final class Gateway extends AbstractBehavior<GatewayCommand> {
@@ -28,16 +41,19 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
     private final NodeLeaving leaving;
     private final ActorRef<GatewayCommand> code;
     private final Supervisors supervisors;
+    private final Optional<GraphIndex> index;
 
     private Gateway(
             ActorContext<GatewayCommand> context,
             ActorRef<CatalogueCommand> catalogue,
             ActorRef<GatewayCommand> code,
+            Optional<GraphIndex> index,
             NodeLeaving leaving) {
         super(context);
         this.catalogue = catalogue;
         this.leaving = leaving;
         this.code = code;
+        this.index = index;
         this.supervisors = Supervisors.get(context.getSystem());
     }
 
@@ -45,15 +61,17 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
      * The behavior.
      *
      * @param code a {@link CodeReceiver}
+     * @param index of the journal, if this node is a coordinator
      * @param leave has this node leave in good order
      */
     public static Behavior<GatewayCommand> create(
             ActorRef<CatalogueCommand> catalogue,
             ActorRef<DirectoryCommand> directory,
             ActorRef<GatewayCommand> code,
+            Optional<GraphIndex> index,
             Runnable leave) {
         return Behaviors.setup(context ->
-                new Gateway(context, catalogue, code, new NodeLeaving(context.getSystem(), directory, leave)));
+                new Gateway(context, catalogue, code, index, new NodeLeaving(context.getSystem(), directory, leave)));
     }
 
     @Override
@@ -61,6 +79,7 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
         return newReceiveBuilder()
                 .onMessage(GatewayCommand.ToGraph.class, this::onToGraph)
                 .onMessage(GatewayCommand.DeleteGraph.class, this::onDelete)
+                .onMessage(GatewayCommand.PruneHistory.class, this::onPrune)
                 .onMessage(GatewayCommand.ListAll.class, this::onList)
                 .onMessage(GatewayCommand.ListIds.class, this::onListIds)
                 .onMessage(GatewayCommand.Coordinate.class, this::onCoordinate)
@@ -73,40 +92,70 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
 
     /** Whoever reaches the node may send any name: one that no graph can have is refused, and ends nothing here. */
     private Behavior<GatewayCommand> onToGraph(GatewayCommand.ToGraph to) {
-        
-refusalOf(to.graph()).ifPresentOrElse(
- why -> RefusingReplies.answer(to.graph(), to.command(), new ClientReply.Refused(why)),
- () -> supervisors.tell(to.graph(), to.command()));
- return this;
- }
 
- private Optional<String> refusalOf(String name) {
- try {
- return ClusterVersions.get(getContext().getSystem()).refusalOf(new GraphId(name));
- } catch (IllegalArgumentException e) {
- return Optional.of(String.valueOf(e.getMessage()));
- }
- }
+        refusalOf(to.graph())
+                .ifPresentOrElse(
+                        why -> RefusingReplies.answer(to.graph(), to.command(), new ClientReply.Refused(why)),
+                        () -> supervisors.tell(to.graph(), to.command()));
+        return this;
+    }
 
-    /** Without an answer of the graph the client asks again. */
+    private Optional<String> refusalOf(String name) {
+        try {
+            return ClusterVersions.get(getContext().getSystem()).refusalOf(new GraphId(name));
+        } catch (IllegalArgumentException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Only a coordinator can free a name. Without an answer the client asks again. */
     private Behavior<GatewayCommand> onDelete(GatewayCommand.DeleteGraph delete) {
+        if (index.isPresent()) {
+            prune(delete.graph(), delete.replyTo(), () -> free(index.get(), new GraphId(delete.graph())));
+            return this;
+        }
+        List<Address> coordinators = Members.coordinators(getContext().getSystem());
+        if (!coordinators.isEmpty()) {
+            Address any = coordinators.get(ThreadLocalRandom.current().nextInt(coordinators.size()));
+            VersionAnnouncement.gateway(getContext().getSystem(), any).tell(delete);
+        }
+        return this;
+    }
+
+    private static CompletionStage<?> free(GraphIndex index, GraphId graph) {
+        return UserNames.mayBe(graph) ? index.freeName(graph) : CompletableFuture.completedStage(graph);
+    }
+
+    private Behavior<GatewayCommand> onPrune(GatewayCommand.PruneHistory prune) {
+        prune(prune.graph(), prune.replyTo(), () -> CompletableFuture.completedStage(prune));
+        return this;
+    }
+
+    /** @param afterwards is done when the history is gone, before the client is told */
+    private void prune(String graph, ActorRef<ClientReply> client, Supplier<CompletionStage<?>> afterwards) {
         AskPattern.<GatewayCommand, CatalogueCommand>ask(
                         getContext().getSelf(),
-                        told -> new GatewayCommand.ToGraph(delete.graph(), new GraphCommand.PruneGraph(told)),
+                        told -> new GatewayCommand.ToGraph(graph, new GraphCommand.PruneGraph(told)),
                         Duration.ofSeconds(30),
                         getContext().getSystem().scheduler())
                 .thenAccept(answer -> {
                     if (answer instanceof CatalogueCommand.GraphGone) {
                         catalogue.tell(answer);
-                        delete.replyTo().tell(new ClientReply.Deleted());
+                        afterwards.get().whenComplete((done, error) -> tellDeleted(client, error));
                     } else {
-                        delete.replyTo()
-                                .tell(new ClientReply.Refused("graph " + delete.graph()
-                                        + " cannot be deleted: it has begun anew, has no journal, or its disk is full; see: akkord status "
-                                        + delete.graph()));
+                        client.tell(new ClientReply.Refused("graph " + graph
+                                + " cannot be deleted: it has begun anew, has no journal, or its disk is full; see: akkord status "
+                                + graph));
                     }
                 });
-        return this;
+    }
+
+    private static void tellDeleted(ActorRef<ClientReply> client, @Nullable Throwable error) {
+        if (error == null) {
+            client.tell(new ClientReply.Deleted());
+        } else if (Results.causeOf(error) instanceof IndexUnusableException lasting) {
+            client.tell(new ClientReply.Damaged(String.valueOf(lasting.getMessage())));
+        }
     }
 
     private Behavior<GatewayCommand> onCoordinate(GatewayCommand.Coordinate asked) {

@@ -64,11 +64,19 @@ public final class Guard {
         } else if (command instanceof GatewayCommand.ConnectBack) {
             inquiry.gateway().tell(command);
         } else if (command instanceof GatewayCommand.Signed signed) {
-            route(command, new Asked(signed.command(), Request.of(signed.command()), Optional.of(signed.pass())));
+            route(command, new Asked(signed.command(), requestOf(signed.command()), Optional.of(signed.pass())));
         } else {
-            route(command, new Asked(command, Request.of(command), Optional.empty()));
+            route(command, new Asked(command, requestOf(command), Optional.empty()));
         }
         return Behaviors.same();
+    }
+
+    /** Pruning a history takes the rights of deleting its graph. */
+    private static Request requestOf(GatewayCommand command) {
+        return Request.of(
+                command instanceof GatewayCommand.PruneHistory prune
+                        ? new GatewayCommand.DeleteGraph(prune.graph(), prune.replyTo())
+                        : command);
     }
 
     private void route(GatewayCommand asSent, Asked asked) {

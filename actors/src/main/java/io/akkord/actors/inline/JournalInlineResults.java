@@ -9,6 +9,7 @@ import akka.stream.javadsl.Source;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.JournalRecord;
 import io.akkord.persistence.chain.RecordDecoder;
+import io.akkord.persistence.replay.InlineBatch;
 import io.akkord.persistence.schema.GraphEventSchema;
 import java.util.ArrayList;
 import java.util.Arrays;

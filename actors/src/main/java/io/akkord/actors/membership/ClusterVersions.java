@@ -1,6 +1,5 @@
 package io.akkord.actors.membership;
 
-import io.akkord.api.GraphId;
 import akka.actor.Address;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
@@ -11,6 +10,7 @@ import akka.actor.typed.javadsl.Behaviors;
 import akka.cluster.Member;
 import com.typesafe.config.Config;
 import io.akkord.actors.node.NodeSettings;
+import io.akkord.api.GraphId;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.StoredVersion;

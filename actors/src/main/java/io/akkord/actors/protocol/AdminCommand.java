@@ -30,6 +30,9 @@ public sealed interface AdminCommand {
     /** Answer: {@link AdminReply.Histories}, with the persistence ids behind this one. */
     record ListHistories(String behind, ActorRef<AdminReply> replyTo) implements AdminCommand {}
 
+    /** To a coordinator that supports the newest version. Answer: {@link AdminReply.Names}, behind this key. */
+    record ListNames(String behind, ActorRef<AdminReply> replyTo) implements AdminCommand {}
+
     /** Answer: {@link AdminReply.End}. */
     record GetEnd(String history, ActorRef<AdminReply> replyTo) implements AdminCommand {}
 
@@ -64,6 +67,7 @@ public sealed interface AdminCommand {
                         @JsonSubTypes.Type(value = GetNodes.class, name = "GetNodes"),
                         @JsonSubTypes.Type(value = GetCoordinators.class, name = "GetCoordinators"),
                         @JsonSubTypes.Type(value = ListHistories.class, name = "ListHistories"),
+                        @JsonSubTypes.Type(value = ListNames.class, name = "ListNames"),
                         @JsonSubTypes.Type(value = GetEnd.class, name = "GetEnd"),
                         @JsonSubTypes.Type(value = ReadEvents.class, name = "ReadEvents"),
                         @JsonSubTypes.Type(value = LocateResults.class, name = "LocateResults"),

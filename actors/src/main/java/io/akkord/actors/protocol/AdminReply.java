@@ -1,6 +1,7 @@
 package io.akkord.actors.protocol;
 
 import io.akkord.core.admin.NodeReport;
+import io.akkord.persistence.store.StoredName;
 import java.util.List;
 
 /** What operators are answered. */
@@ -51,4 +52,7 @@ public sealed interface AdminReply {
      * @param more whether the record goes on
      */
     record Piece(long number, long wallMillis, byte[] bytes, boolean more) {}
+
+    /** The next records of the names of pruned graphs; none behind the last. */
+    record Names(List<StoredName> names) implements AdminReply {}
 }

@@ -14,8 +14,11 @@ public sealed interface GatewayCommand {
     /** Passes a command to the supervisor of a graph, wherever it is. */
     record ToGraph(String graph, GraphCommand command) implements GatewayCommand {}
 
-    /** Deletes a graph that has ended. Answer: {@link ClientReply.Deleted}, or Refused. */
+    /** Deletes a graph that has ended, and frees its name. Answer: {@link ClientReply.Deleted}, or Refused. */
     record DeleteGraph(String graph, ActorRef<ClientReply> replyTo) implements GatewayCommand {}
+
+    /** As {@link DeleteGraph}, but the name stays taken. Only for a cluster of the newest version. */
+    record PruneHistory(String graph, ActorRef<ClientReply> replyTo) implements GatewayCommand {}
 
     /** Answer: {@link ClientReply.Graphs}. */
     record ListAll(ActorRef<ClientReply> replyTo) implements GatewayCommand {}
@@ -59,6 +62,7 @@ public sealed interface GatewayCommand {
                     @JsonSubTypes({
                         @JsonSubTypes.Type(value = ToGraph.class, name = "ToGraph"),
                         @JsonSubTypes.Type(value = DeleteGraph.class, name = "DeleteGraph"),
+                        @JsonSubTypes.Type(value = PruneHistory.class, name = "PruneHistory"),
                         @JsonSubTypes.Type(value = ListAll.class, name = "ListAll"),
                         @JsonSubTypes.Type(value = AskToLeave.class, name = "AskToLeave"),
                         @JsonSubTypes.Type(value = ListIds.class, name = "ListIds"),

@@ -43,7 +43,7 @@ public final class AbandonedGraphs {
     /** These are open in the journal; later times do not count, as they include what this program submitted. */
     public synchronized void found(Set<String> open) {
         if (waiting == null) {
-            waiting = new HashSet<>(open);
+            waiting = wait ? new HashSet<>(open) : new HashSet<>();
             waiting.removeAll(wanted);
             wanted.clear();
             found.complete(open.stream().sorted().toList());

@@ -4,16 +4,21 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.entity.HistoryEraser;
 import io.akkord.actors.errand.CheckpointOperations;
+import io.akkord.actors.index.IndexEntry;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;
+import io.akkord.core.name.Stragglers;
+import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.state.GraphState;
+import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.persistence.chain.ChainedJournal;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
  * Deletes everything of a graph that was given up: stored results, snapshots, and all events but the one that says so,
- * which is the last. Whatever is broken off is done again in the next life. Meanwhile the graph answers nobody. For the
+ * which is the last; the index may take that one too. Whatever is broken off is done again in the next life. Meanwhile the graph answers nobody. For the
  * supervisor's thread.
  */
 final class GraphErasure {
@@ -22,15 +27,26 @@ final class GraphErasure {
     private final GraphId id;
     private final ChainedJournal<?> journal;
     private final CheckpointOperations chores;
+    private final SupersededEpochs lives;
+    private final IndexEntry entry;
     private final List<ActorRef<CatalogueCommand>> waiting = new ArrayList<>();
     private boolean begun;
+    private boolean isReinstated;
+    private boolean leavesNoEvent;
+    private long epoch;
 
     GraphErasure(
-            ActorContext<GraphCommand> context, GraphId id, ChainedJournal<?> journal, CheckpointOperations chores) {
+            ActorContext<GraphCommand> context,
+            GraphId id,
+            ChainedJournal<?> journal,
+            Environment environment,
+            IndexEntry entry) {
         this.context = context;
         this.id = id;
         this.journal = journal;
-        this.chores = chores;
+        this.chores = environment.chores();
+        this.lives = environment.lives();
+        this.entry = entry;
     }
 
     boolean isBegun() {
@@ -38,13 +54,19 @@ final class GraphErasure {
     }
 
     /** Begins; the last event of the journal is the one that stays. The supervisor is told {@code Erased}. */
-    void begin() {
+    void begin(GraphView state) {
         begun = true;
+        epoch = state.epoch();
+        // The last event tells the next graph of the name which epoch workers may still know.
+        leavesNoEvent = !Stragglers.mayHoldGraph(state);
+        long retiring = Stragglers.mayExist(state) ? state.life() : 0;
         ActorRef<Boolean> told = context.messageAdapter(Boolean.class, SupervisorMessage.Erased::new);
         long last = journal.head().number();
         HistoryEraser.Order order = new HistoryEraser.Order(
-                GraphSupervisor.persistenceId(id.value()).id(), last, last - 1, () -> chores.store()
-                        .delete(id));
+                GraphSupervisor.persistenceId(id.value()).id(), last, last - 1, () -> {
+                    chores.store().retire(id, retiring);
+                    chores.store().delete(id);
+                });
         HistoryEraser.begin(context, order, told, chores.dispatcher());
     }
 
@@ -55,10 +77,30 @@ final class GraphErasure {
         }
         if (command instanceof SupervisorMessage.Erased erased && erased.success()) {
             journal.forgetMark();
+            lives.erased(id.value(), epoch);
+            entry.erased(journal.head().number(), leavesNoEvent);
             context.getLog().info("graph {} was deleted", id);
             tellGone();
         }
         return command instanceof SupervisorMessage.Erased;
+    }
+
+    /** Workers may not have forgotten a graph of this name that was deleted a moment ago, so the next one has later epochs. */
+    void continueEpochs(GraphState state) {
+        if (journal.head().number() == 0) {
+            lives.erasedEpoch(id.value()).ifPresent(last -> state.apply(new GraphEvent.GraphPruned(0, last, 0)));
+        }
+    }
+
+    /** Before tasks are dispatched: an incarnation that was deleted may be back, after an import or a restore. */
+    void undoRetirement(GraphView state) {
+        if (!isReinstated && state.isSubmitted() && !state.isEnded()) {
+            isReinstated = true;
+            long life = state.life();
+            if (life != 0) {
+                chores.tidy(id, () -> chores.store().reinstate(id, life));
+            }
+        }
     }
 
     /** Tells that there is nothing of the graph. */

@@ -1,6 +1,5 @@
 package io.akkord.actors.supervisor;
 
-import io.akkord.persistence.store.GraphHistories;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.PostStop;
@@ -22,6 +21,7 @@ import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.Recovery;
 import akka.persistence.typed.javadsl.SignalHandler;
 import io.akkord.actors.entity.Backlog;
+import io.akkord.actors.index.IndexEntry;
 import io.akkord.actors.inline.InlineResults;
 import io.akkord.actors.inline.JournalInlineResults;
 import io.akkord.actors.protocol.CatalogueCommand;
@@ -30,6 +30,7 @@ import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.actors.statistics.JournalMeter;
 import io.akkord.api.GraphId;
 import io.akkord.core.space.SnapshotRule;
+import io.akkord.core.space.SpaceLevel;
 import io.akkord.core.supervisor.UnrecordableEvent;
 import io.akkord.core.supervisor.decision.Decision;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -39,6 +40,7 @@ import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.chain.KnownEnds;
 import io.akkord.persistence.schema.EventSchema;
 import io.akkord.persistence.schema.GraphEventSchema;
+import io.akkord.persistence.store.GraphHistories;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executor;
@@ -64,6 +66,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
     private final GraphId id;
     private final ChainedJournal<GraphEvent> journal;
     private final GraphErasure erasure;
+    private final IndexEntry entry;
     private final Snapshots snapshots;
     private final Executor disk;
     private final InlineResults inline;
@@ -97,7 +100,9 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
                 context,
                 persistenceId(graphId).id(),
                 new SnapshotRule(environment.settings().coordinator().snapshotEvery()));
-        this.erasure = new GraphErasure(context, id, journal, environment.chores());
+        this.entry = new IndexEntry(
+                context, backlog, id, environment.settings().coordinator().retention());
+        this.erasure = new GraphErasure(context, id, journal, environment, entry);
         this.meter = new JournalMeter(context.getSystem());
     }
 
@@ -156,6 +161,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
     public CommandHandler<GraphCommand, GraphEvent, GraphState> commandHandler() {
         return (state, command) -> {
             if (command instanceof SupervisorMessage.Expire) {
+                rest(state);
                 return end();
             }
             if (erasure.isBegun()) {
@@ -168,8 +174,22 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
                         new ClientReply.Damaged(damage.get().toString()));
                 return Effect().none();
             }
-            return shell == null ? Effect().stop() : onCommand(shell, command);
+            return shell == null ? Effect().stop() : onCommand(shell, state, command);
         };
+    }
+
+    private void rest(GraphState state) {
+        if (shell != null && !erasure.isBegun() && !environment.space().isAtLeast(SpaceLevel.NO_WRITES)) {
+            entry.rest(state.view(), journal.head().number());
+        }
+    }
+
+    /** For a command with which the supervisor does not go on. */
+    private Effect<GraphEvent, GraphState> instead(IndexEntry.Step step) {
+        if (step == IndexEntry.Step.ANSWERED_AS_PRUNED) {
+            timers.startSingleTimer(stop(), RefusingReplies.STANDING_IN);
+        }
+        return step == IndexEntry.Step.END ? Effect().stop() : Effect().none();
     }
 
     private Effect<GraphEvent, GraphState> end() {
@@ -177,13 +197,21 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
         return Effect().stop();
     }
 
-    private Effect<GraphEvent, GraphState> onPrune(SupervisorShell live, GraphCommand.PruneGraph prune) {
+    private Effect<GraphEvent, GraphState> onPrune(
+            SupervisorShell live, GraphState state, GraphCommand.PruneGraph prune) {
         if (!live.isBegun()) {
             erasure.tellGone(prune.replyTo());
             return Effect().none();
         }
-        if (live.mayHaveBodies()) {
+        if (!entry.isAsking() && live.mayHaveBodies()) {
             return Effect().none();
+        }
+        if (entry.isAsking() || !environment.space().isAtLeast(SpaceLevel.NO_WRITES)) {
+            IndexEntry.Step step =
+                    entry.beforePruning(prune, state.view(), journal.head().number(), inline);
+            if (step != IndexEntry.Step.GO_ON) {
+                return instead(step);
+            }
         }
         Optional<Decision> decision = live.prune();
         if (decision.isEmpty()) {
@@ -191,7 +219,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
             return Effect().none();
         }
         return record(live, decision.get(), recorded -> {
-            erasure.begin();
+            erasure.begin(recorded.view());
             erasure.take(prune);
         });
     }
@@ -228,9 +256,13 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
         });
     }
 
-    private Effect<GraphEvent, GraphState> onCommand(SupervisorShell live, GraphCommand command) {
+    private Effect<GraphEvent, GraphState> onCommand(SupervisorShell live, GraphState state, GraphCommand command) {
         if (command instanceof GraphCommand.PruneGraph prune) {
-            return onPrune(live, prune);
+            return onPrune(live, state, prune);
+        }
+        IndexEntry.Step step = live.isBegun() ? IndexEntry.Step.GO_ON : entry.beforeBeginning(command);
+        if (step != IndexEntry.Step.GO_ON) {
+            return instead(step);
         }
         SupervisorShell.Outcome outcome = live.onMessage(command);
         if (outcome == SupervisorShell.Outcome.UNHANDLED) {
@@ -252,7 +284,11 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
             inline.recorded(
                     decision.events(),
                     journal.head().number() - decision.events().size() + 1);
+            erasure.undoRetirement(recorded.view());
             live.carryOut(decision);
+            if (recorded.view().passivation().isPresent()) {
+                rest(recorded);
+            }
         });
     }
 
@@ -308,11 +344,12 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
             return;
         }
         if (damage.isEmpty() && state.isPrunable()) {
-            erasure.begin();
+            erasure.begin(state.view());
             return;
         }
         damage.ifPresent(found -> meter.damaged());
         damage.ifPresentOrElse(found -> context.getLog().error("graph {} is damaged: {}", id, found), () -> {
+            erasure.continueEpochs(state);
             shell = new SupervisorShell(context, timers, environment, id, state, inline);
             tellLoss(shell, state.epoch(), latest);
             environment.lives().lives(id.value(), state.epoch());

@@ -1,18 +1,18 @@
 package io.akkord.actors.supervisor;
 
-import java.time.Duration;
-import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.javadsl.Behaviors;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
+import java.time.Duration;
 
 /** Answers every client command with the same reply. */
 public final class RefusingReplies {
 
     static final Duration STANDING_IN = Duration.ofSeconds(5);
 
-private RefusingReplies() {}
+    private RefusingReplies() {}
 
     public static void answer(String graph, GraphCommand command, ClientReply reply) {
         if (command instanceof GraphCommand.OfClient asked) {

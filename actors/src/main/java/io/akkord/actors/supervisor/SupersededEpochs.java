@@ -5,7 +5,9 @@ import akka.actor.typed.javadsl.Behaviors;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.persistence.chain.KnownEnds;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -19,6 +21,8 @@ public final class SupersededEpochs {
 
     public static final Duration ASIDE = Duration.ofSeconds(30);
 
+    private static final int MOST_ERASED = 4096;
+
     private final Map<String, Long> epochs = new ConcurrentHashMap<>();
     private final Map<String, Long> asideSince = new ConcurrentHashMap<>();
     /** Later epochs than those of this node's supervisors, as workers tell. */
@@ -26,9 +30,26 @@ public final class SupersededEpochs {
 
     private final KnownEnds ends = new KnownEnds();
 
+    /** The last epochs of the graphs that were deleted last, the oldest first. */
+    private final Map<String, Long> erased = new LinkedHashMap<>();
+
     /** Where the journals ended that were written here. */
     public KnownEnds ends() {
         return ends;
+    }
+
+    /** A graph was deleted in this epoch. */
+    synchronized void erased(String graph, long epoch) {
+        erased.remove(graph);
+        erased.put(graph, epoch);
+        if (erased.size() > MOST_ERASED) {
+            erased.remove(erased.keySet().iterator().next());
+        }
+    }
+
+    /** The last epoch of a graph that was deleted here lately. */
+    synchronized Optional<Long> erasedEpoch(String graph) {
+        return Optional.ofNullable(erased.get(graph));
     }
 
     /** A worker has obeyed this epoch, which is not that of the supervisor that talks to it. */

@@ -1,13 +1,14 @@
 package io.akkord.actors.supervisor;
 
-import io.akkord.actors.membership.ClusterVersions;
-import io.akkord.actors.protocol.ClientReply;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import akka.actor.typed.javadsl.Behaviors;
+import io.akkord.actors.index.RestingSupervisor;
 import io.akkord.actors.membership.Addresses;
+import io.akkord.actors.membership.ClusterVersions;
+import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;
 import io.akkord.execution.log.LogFields;
@@ -33,14 +34,21 @@ public interface Supervisors extends Extension {
     /** What the supervisor of this graph does. */
     static Behavior<GraphCommand> behavior(String graph, Environment environment) {
         GraphId id = new GraphId(graph);
- // The gateway of a worker, which its tasks use, does not know the cluster's version.
- Behavior<GraphCommand> supervisor = Behaviors.setup(context -> ClusterVersions.get(context.getSystem())
- .refusalOf(id)
- .map(why -> RefusingReplies.briefly(graph, new ClientReply.Refused(why)))
- .orElseGet(() -> id.isTransient()
- ? TransientSupervisor.create(graph, environment)
- : GraphSupervisor.create(graph, environment)));
-return LogFields.WANTED ? namingGraph(graph, supervisor) : supervisor;
+        // The gateway of a worker, which its tasks use, does not know the cluster's version.
+        Behavior<GraphCommand> supervisor = Behaviors.setup(context -> ClusterVersions.get(context.getSystem())
+                .refusalOf(id)
+                .map(why -> RefusingReplies.briefly(graph, new ClientReply.Refused(why)))
+                .orElseGet(() ->
+                        id.isTransient() ? TransientSupervisor.create(graph, environment) : durable(id, environment)));
+        return LogFields.WANTED ? namingGraph(graph, supervisor) : supervisor;
+    }
+
+    /** The index does not know that a graph of an ended program waits for somebody to want it. */
+    private static Behavior<GraphCommand> durable(GraphId id, Environment environment) {
+        Behavior<GraphCommand> supervisor = Behaviors.setup(context -> GraphSupervisor.create(id.value(), environment));
+        return environment.leftovers().isWaiting(id.value())
+                ? supervisor
+                : RestingSupervisor.before(supervisor, GraphSupervisor.stop(), id);
     }
 
     /** Not for commands only: much is logged when the journal has answered. */

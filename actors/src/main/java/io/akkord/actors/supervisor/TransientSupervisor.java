@@ -14,6 +14,7 @@ import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;
 import io.akkord.core.message.Completions;
+import io.akkord.core.name.Stragglers;
 import io.akkord.core.supervisor.decision.Decision;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
@@ -26,6 +27,7 @@ public final class TransientSupervisor extends AbstractBehavior<GraphCommand> {
 
     private final SupervisorShell shell;
     private final GraphId id;
+    private final GraphState state = new GraphState();
     private final CheckpointOperations chores;
     private final TransientNotes notes;
     private final InlineResults inline = new MemoryInlineResults();
@@ -42,7 +44,7 @@ public final class TransientSupervisor extends AbstractBehavior<GraphCommand> {
         NodeSettings.Storage storage = environment.settings().storage();
         chores = environment.chores();
         notes = new TransientNotes(HighWaterMark.directoryBeside(storage.journal()));
-        shell = new SupervisorShell(context, timers, environment, id, new GraphState(), inline);
+        shell = new SupervisorShell(context, timers, environment, id, state, inline);
         shell.start();
     }
 
@@ -64,7 +66,9 @@ public final class TransientSupervisor extends AbstractBehavior<GraphCommand> {
     private Behavior<GraphCommand> onPostStop() {
         shell.stop();
         boolean wasNoted = noted;
+        long retiring = Stragglers.mayExist(state.view()) ? state.view().life() : 0;
         chores.tidy(id, () -> {
+            chores.store().retire(id, retiring);
             chores.store().delete(id);
             if (wasNoted) {
                 notes.remove(id);

@@ -1,7 +1,6 @@
 package io.akkord.actors.supervisor;
 
 import akka.actor.typed.Behavior;
-import akka.actor.typed.javadsl.Behaviors;
 import akka.pattern.CircuitBreakerOpenException;
 import akka.persistence.RecoveryTimedOut;
 import io.akkord.actors.protocol.ClientReply;
@@ -9,7 +8,6 @@ import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.persistence.chain.ChainedJournal;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.postgres.PostgresProblems;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,8 +20,6 @@ import java.util.concurrent.TimeoutException;
  * And gaps in journals that were read only once. Safe for use by several threads.
  */
 public final class UnreadableJournals {
-
-    
 
     private record Finding(Damage damage, long nanos) {
         boolean isRecent() {
@@ -80,5 +76,5 @@ public final class UnreadableJournals {
     /** Answers every command with the damage until it is time to try again. */
     static Behavior<GraphCommand> refusing(String graph, Damage damage) {
         return RefusingReplies.briefly(graph, new ClientReply.Damaged(damage.message()));
-}
+    }
 }

@@ -10,8 +10,10 @@ import io.akkord.execution.result.ResultSnapshot;
 import io.akkord.execution.task.TaskBody;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.ValueDigest;
+import io.akkord.persistence.checkpoint.CheckpointStore;
 import io.akkord.persistence.checkpoint.ResultBytes;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,12 +78,18 @@ record ResultEncoder(WorkerHost host, Runnable beforeVisible) {
         host.space().awaitRoom(result.size());
         ResultBytes bytes =
                 new ResultBytes(result.size(), result.digest(), result.value().content(codec)::writeTo);
-        if (!task.options().impure()) {
-            host.checkpoints().store(graph, task.task(), bytes, beforeVisible);
-            return result;
-        }
-        return host.checkpoints()
-                .storeFirst(graph, task.task(), bytes, beforeVisible)
+        CheckpointStore store = host.checkpoints();
+        return store.asIncarnation(graph, task.graph.life, task.task(), bytes, isCurrent -> {
+                    Runnable check = () -> {
+                        isCurrent.run();
+                        beforeVisible.run();
+                    };
+                    if (task.options().impure()) {
+                        return store.storeFirst(graph, task.task(), bytes, check);
+                    }
+                    store.store(graph, task.task(), bytes, check);
+                    return Optional.<byte[]>empty();
+                })
                 .map(first -> Encoded.of(ResultSnapshot.shared(codec.decode(first)), first, Completions.CHECKPOINT))
                 .orElse(result);
     }

@@ -11,6 +11,7 @@ import akka.persistence.testkit.ProcessingSuccess;
 import akka.persistence.testkit.ReadEvents;
 import akka.persistence.testkit.javadsl.PersistenceTestKit;
 import com.typesafe.config.ConfigFactory;
+import io.akkord.actors.node.EmptyIndex;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.TestNode;
 import io.akkord.actors.node.TestSettings;
@@ -81,8 +82,8 @@ class CatalogueKeeperTest {
     void startCatalogue() {
         journal.clearAll();
         client = kit.createTestProbe();
-        catalogue =
-                kit.spawn(CatalogueKeeper.create(TestNode.storage(directory), settings(), AbandonedGraphs.thatGoOn()));
+        catalogue = kit.spawn(CatalogueKeeper.create(
+                TestNode.storage(directory), settings(), AbandonedGraphs.thatGoOn(), new EmptyIndex()));
     }
 
     private NodeSettings.Coordinator settings() {
@@ -95,8 +96,8 @@ class CatalogueKeeperTest {
 
     private void restart() {
         kit.stop(catalogue, PATIENCE);
-        catalogue =
-                kit.spawn(CatalogueKeeper.create(TestNode.storage(directory), settings(), AbandonedGraphs.thatGoOn()));
+        catalogue = kit.spawn(CatalogueKeeper.create(
+                TestNode.storage(directory), settings(), AbandonedGraphs.thatGoOn(), new EmptyIndex()));
     }
 
     private CatalogueReply enter(String graph) {
@@ -168,8 +169,8 @@ class CatalogueKeeperTest {
         enter("a");
         kit.stop(catalogue, PATIENCE);
         journal.failNextRead(ID, new IllegalStateException("the disk is on fire"));
-        catalogue =
-                kit.spawn(CatalogueKeeper.create(TestNode.storage(directory), settings(), AbandonedGraphs.thatGoOn()));
+        catalogue = kit.spawn(CatalogueKeeper.create(
+                TestNode.storage(directory), settings(), AbandonedGraphs.thatGoOn(), new EmptyIndex()));
         CatalogueReply reply = client.awaitAssert(PATIENCE, Duration.ofMillis(10), () -> {
             catalogue.tell(new CatalogueCommand.ListGraphs(client.ref()));
             return client.expectMessageClass(CatalogueReply.Unusable.class, Duration.ofMillis(50));
@@ -191,8 +192,8 @@ class CatalogueKeeperTest {
         enter("b");
         kit.stop(catalogue, PATIENCE);
         HighWaterMark.delete(marks(), ID);
-        catalogue =
-                kit.spawn(CatalogueKeeper.create(TestNode.storage(directory), settings(), AbandonedGraphs.thatGoOn()));
+        catalogue = kit.spawn(CatalogueKeeper.create(
+                TestNode.storage(directory), settings(), AbandonedGraphs.thatGoOn(), new EmptyIndex()));
         assertThat(List.of(enter("c"), list()))
                 .allSatisfy(reply -> assertThat(((CatalogueReply.Unusable) reply).message())
                         .contains("damaged at event 4")
@@ -237,7 +238,8 @@ class CatalogueKeeperTest {
                         here.limits(),
                         here.bytesPerSecond()),
                 settings(),
-                AbandonedGraphs.thatGoOn()));
+                AbandonedGraphs.thatGoOn(),
+                new EmptyIndex()));
     }
 
     private CatalogueReply firstAnswer() {

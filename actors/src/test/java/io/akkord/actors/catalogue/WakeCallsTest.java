@@ -2,6 +2,7 @@ package io.akkord.actors.catalogue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -24,12 +25,37 @@ class WakeCallsTest {
     }
 
     @Test
-    void oneThatHasNoTimeIsLookedAtAfterAQuarterOfAnHour() {
+    void oneThatHasNoTimeIsLookedUpAfterAQuarterOfAnHourAndWokenIfTheIndexLacksIt() {
         calls.later("a", Long.MAX_VALUE);
 
         assertThat(IntStream.rangeClosed(1, 1000)
-                        .filter(second -> !calls.due(OPEN, 0).isEmpty())
+                        .filter(second -> !calls.due(OPEN, 0).isEmpty()
+                                || !calls.toLookUp().isEmpty())
                         .findFirst())
                 .hasValue(900);
+        calls.lookedUp(Map.of());
+        assertThat(calls.due(OPEN, 0)).containsExactly("a");
+    }
+
+    @Test
+    void aNewCatalogueWakesOnlyWhatTheIndexDoesNotKnowToBePassivated() {
+        Set<String> open = Set.of("waits", "runs");
+        calls.begin(open);
+
+        assertThat(calls.toLookUp()).hasSameElementsAs(open);
+        assertThat(calls.due(open, 0)).isEmpty();
+        calls.lookedUp(Map.of("waits", 5000L));
+        assertThat(calls.due(open, 4999)).containsExactly("runs");
+        assertThat(calls.due(open, 5000)).hasSameElementsAs(open);
+    }
+
+    @Test
+    void aGraphThatGoesOnWhileItIsLookedUpIsNotTakenForPassivated() {
+        calls.begin(OPEN);
+        assertThat(calls.toLookUp()).containsExactly("a");
+        calls.asleep("a");
+        calls.lookedUp(Map.of("a", Long.MAX_VALUE));
+
+        assertThat(calls.due(OPEN, 0)).containsExactly("a");
     }
 }

@@ -8,6 +8,7 @@ import akka.actor.typed.ActorRef;
 import akka.persistence.testkit.PersistenceTestKitPlugin;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.actors.catalogue.CatalogueKeeper;
+import io.akkord.actors.node.EmptyIndex;
 import io.akkord.actors.node.TestNode;
 import io.akkord.actors.node.TestSettings;
 import io.akkord.actors.protocol.CatalogueCommand;
@@ -51,7 +52,8 @@ class BacklogTest {
         ActorRef<CatalogueCommand> catalogue = kit.spawn(CatalogueKeeper.create(
                 TestNode.storage(directory),
                 TestSettings.in(directory).get().coordinator(),
-                AbandonedGraphs.thatGoOn()));
+                AbandonedGraphs.thatGoOn(),
+                new EmptyIndex()));
         for (int i = 0; i < MANY; i++) {
             catalogue.tell(new CatalogueCommand.LeaveGraph("never-entered", "COMPLETED", i, client.ref()));
         }

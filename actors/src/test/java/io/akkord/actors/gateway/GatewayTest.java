@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
+import io.akkord.actors.index.JournalIndex;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.node.SharedNode;
 import io.akkord.actors.protocol.CatalogueCommand;
@@ -20,6 +21,7 @@ import io.akkord.core.coordination.Request;
 import io.akkord.execution.code.CodeStore;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,7 +57,11 @@ class GatewayTest {
         catalogue = kit.createTestProbe();
         directory = kit.createTestProbe();
         gateway = kit.spawn(Gateway.create(
-                catalogue.ref(), directory.ref(), kit.system().ignoreRef(), () -> leaves.incrementAndGet()));
+                catalogue.ref(),
+                directory.ref(),
+                kit.system().ignoreRef(),
+                Optional.of(JournalIndex.of(kit.system())),
+                () -> leaves.incrementAndGet()));
     }
 
     private CatalogueCommand.ListGraphs listing() {
@@ -65,11 +71,11 @@ class GatewayTest {
 
     @Test
     void aNameThatNoGraphCanHaveIsRefusedAndEndsNothing() {
-        for (String name : List.of("", "no spaces", "../up", "x".repeat(200))) {
+        for (String name : List.of("", "line\nbreak", "~", "x".repeat(200))) {
             gateway.tell(new GatewayCommand.ToGraph(name, new GraphCommand.GetStatus(client.ref())));
             assertThat(client.expectMessageClass(ClientReply.Refused.class, PATIENCE)
                             .message())
-                    .contains("graph id");
+                    .contains("the graph's name");
         }
         gateway.tell(new GatewayCommand.ToGraph("good", new GraphCommand.GetStatus(client.ref())));
         assertThat(client.expectMessageClass(ClientReply.Status.class, PATIENCE)
@@ -159,6 +165,7 @@ class GatewayTest {
                         new GatewayCommand.ListAll(client.ref()),
                         new GatewayCommand.ListIds("", true, "", client.ref()),
                         new GatewayCommand.DeleteGraph("absent", client.ref()),
+                        new GatewayCommand.PruneHistory("absent", client.ref()),
                         new GatewayCommand.Coordinate(new Request("o", 0, 0, 0, List.of()), client.ref()),
                         new GatewayCommand.OfferCode(List.of(), client.ref()),
                         new GatewayCommand.StoreCode(new CodeStore.Part("", 1, 0, true, new byte[0]), client.ref()),

@@ -5,6 +5,7 @@ import io.akkord.core.admin.Condition;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.admin.NodeReport;
 import io.akkord.core.graph.Provenance;
+import io.akkord.persistence.store.StoredName;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,6 +23,7 @@ final class AdminMessages {
                 new AdminCommand.GetCoordinators(operator),
                 new AdminCommand.GetWorkload(30_000, true, operator),
                 new AdminCommand.ListHistories("graph|a", operator),
+                new AdminCommand.ListNames("a", operator),
                 new AdminCommand.GetEnd("graph|g-1", operator),
                 new AdminCommand.ReadEvents("graph|g-1", 7, 100, 16, 99, operator),
                 new AdminCommand.LocateResults(operator),
@@ -33,6 +35,7 @@ final class AdminMessages {
                 new AdminReply.Coordinators(List.of("host:1")),
                 new AdminReply.Workload(2.5, List.of("host:1"), true),
                 new AdminReply.Histories(List.of("catalogue", "graph|g-1"), true),
+                new AdminReply.Names(List.of(new StoredName("a", 7, new byte[] {1, 2}))),
                 new AdminReply.End(99),
                 new AdminReply.Events(List.of(new AdminReply.Piece(7, 1_767_225_600_123L, new byte[] {1, 2}, true))),
                 new AdminReply.ResultsAt("host", 1234),

@@ -105,6 +105,7 @@ public final class RemoteMessages {
                 new CatalogueReply.Listing(List.of("a", "b"), List.of("c"))));
         all.add(new GatewayCommand.ListAll(ref(refs, "client")));
         all.add(new GatewayCommand.DeleteGraph("report", ref(refs, "client")));
+        all.add(new GatewayCommand.PruneHistory("order:7", ref(refs, "client")));
         all.add(new GatewayCommand.Coordinate(request(), ref(refs, "client")));
         all.add(new CatalogueCommand.ToArbiter(request(), ref(refs, "client")));
         all.add(new GatewayCommand.ListIds("report-", true, "report-7", ref(refs, "client")));

@@ -61,7 +61,7 @@ class HousekeepingCommandsTest {
                 .isEqualTo(first)
                 .startsWith("report~")
                 .endsWith("-0");
-        assertThat(journal(node, "prune", "--keep", "0").code()).isZero();
+        assertThat(journal(node, "prune", "--keep", "0", "--free-names").code()).isZero();
         assertThat(tokenOf(node, "report"))
                 .isNotEqualTo(first)
                 .startsWith("report~")
@@ -265,7 +265,8 @@ class HousekeepingCommandsTest {
         assertThat(dry.get("graphs")).hasSize(2);
         assertThat(Housekeeping.bytes(node)).isEqualTo(before);
 
-        JsonNode done = JSON.readTree(journal(node, "prune", "--keep", "1").out());
+        JsonNode done = JSON.readTree(
+                journal(node, "prune", "--keep", "1", "--free-names").out());
         assertThat(done.get("graphs").toString()).isEqualTo("[\"one\",\"two\"]");
         assertThat(Housekeeping.bytes(node)).isLessThan(before - 2 * LARGE);
         assertThat(CommandRun.of("journal", "verify", node.toString()).code()).isZero();

@@ -237,7 +237,7 @@ class OperatorCommandsTest {
 
         assertThat(run("journal", "prune", "--keep", "0", "--dry-run").lines()).contains("over");
         assertThat(run("journal", "list").out()).contains("over");
-        CommandRun pruned = run("journal", "prune", "--keep", "0");
+        CommandRun pruned = run("journal", "prune", "--keep", "0", "--free-names");
 
         assertThat(pruned.code()).as(pruned.err()).isZero();
         assertThat(json("journal", "list"))

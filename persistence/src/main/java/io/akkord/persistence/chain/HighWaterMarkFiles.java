@@ -114,7 +114,8 @@ public final class HighWaterMarkFiles implements AutoCloseable {
                     Arrays.copyOfRange(pages, page * HighWaterMarkFile.PAGE, (page + 1) * HighWaterMarkFile.PAGE);
             String id = HighWaterMarkFile.id(bytes);
             if (id != null) {
-                places.put(id, new Place(book, page));
+                // The journal has the same text.
+                places.put(id.intern(), new Place(book, page));
             } else if (HighWaterMarkSlot.isBlank(bytes)) {
                 free.add(new Place(book, page));
             }

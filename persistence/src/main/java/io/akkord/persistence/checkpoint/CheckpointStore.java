@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CancellationException;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +28,7 @@ public final class CheckpointStore {
 
     private final StoreLocation place;
     private final ResultFiles files;
+    private final RetiredIncarnations retired;
 
     /** A directory is made with the first result. */
     public CheckpointStore(StoreLocation place) {
@@ -35,6 +38,7 @@ public final class CheckpointStore {
     private CheckpointStore(StoreLocation place, boolean waits) {
         this.place = place;
         this.files = ResultFiles.of(place, waits);
+        this.retired = new RetiredIncarnations(files);
     }
 
     /** The same store for threads that wait until a bucket answers again, or they are interrupted. */
@@ -82,9 +86,77 @@ public final class CheckpointStore {
             return Optional.empty();
         }
         return read(graph, task).or(() -> {
-            store(graph, task, encoded, () -> {});
+            store(graph, task, encoded, beforeVisible);
             return Optional.empty();
         });
+    }
+
+    /**
+     * Runs a write of a task's result on behalf of one incarnation of its graph.
+     *
+     * @param life see {@link io.akkord.core.graph.GraphIncarnation}
+     * @param write is given what has to run before the result is visible
+     * @throws CancellationException if the incarnation is {@linkplain #retire retired}
+     */
+    public <T> T asIncarnation(GraphId graph, long life, int task, ResultBytes encoded, Function<Runnable, T> write) {
+        T outcome = write.apply(() -> requireCurrent(graph, life, () -> {}));
+        if (isRemote()) {
+            // A bucket has no temporary file that the deletion could have taken away: an upload that was late is taken
+            // back.
+            requireCurrent(graph, life, () -> takeBack(graph, task, encoded.digest()));
+        }
+        return outcome;
+    }
+
+    private void requireCurrent(GraphId graph, long life, Runnable otherwise) {
+        try {
+            if (life != 0 && retired.contains(graph, life)) {
+                otherwise.run();
+                throw new CancellationException("graph " + graph + " was deleted while this task ran");
+            }
+        } catch (IOException e) {
+            throw new CheckpointException(
+                    "it cannot be seen in " + place + " whether graph " + graph + " was deleted: " + e, e);
+        }
+    }
+
+    private void takeBack(GraphId graph, int task, int digest) {
+        try {
+            if (digest(graph, task).filter(stored -> stored == digest).isPresent()) {
+                files.delete(folderOf(graph).fileOf(task));
+            }
+        } catch (IOException e) {
+            throw new CheckpointException(
+                    "the result " + placeOf(graph, task) + " of a deleted graph cannot be deleted: " + e, e);
+        }
+    }
+
+    /**
+     * From now on no attempt of this incarnation can store a result. To be called before its results are deleted.
+     *
+     * @param life nothing happens if it is 0, as no other graph gets the id
+     * @throws CheckpointException if that cannot be made durable
+     */
+    public void retire(GraphId graph, long life) {
+        try {
+            if (life != 0) {
+                retired.add(graph, life, System.currentTimeMillis());
+            }
+        } catch (IOException e) {
+            throw new CheckpointException(
+                    "it cannot be noted in " + place + " that graph " + graph + " is deleted: " + e, e);
+        }
+    }
+
+    /** Undoes {@link #retire} for an incarnation that runs again, after an import or a restore for example. */
+    public void reinstate(GraphId graph, long life) {
+        try {
+            if (life != 0) {
+                retired.remove(graph, life);
+            }
+        } catch (IOException e) {
+            throw new CheckpointException("it cannot be noted in " + place + " that graph " + graph + " runs: " + e, e);
+        }
     }
 
     private boolean write(GraphId graph, ResultFiles.Draft draft, boolean replace) {

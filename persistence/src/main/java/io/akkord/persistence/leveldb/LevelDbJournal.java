@@ -8,12 +8,15 @@ import akka.persistence.PersistentRepr;
 import akka.persistence.journal.leveldb.LeveldbJournal;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.akkord.persistence.store.GraphIndex;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.iq80.leveldb.DBIterator;
+import org.jspecify.annotations.Nullable;
 import scala.Function1;
 import scala.PartialFunction;
 import scala.collection.immutable.Seq;
@@ -53,6 +56,7 @@ public final class LevelDbJournal extends LeveldbJournal {
     private final List<Waiting> waiting = new ArrayList<>();
     private final ReadWriteLock open = new ReentrantReadWriteLock();
     private volatile boolean closing;
+    private @Nullable HistoryNumbers numbers;
 
     /** For Akka; see {@link #start}. */
     public LevelDbJournal(Config settings) {
@@ -63,10 +67,69 @@ public final class LevelDbJournal extends LeveldbJournal {
      * Makes this the actor behind {@code akka.persistence.journal.leveldb}. To be called before anything of the actor
      * system persists: Akka starts a journal once. The setting {@code class} stays as it is, since Akka's read journal
      * works with its own class only, and looks for it there.
+     *
+     * @return the index of graphs in this journal
      */
-    public static void start(ActorSystem<?> system) {
+    public static GraphIndex start(ActorSystem<?> system) {
         Config settings = ConfigFactory.parseMap(Map.of(PLUGIN + ".class", LevelDbJournal.class.getName()));
-        Persistence.get(system).journalFor(PLUGIN, settings);
+        return new LevelDbIndex(Persistence.get(system).journalFor(PLUGIN, settings));
+    }
+
+    /** Akka has read the ids by now. Its map of them can only grow, so it is emptied. */
+    @Override
+    public void preStart() {
+        super.preStart();
+        numbers = new HistoryNumbers(
+                leveldb(), CollectionConverters.asJava(akka$persistence$journal$leveldb$LeveldbIdMapping$$idMap()));
+        akka$persistence$journal$leveldb$LeveldbIdMapping$$idMap_$eq(scala.collection.immutable.Map$.MODULE$.empty());
+    }
+
+    HistoryNumbers numbers() {
+        return Objects.requireNonNull(numbers);
+    }
+
+    @Override
+    public int numericId(String persistenceId) {
+        return numbers().find(persistenceId).orElseGet(() -> {
+            int number = numbers().assign(persistenceId);
+            newPersistenceIdAdded(persistenceId);
+            return number;
+        });
+    }
+
+    @Override
+    public boolean isNewPersistenceId(String persistenceId) {
+        return numbers().find(persistenceId).isEmpty();
+    }
+
+    @Override
+    public scala.collection.immutable.Set<String> allPersistenceIds() {
+        return CollectionConverters.asScala(numbers().ids()).toSet();
+    }
+
+    /** The number of the last event of an id, after all that was given to be written; 0 if it has none. */
+    long lastEvent(String persistenceId) {
+        writeWaiting();
+        return numbers().find(persistenceId).map(this::readHighestSequenceNr).orElse(0L);
+    }
+
+    /** Akka reads on another thread, and meanwhile the history may be deleted and its number given to another one. */
+    @Override
+    public Future<BoxedUnit> asyncReplayMessages(
+            String persistenceId, long from, long to, long most, Function1<PersistentRepr, BoxedUnit> receiver) {
+        if (isNewPersistenceId(persistenceId)) {
+            return Future.successful(BoxedUnit.UNIT);
+        }
+        long before = numbers().drops();
+        return super.asyncReplayMessages(
+                persistenceId,
+                from,
+                to,
+                most,
+                message ->
+                        numbers().drops() == before || message.persistenceId().equals(persistenceId)
+                                ? receiver.apply(message)
+                                : BoxedUnit.UNIT);
     }
 
     @Override
@@ -86,12 +149,13 @@ public final class LevelDbJournal extends LeveldbJournal {
     public PartialFunction<Object, BoxedUnit> receivePluginInternal() {
         return ReceiveBuilder.create()
                 .matchEquals(Write.WHAT_WAITS, write -> writeWaiting())
+                .match(LevelDbIndex.Job.class, job -> job.runIn(this))
                 .build()
                 .onMessage()
                 .orElse(super.receivePluginInternal());
     }
 
-    private void writeWaiting() {
+    void writeWaiting() {
         if (waiting.isEmpty()) {
             return;
         }
@@ -155,8 +219,7 @@ public final class LevelDbJournal extends LeveldbJournal {
      */
     @Override
     public Future<Object> asyncReadHighestSequenceNr(String persistenceId, long from) {
-        writeWaiting();
-        return Future.successful(readHighestSequenceNr(numericId(persistenceId)));
+        return Future.successful(lastEvent(persistenceId));
     }
 
     @Override

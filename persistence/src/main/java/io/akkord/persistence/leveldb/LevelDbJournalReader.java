@@ -4,6 +4,7 @@ import akka.protobufv3.internal.InvalidProtocolBufferException;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.JournalStore;
 import io.akkord.persistence.store.JournalUnavailableException;
+import io.akkord.persistence.store.StoredName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -141,6 +142,18 @@ public final class LevelDbJournalReader implements JournalStore {
     public Optional<byte[]> keyOf(String persistenceId, long sequenceNumber) {
         return Optional.ofNullable(ids.get(persistenceId))
                 .map(id -> LevelDbKey.event(id, sequenceNumber).toBytes());
+    }
+
+    @Override
+    public void forEachName(Consumer<StoredName> consumer) {
+        index().names("", name -> {
+            consumer.accept(name);
+            return true;
+        });
+    }
+
+    IndexKeys index() {
+        return new IndexKeys(db);
     }
 
     /** An event as LevelDB has it. */

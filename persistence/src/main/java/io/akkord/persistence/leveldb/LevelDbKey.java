@@ -10,7 +10,7 @@ import java.nio.ByteBuffer;
  */
 record LevelDbKey(int id, long sequenceNumber, int mapping) {
 
-    private static final int LENGTH = 20;
+    static final int LENGTH = 20;
     private static final int ID_OF_IDS = 1;
     static final int FIRST_ID = 10;
 

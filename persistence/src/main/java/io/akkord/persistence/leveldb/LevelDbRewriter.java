@@ -1,8 +1,10 @@
 package io.akkord.persistence.leveldb;
 
+import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.Series;
+import io.akkord.persistence.store.StoredName;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,7 +12,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.DBException;
 import org.iq80.leveldb.Options;
@@ -52,6 +57,13 @@ public final class LevelDbRewriter {
                     copy(reader, db, persistenceId, number++, keep.getOrDefault(persistenceId, Long.MAX_VALUE));
                 }
             }
+            try {
+                copyIndex(reader, db, id -> keep.containsKey(id) || anew.containsKey(id), Map.of());
+            } catch (UncheckedIOException e) {
+                LOG.warn(
+                        "the names of pruned graphs could be copied in part only, and the others are free: {}",
+                        e.getMessage());
+            }
         } catch (IOException | DBException e) {
             throw new JournalUnavailableException(
                     "the new journal " + target + " cannot be written: " + e.getMessage() + "; check space and rights",
@@ -65,10 +77,15 @@ public final class LevelDbRewriter {
      * @param target a directory that does not exist yet
      * @param dropped ids that are not copied
      * @param added whole histories, none empty
+     * @param names records that take the place of what some graphs have, by their keys; an empty one frees the name
      * @throws JournalUnavailableException if the new directory cannot be written, or an id cannot be read as a whole
      */
     public static void rewrite(
-            LevelDbJournalReader reader, Path target, Set<String> dropped, Map<String, Series<JournalEntry>> added) {
+            LevelDbJournalReader reader,
+            Path target,
+            Set<String> dropped,
+            Map<String, Series<JournalEntry>> added,
+            Map<String, Optional<StoredName>> names) {
         try (DB db =
                 LevelDbFiles.open(target, new Options().createIfMissing(true).errorIfExists(true))) {
             int number = LevelDbKey.FIRST_ID;
@@ -80,10 +97,30 @@ public final class LevelDbRewriter {
             for (Map.Entry<String, Series<JournalEntry>> each : added.entrySet()) {
                 add(db, each.getKey(), number++, each.getValue());
             }
+            copyIndex(reader, db, id -> dropped.contains(id) || added.containsKey(id), names);
         } catch (IOException | UncheckedIOException | DBException e) {
             throw new JournalUnavailableException(
                     "the new journal " + target + " cannot be written: " + e.getMessage() + "; check space and rights",
                     e);
+        }
+    }
+
+    /** @param isChanged whether the history of a persistence id changes, so that its entry no longer counts */
+    private static void copyIndex(
+            LevelDbJournalReader reader, DB db, Predicate<String> isChanged, Map<String, Optional<StoredName>> names) {
+        try (Batch batch = new Batch(db)) {
+            reader.forEachName(name -> {
+                if (!names.containsKey(name.key())) {
+                    IndexKeys.put(batch::put, name);
+                }
+            });
+            names.values().forEach(changed -> changed.ifPresent(name -> IndexKeys.put(batch::put, name)));
+            reader.index().entries((key, entry) -> {
+                String id = GraphHistories.idOfKey(key);
+                if (reader.persistenceIds().contains(id) && !isChanged.test(id)) {
+                    IndexKeys.put(batch::put, key, entry);
+                }
+            });
         }
     }
 
@@ -105,6 +142,20 @@ public final class LevelDbRewriter {
             } catch (DBException e) {
                 throw new IOException(e.getMessage(), e);
             }
+        }
+
+        /** Copies the names of pruned graphs, and says how many there are; they are durable when this returns. */
+        public long addNames(Consumer<Consumer<StoredName>> names) throws IOException {
+            long[] count = new long[1];
+            try (Batch batch = new Batch(db)) {
+                names.accept(name -> {
+                    IndexKeys.put(batch::put, name);
+                    count[0]++;
+                });
+            } catch (DBException e) {
+                throw new IOException(e.getMessage(), e);
+            }
+            return count[0];
         }
 
         @Override
@@ -178,7 +229,11 @@ public final class LevelDbRewriter {
         }
 
         void put(LevelDbKey key, byte[] value) {
-            pending.put(key.toBytes(), value);
+            put(key.toBytes(), value);
+        }
+
+        void put(byte[] key, byte[] value) {
+            pending.put(key, value);
             if (++size % BATCH == 0) {
                 flush(false);
                 pending = db.createWriteBatch();

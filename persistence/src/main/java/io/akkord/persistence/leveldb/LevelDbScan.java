@@ -5,6 +5,8 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.DBIterator;
@@ -14,7 +16,7 @@ import org.iq80.leveldb.ReadOptions;
 final class LevelDbScan {
 
     /** Akka keeps the events of a tag as those of an id with this prefix. */
-    private static final String TAG_PREFIX = "$$$";
+    static final String TAG_PREFIX = "$$$";
 
     /** What is done with an entry; the answer says whether to go on. */
     interface Step {
@@ -37,14 +39,19 @@ final class LevelDbScan {
     }
 
     static void from(DB db, LevelDbKey first, Step step) {
+        from(db, first.toBytes(), (key, value) -> step.take(LevelDbKey.of(key), value));
+    }
+
+    /** @param step takes a key and its value, and says whether to go on */
+    static void from(DB db, byte[] first, BiPredicate<byte[], byte[]> step) {
         try (DBIterator iterator = reading(() -> db.iterator(options()))) {
             boolean more = reading(() -> {
-                iterator.seek(first.toBytes());
+                iterator.seek(first);
                 return iterator.hasNext();
             });
             while (more) {
                 Map.Entry<byte[], byte[]> entry = reading(iterator::next);
-                more = step.take(LevelDbKey.of(entry.getKey()), entry.getValue()) && reading(iterator::hasNext);
+                more = step.test(entry.getKey(), entry.getValue()) && reading(iterator::hasNext);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -52,8 +59,11 @@ final class LevelDbScan {
     }
 
     static byte[] get(DB db, LevelDbKey key, byte[] absent) {
-        byte[] value = reading(() -> db.get(key.toBytes(), options()));
-        return value == null ? absent : value;
+        return get(db, key.toBytes()).orElse(absent);
+    }
+
+    static Optional<byte[]> get(DB db, byte[] key) {
+        return reading(() -> Optional.ofNullable(db.get(key, options().fillCache(true))));
     }
 
     private static ReadOptions options() {

@@ -1,6 +1,5 @@
 package io.akkord.persistence.manage;
 
-import io.akkord.persistence.store.GraphHistories;
 import io.akkord.api.GraphId;
 import io.akkord.api.StandingGraphs;
 import io.akkord.persistence.chain.ChainPosition;
@@ -10,8 +9,10 @@ import io.akkord.persistence.checkpoint.CheckpointStore;
 import io.akkord.persistence.checkpoint.DurableFiles;
 import io.akkord.persistence.checkpoint.ResultBytes;
 import io.akkord.persistence.leveldb.LevelDbRewriter;
+import io.akkord.persistence.leveldb.LevelDbVersion;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.schema.CatalogueEvent;
+import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.HistoryChangedException;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.StoreLocation;
@@ -114,6 +115,7 @@ public final class Backup {
             for (int listing = 0; listing < LISTINGS; listing++) {
                 copyNew(journal.get(), target);
             }
+            copyNames(journal.get(), target, copy);
             closed.sort(Comparator.comparingLong(CatalogueEvent.GraphClosed::wallMillis));
             CatalogueHistory catalogue =
                     CatalogueHistory.of(Stream.<CatalogueEvent>concat(open.stream(), closed.stream())
@@ -125,6 +127,17 @@ public final class Backup {
         Files.deleteIfExists(spool());
         DurableFiles.sync(directory);
         return new Report(open.size() + closed.size(), open.size(), events, results, damaged, missing);
+    }
+
+    /** After the histories, because a graph gets the record of its name before it loses its history. */
+    private static void copyNames(GraphJournal opened, LevelDbRewriter.NewJournal target, Path copy)
+            throws IOException {
+        try (GraphJournal histories = opened) {
+            if (target.addNames(histories::forEachName) > 0) {
+                // Only the newest version keeps names, and the restored journal must go on to do so.
+                new LevelDbVersion(copy).raise();
+            }
+        }
     }
 
     private Path spool() {

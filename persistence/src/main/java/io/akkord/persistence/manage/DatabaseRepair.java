@@ -1,8 +1,8 @@
 package io.akkord.persistence.manage;
 
-import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.schema.EventSchema;
+import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.JournalUnavailableException;
 import java.util.Set;
 
@@ -11,7 +11,6 @@ import java.util.Set;
  * What is given up is copied to the table {@code given_up_events} beside the journal's. No coordinator may use it meanwhile.
  */
 public final class DatabaseRepair {
-
 
     private DatabaseRepair() {}
 

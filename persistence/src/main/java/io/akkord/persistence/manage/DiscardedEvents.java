@@ -1,11 +1,11 @@
 package io.akkord.persistence.manage;
 
-import io.akkord.persistence.store.GraphHistories;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.RecordDecoder;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.persistence.schema.SchemaException;
+import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.JournalEntry;
 import java.io.UncheckedIOException;
 import org.slf4j.Logger;

@@ -1,12 +1,12 @@
 package io.akkord.persistence.manage;
 
-import io.akkord.persistence.store.GraphHistories;
 import io.akkord.api.StandingGraphs;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.schema.GraphEventSchema;
+import io.akkord.persistence.store.GraphHistories;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +23,6 @@ import java.util.TreeSet;
  */
 public record GraphCensus(
         Set<String> graphs, List<RetentionPolicy.Ended> ended, List<String> freeIds, List<String> halfDeleted) {
-
 
     /** Reads all histories. */
     public static GraphCensus of(GraphJournal histories) {

@@ -1,6 +1,5 @@
 package io.akkord.persistence.manage;
 
-import io.akkord.persistence.store.GraphHistories;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -12,12 +11,14 @@ import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.replay.HistoryVerifier;
 import io.akkord.persistence.schema.GraphEventSchema;
+import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.Series;
 import io.akkord.persistence.store.StoreLocation;
 import io.akkord.persistence.verify.CheckpointLedger;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,7 +33,6 @@ import java.util.zip.CRC32C;
  * there if it has not ended. Nobody may have the journal open that a graph is put into, or a directory that one is taken from.
  */
 public final class GraphTransfer {
-
 
     private final String place;
     private final Supplier<GraphJournal> open;
@@ -125,13 +125,20 @@ public final class GraphTransfer {
                         + present.get() + ", the file's at " + archive.digest()
                         + "; prune that one first, or import into another directory");
             }
+            requireOwnName(edit.histories(), graph, archive);
             if (checkpoints.isAnothers(graph, digests(archive))) {
                 checkpoints.setAside(graph);
             }
             archive.results().forEach(result -> checkpoints.store(graph, result.task(), result.bytes()));
             CatalogueHistory catalogue = CatalogueHistory.read(edit.histories());
             edit.put(archive.persistenceId(), archive.events(), archive.end())
-                    .put(CatalogueHistory.ID, catalogue.with(graph, outcome(archive), wallMillis), catalogue.end())
+                    .put(
+                            CatalogueHistory.ID,
+                            catalogue.with(
+                                    graph,
+                                    completion(archive).map(end -> end.outcome().name()),
+                                    wallMillis),
+                            catalogue.end())
                     .apply();
         }
         return true;
@@ -155,15 +162,29 @@ public final class GraphTransfer {
                 : Optional.of(verifier.head());
     }
 
-    private static Optional<String> outcome(GraphArchive archive) {
+    /** A pruned graph may get its history back. Any other graph, or an earlier state of it, would run under a taken name. */
+    private void requireOwnName(GraphJournal histories, GraphId graph, GraphArchive archive) {
+        String key = graph.key();
+        histories.forEachName(name -> {
+            if (name.key().equals(key)
+                    && completion(archive)
+                            .filter(end -> end.wallMillis() == name.endedMillis())
+                            .isEmpty()) {
+                throw new GraphRejectedException("the name " + graph + " is taken in " + place
+                        + " by a graph that ended at " + Instant.ofEpochMilli(name.endedMillis())
+                        + " and was pruned; free it with \"akkord delete\" first, or import into another directory");
+            }
+        });
+    }
+
+    private static Optional<GraphEvent.GraphCompleted> completion(GraphArchive archive) {
         HistoryVerifier<GraphEvent> verifier =
                 new HistoryVerifier<>(archive.persistenceId(), GraphEventSchema.INSTANCE, null);
-        String[] outcome = new String[1];
+        GraphEvent.GraphCompleted[] outcome = new GraphEvent.GraphCompleted[1];
         archive.events().forEach(event -> verifier.next(event)
                 .map(stored -> stored.event())
                 .filter(GraphEvent.GraphCompleted.class::isInstance)
-                .ifPresent(end ->
-                        outcome[0] = ((GraphEvent.GraphCompleted) end).outcome().name()));
+                .ifPresent(end -> outcome[0] = (GraphEvent.GraphCompleted) end));
         return Optional.ofNullable(outcome[0]);
     }
 }

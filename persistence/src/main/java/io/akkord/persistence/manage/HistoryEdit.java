@@ -1,9 +1,12 @@
 package io.akkord.persistence.manage;
 
+import io.akkord.api.GraphId;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.Series;
+import io.akkord.persistence.store.StoredName;
+import java.util.Optional;
 
 /**
  * Collects changes of whole histories in a journal, and carries them out together. From before it is read until this is
@@ -24,6 +27,9 @@ public interface HistoryEdit extends AutoCloseable {
      * @param end the last one's place in the chain
      */
     HistoryEdit put(String persistenceId, Series<JournalEntry> events, ChainPosition end);
+
+    /** Stores the record of a graph's name, in place of an earlier one; an empty one frees the name. */
+    HistoryEdit name(GraphId graph, Optional<StoredName> record);
 
     /** Has the stored results of a graph deleted when the changes are carried out. */
     HistoryEdit delete(StoredResults ofGraph);

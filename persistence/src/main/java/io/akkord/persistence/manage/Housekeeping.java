@@ -1,22 +1,35 @@
 package io.akkord.persistence.manage;
 
-import io.akkord.persistence.store.GraphHistories;
 import static java.util.stream.Collectors.partitioningBy;
+import static java.util.stream.Collectors.toSet;
 
 import io.akkord.api.GraphId;
+import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.name.NameRecord;
+import io.akkord.core.name.Stragglers;
 import io.akkord.core.space.RetentionPolicy;
+import io.akkord.core.supervisor.state.GraphState;
+import io.akkord.core.supervisor.status.TaskResult;
 import io.akkord.persistence.checkpoint.CheckpointStore;
+import io.akkord.persistence.index.IndexCodec;
+import io.akkord.persistence.leveldb.LevelDbVersion;
 import io.akkord.persistence.postgres.PostgresAccess;
+import io.akkord.persistence.postgres.PostgresSchema;
 import io.akkord.persistence.replay.GraphJournal;
+import io.akkord.persistence.replay.InlineBatch;
 import io.akkord.persistence.replay.LocalSnapshots;
 import io.akkord.persistence.schema.GraphEventSchema;
+import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.StoreLocation;
+import io.akkord.persistence.store.StoredName;
+import io.akkord.persistence.store.StoredVersion;
 import io.akkord.persistence.verify.CheckpointLedger;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,31 +45,43 @@ import java.util.stream.Stream;
  */
 public final class Housekeeping {
 
-
     private final Supplier<GraphJournal> open;
     private final Supplier<HistoryEdit> edits;
+    private final StoredVersion version;
     private final Optional<Path> snapshots;
     private final StoreLocation checkpoints;
 
     private Housekeeping(
             Supplier<GraphJournal> open,
             Supplier<HistoryEdit> edits,
+            StoredVersion version,
             Optional<Path> snapshots,
             StoreLocation checkpoints) {
         this.open = open;
         this.edits = edits;
+        this.version = version;
         this.snapshots = snapshots;
         this.checkpoints = checkpoints;
     }
 
     /** Of directories. */
     public Housekeeping(Path journal, Path snapshots, StoreLocation checkpoints) {
-        this(() -> JournalEdit.read(journal), () -> JournalEdit.open(journal), Optional.of(snapshots), checkpoints);
+        this(
+                () -> JournalEdit.read(journal),
+                () -> JournalEdit.open(journal),
+                new LevelDbVersion(journal),
+                Optional.of(snapshots),
+                checkpoints);
     }
 
     /** Of a database, which has the snapshots too. */
     public Housekeeping(PostgresAccess database, StoreLocation checkpoints) {
-        this(() -> GraphJournal.open(database), () -> PostgresEdit.open(database), Optional.empty(), checkpoints);
+        this(
+                () -> GraphJournal.open(database),
+                () -> PostgresEdit.open(database),
+                new PostgresSchema(database),
+                Optional.empty(),
+                checkpoints);
     }
 
     /**
@@ -128,7 +153,8 @@ public final class Housekeeping {
         List<Path> stale = new ArrayList<>();
         for (String id : stored.ids()) {
             List<LocalSnapshots.Candidate> all = stored.candidates(id);
-            boolean wanted = !GraphHistories.isGraph(id) || kept.contains(GraphHistories.graphOf(id).value());
+            boolean wanted = !GraphHistories.isGraph(id)
+                    || kept.contains(GraphHistories.graphOf(id).value());
             long newest = all.stream()
                     .filter(each -> wanted && each.problem().isEmpty())
                     .mapToLong(LocalSnapshots.Candidate::number)
@@ -154,11 +180,37 @@ public final class Housekeeping {
      */
     public Plan carryOut(RetentionPolicy policy, long nowMillis) {
         try (HistoryEdit edit = edits.get()) {
-            Plan plan = plan(edit.histories(), policy, nowMillis);
+            GraphJournal histories = edit.histories();
+            Plan plan = plan(histories, policy, nowMillis);
+            RetentionPolicy names = version.read() >= ClusterVersion.CHECKED_REPLAY ? policy : policy.withoutNames();
+            plan.graphs()
+                    .forEach(graph ->
+                            edit.name(new GraphId(graph), takeLeave(histories, new GraphId(graph), names, nowMillis)));
             change(edit, plan, nowMillis);
             deleteSnapshots(plan);
             return plan;
         }
+    }
+
+    /** Shuts out the attempts of a graph that may still run, and gives the record of its name, if one is due. */
+    private Optional<StoredName> takeLeave(
+            GraphJournal histories, GraphId graph, RetentionPolicy policy, long nowMillis) {
+        String id = GraphHistories.idOf(graph);
+        GraphState state = new GraphState();
+        histories.forEach(id, GraphEventSchema.INSTANCE, stored -> state.apply(stored.event()));
+        if (Stragglers.mayExist(state.view())) {
+            new CheckpointStore(checkpoints).retire(graph, state.view().life());
+        }
+        if (!NameRecord.isDue(graph, state.view(), policy, nowMillis)) {
+            return Optional.empty();
+        }
+        NameRecord.Draft draft = NameRecord.draft(graph, state.view());
+        Set<Integer> tasks =
+                draft.wanted().values().stream().map(TaskResult.InJournal::task).collect(toSet());
+        Map<Integer, byte[]> values = new HashMap<>();
+        histories.forEach(id, GraphEventSchema.INSTANCE, stored -> InlineBatch.of(stored.event())
+                .collect(tasks, values));
+        return Optional.of(IndexCodec.encode(draft.with(values)));
     }
 
     private void change(HistoryEdit edit, Plan plan, long nowMillis) {

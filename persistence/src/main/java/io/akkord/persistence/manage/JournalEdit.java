@@ -1,5 +1,6 @@
 package io.akkord.persistence.manage;
 
+import io.akkord.api.GraphId;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.checkpoint.DurableFiles;
@@ -10,6 +11,7 @@ import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.Series;
+import io.akkord.persistence.store.StoredName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -35,6 +38,7 @@ public final class JournalEdit implements HistoryEdit {
     private final Map<String, Series<JournalEntry>> put = new LinkedHashMap<>();
     private final Map<String, ChainPosition> ends = new LinkedHashMap<>();
     private final List<StoredResults> results = new ArrayList<>();
+    private final Map<String, Optional<StoredName>> names = new LinkedHashMap<>();
     private @Nullable LevelDbLock heldAnew;
 
     private JournalEdit(Path journal, LevelDbLock held) {
@@ -81,6 +85,12 @@ public final class JournalEdit implements HistoryEdit {
     public JournalEdit put(String persistenceId, Series<JournalEntry> events, ChainPosition end) {
         put.put(persistenceId, events);
         ends.put(persistenceId, end);
+        return this;
+    }
+
+    @Override
+    public JournalEdit name(GraphId graph, Optional<StoredName> record) {
+        names.put(graph.key(), record);
         return this;
     }
 
@@ -146,7 +156,7 @@ public final class JournalEdit implements HistoryEdit {
             throw new JournalUnavailableException("the journal " + journal + " is damaged (" + damage
                     + "); run \"akkord journal verify\", and repair it first");
         });
-        LevelDbRewriter.rewrite(reader, fresh, gone, put);
+        LevelDbRewriter.rewrite(reader, fresh, gone, put, names);
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.akkord.persistence.manage;
 
-import io.akkord.persistence.store.GraphHistories;
 import io.akkord.api.scratch.Fsync;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.HighWaterMark;
@@ -10,6 +9,7 @@ import io.akkord.persistence.leveldb.LevelDbRewriter;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.replay.LocalSnapshots;
 import io.akkord.persistence.schema.EventSchema;
+import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.Series;

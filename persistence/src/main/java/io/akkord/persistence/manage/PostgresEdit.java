@@ -1,15 +1,19 @@
 package io.akkord.persistence.manage;
 
+import io.akkord.api.GraphId;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.postgres.FoundingLock;
+import io.akkord.persistence.postgres.IndexTables;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.postgres.PostgresProblems;
 import io.akkord.persistence.postgres.PostgresSchema;
 import io.akkord.persistence.replay.GraphJournal;
+import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.JournalOpenElsewhereException;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.Series;
+import io.akkord.persistence.store.StoredName;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -18,8 +22,10 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * Changes of the journal in a database, in one transaction, while no coordinator uses it: the right to found a cluster over
@@ -48,6 +54,7 @@ public final class PostgresEdit implements HistoryEdit {
     private final Set<String> dropped = new TreeSet<>();
     private final Map<String, Series<JournalEntry>> put = new LinkedHashMap<>();
     private final List<StoredResults> results = new ArrayList<>();
+    private final Map<String, Optional<StoredName>> names = new LinkedHashMap<>();
     /** The last event that stays, by id. */
     private final Map<String, Long> cuts = new LinkedHashMap<>();
 
@@ -108,6 +115,12 @@ public final class PostgresEdit implements HistoryEdit {
     }
 
     @Override
+    public PostgresEdit name(GraphId graph, Optional<StoredName> record) {
+        names.put(graph.key(), record);
+        return this;
+    }
+
+    @Override
     public PostgresEdit delete(StoredResults ofGraph) {
         results.add(ofGraph);
         return this;
@@ -137,10 +150,29 @@ public final class PostgresEdit implements HistoryEdit {
                 run(connection, DELETE_SNAPSHOTS, each.getKey());
                 insert(connection, each.getKey(), each.getValue());
             }
+            changeIndex(connection);
             deleteSuperseded(connection);
             connection.commit();
         } catch (SQLException e) {
             throw PostgresProblems.explain(access, e);
+        }
+    }
+
+    private void changeIndex(Connection connection) throws SQLException {
+        IndexTables index = new IndexTables(access.schema());
+        // A record that is to be kept must fail without the tables.
+        if (!index.exist(connection) && names.values().stream().allMatch(Optional::isEmpty)) {
+            return;
+        }
+        for (Map.Entry<String, Optional<StoredName>> each : names.entrySet()) {
+            index.setName(connection, each.getKey(), each.getValue());
+        }
+        List<String> changed = Stream.of(cuts.keySet(), dropped, put.keySet())
+                .flatMap(Set::stream)
+                .filter(GraphHistories::isGraph)
+                .toList();
+        for (String id : changed) {
+            index.deleteEntry(connection, GraphHistories.graphOf(id));
         }
     }
 

@@ -2,6 +2,7 @@ package io.akkord.persistence.postgres;
 
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.JournalStore;
+import io.akkord.persistence.store.StoredName;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.sql.Connection;
@@ -9,6 +10,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -21,6 +23,8 @@ public final class PostgresJournalReader implements JournalStore {
 
     /** Events that are in memory at a time, each at most a megabyte. */
     private static final int FETCHED = 32;
+
+    private static final int NAMES_A_PAGE = 1000;
 
     private final PostgresAccess access;
     private final Connection connection;
@@ -100,6 +104,20 @@ public final class PostgresJournalReader implements JournalStore {
 
     private static JournalEntry entry(ResultSet row) throws SQLException {
         return new JournalEntry(row.getLong(1), row.getInt(2), row.getBytes(3), row.getString(4), row.getLong(5));
+    }
+
+    @Override
+    public void forEachName(Consumer<StoredName> consumer) {
+        IndexTables index = new IndexTables(access.schema());
+        try {
+            List<StoredName> page = index.exist(connection) ? index.names(connection, "", NAMES_A_PAGE) : List.of();
+            while (!page.isEmpty()) {
+                page.forEach(consumer);
+                page = index.names(connection, page.get(page.size() - 1).key(), NAMES_A_PAGE);
+            }
+        } catch (SQLException e) {
+            throw new UncheckedIOException(new IOException(e));
+        }
     }
 
     /** The server vouches for its files. */

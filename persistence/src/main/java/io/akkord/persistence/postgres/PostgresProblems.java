@@ -15,6 +15,8 @@ public final class PostgresProblems {
     /** A write in a transaction that only reads, as all are on a standby. */
     private static final String READ_ONLY = "25006";
 
+    static final String NO_RIGHT = "42501";
+
     private PostgresProblems() {}
 
     /** What a failed connection or question comes to. */
@@ -46,7 +48,7 @@ public final class PostgresProblems {
             case "08004" -> "the server asks the user " + access.user() + " for a password and there is none (" + said
                     + "); set the environment variable AKKORD_POSTGRESQL_PASSWORD";
             case "3D000" -> "there is no such database (" + said + "); make it, or set " + SETTINGS + "url to another";
-            case "42501" -> "the user " + access.user() + " may not read and write the journal (" + said
+            case NO_RIGHT -> "the user " + access.user() + " may not read and write the journal (" + said
                     + "); its owner can grant that: " + grants(access);
             case READ_ONLY -> "the server takes no writes (" + said + "); name the primary";
             case "42P01", "3F000" -> missingSchema(access);

@@ -13,6 +13,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The tables of the journal: made once by a command, and checked before every start. */
 public final class PostgresSchema implements StoredVersion {
@@ -35,6 +37,19 @@ public final class PostgresSchema implements StoredVersion {
             UPDATE %1$s.snapshot SET created = 1 WHERE persistence_id = '%2$s';
             DELETE FROM %1$s.snapshot WHERE persistence_id = '%2$s'""";
 
+    private static final String INDEX_TRIAL =
+            """
+            INSERT INTO %1$s.graph_name VALUES ('%2$s', 0, '') ON CONFLICT (graph) DO UPDATE SET ended_millis = 1;
+            DELETE FROM %1$s.graph_name WHERE graph = '%2$s';
+            INSERT INTO %1$s.graph_index VALUES ('%2$s', 0, '') ON CONFLICT (graph) DO UPDATE SET sequence_number = 1;
+            DELETE FROM %1$s.graph_index WHERE graph = '%2$s'""";
+
+    /** Of two that make the same table at once, one would fail in spite of IF NOT EXISTS. */
+    private static final String ONE_AT_A_TIME =
+            "SELECT pg_advisory_xact_lock(hashtextextended('akkord: create-schema', 0))";
+
+    private static final Logger LOG = LoggerFactory.getLogger(PostgresSchema.class);
+
     private final PostgresAccess access;
 
     public PostgresSchema(PostgresAccess access) {
@@ -48,6 +63,7 @@ public final class PostgresSchema implements StoredVersion {
                 throw new IllegalStateException("journal.sql is missing on the class path");
             }
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .replace("${index}", new IndexTables(access.schema()).sql())
                     .replace("${schema}", access.schema())
                     .replace("${version}", Integer.toString(VERSION));
         } catch (IOException e) {
@@ -65,8 +81,7 @@ public final class PostgresSchema implements StoredVersion {
                 Statement statement = connection.createStatement()) {
             requireServer(connection);
             connection.setAutoCommit(false);
-            // Of two that make the same table at once, one would fail in spite of IF NOT EXISTS.
-            statement.execute("SELECT pg_advisory_xact_lock(hashtextextended('akkord: create-schema', 0))");
+            statement.execute(ONE_AT_A_TIME);
             statement.execute(sql());
             connection.commit();
             requireVersion(statement);
@@ -116,10 +131,30 @@ public final class PostgresSchema implements StoredVersion {
     public void raise() {
         try (Connection connection = access.connect("akkord upgrade");
                 Statement statement = connection.createStatement()) {
+            addIndex(connection);
             statement.execute(
                     "INSERT INTO " + table("journal_schema") + " VALUES (" + VERSION + ") ON CONFLICT DO NOTHING");
         } catch (SQLException e) {
             throw PostgresProblems.explain(access, e);
+        }
+    }
+
+    /** A user who may not make tables can go on: named graphs keep their histories until the owner has made them. */
+    private void addIndex(Connection connection) throws SQLException {
+        IndexTables index = new IndexTables(access.schema());
+        try (Statement statement = connection.createStatement()) {
+            if (!index.exist(connection)) {
+                statement.execute(ONE_AT_A_TIME + "; " + index.sql());
+            }
+        } catch (SQLException e) {
+            if (!PostgresProblems.NO_RIGHT.equals(e.getSQLState())) {
+                throw e;
+            }
+            LOG.warn(
+                    "the user {} may not add the index of graphs to schema {}, so named graphs are not pruned; its owner"
+                            + " can add it with \"akkord journal create-schema\", and must grant the rights on its tables",
+                    access.user(),
+                    access.schema());
         }
     }
 
@@ -148,7 +183,11 @@ public final class PostgresSchema implements StoredVersion {
     private void requireRights(Connection connection) throws SQLException {
         connection.setAutoCommit(false);
         try (Statement statement = connection.createStatement()) {
-            statement.execute(TRIAL.formatted(access.schema(), "trial " + UUID.randomUUID()));
+            String id = "trial " + UUID.randomUUID();
+            statement.execute(TRIAL.formatted(access.schema(), id));
+            if (new IndexTables(access.schema()).exist(connection)) {
+                statement.execute(INDEX_TRIAL.formatted(access.schema(), id));
+            }
         } finally {
             connection.rollback();
         }

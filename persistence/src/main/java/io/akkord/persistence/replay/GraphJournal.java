@@ -14,6 +14,7 @@ import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.persistence.store.HistoryChangedException;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.JournalStore;
+import io.akkord.persistence.store.StoredName;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -181,6 +182,11 @@ public final class GraphJournal implements AutoCloseable {
             }
         }
         reading.run();
+    }
+
+    /** Hands over the records of the names of pruned graphs, unverified. */
+    public void forEachName(Consumer<StoredName> consumer) {
+        store.forEachName(consumer);
     }
 
     /** Hands over the records of an id as they are stored, unverified. */

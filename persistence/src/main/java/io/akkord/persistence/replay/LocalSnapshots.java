@@ -150,6 +150,9 @@ public final class LocalSnapshots {
 
     /** As {@link #setAside}, with the last events that a directory of marks records. An id without a mark has no events. */
     public Set<String> setAsideBehindMarks(Path marks) throws IOException {
+        if (filesById().isEmpty()) {
+            return Set.of();
+        }
         try (HighWaterMarkFiles books = HighWaterMarkFiles.use(marks)) {
             return setAside(id -> {
                 try (HighWaterMark mark = HighWaterMark.open(books, id)) {

@@ -1,6 +1,7 @@
 package io.akkord.persistence.store;
 
 import io.akkord.api.GraphId;
+
 /** The persistence ids under which a journal keeps the histories of graphs. */
 public final class GraphHistories {
 
@@ -10,7 +11,12 @@ public final class GraphHistories {
 
     /** The persistence id of a graph, whether or not a journal has it. */
     public static String idOf(GraphId graph) {
-        return PREFIX + graph.key();
+        return idOfKey(graph.key());
+    }
+
+    /** As {@link #idOf(GraphId)}, by the graph's key. */
+    public static String idOfKey(String key) {
+        return PREFIX + key;
     }
 
     /** As {@link #idOf(GraphId)}, by the graph's name. */

@@ -31,6 +31,13 @@ public interface JournalStore extends AutoCloseable {
                 .ifPresent(consumer));
     }
 
+    /**
+     * Hands over the records of the names of pruned graphs, in ascending order of their keys.
+     *
+     * @throws java.io.UncheckedIOException if the store cannot be read
+     */
+    void forEachName(Consumer<StoredName> consumer);
+
     /** What the store itself said about its files; whatever it lost shows as damage of some ids. */
     Optional<String> logDamage();
 

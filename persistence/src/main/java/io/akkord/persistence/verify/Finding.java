@@ -57,4 +57,16 @@ public sealed interface Finding {
             return problem.isEmpty() ? Verdict.WHOLE : Verdict.DAMAGED;
         }
     }
+
+    /**
+     * The record of a pruned graph's name is damaged.
+     *
+     * @param key of the graph; empty if it is not known which records are lost
+     */
+    record Name(String key, String problem) implements Finding {
+        @Override
+        public Verdict verdict() {
+            return Verdict.DAMAGED;
+        }
+    }
 }

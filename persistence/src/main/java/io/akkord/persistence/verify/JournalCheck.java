@@ -1,12 +1,12 @@
 package io.akkord.persistence.verify;
 
-import io.akkord.persistence.store.GraphHistories;
 import io.akkord.api.GraphId;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.checkpoint.CheckpointStore;
+import io.akkord.persistence.index.IndexCodec;
 import io.akkord.persistence.leveldb.LevelDbFiles;
 import io.akkord.persistence.leveldb.file.DatabaseFiles;
 import io.akkord.persistence.leveldb.file.EntryLocator;
@@ -18,6 +18,8 @@ import io.akkord.persistence.schema.CatalogueEventSchema;
 import io.akkord.persistence.schema.CoordinationEventSchema;
 import io.akkord.persistence.schema.EventSchema;
 import io.akkord.persistence.schema.GraphEventSchema;
+import io.akkord.persistence.store.GraphHistories;
+import io.akkord.persistence.store.IndexUnusableException;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.StoreLocation;
 import java.io.IOException;
@@ -36,7 +38,6 @@ import org.jspecify.annotations.Nullable;
  * process may have the journal open. Takes time in proportion to the bytes on disk. For one thread.
  */
 public final class JournalCheck {
-
 
     private final Path journal;
     private final LocalSnapshots snapshots;
@@ -76,6 +77,28 @@ public final class JournalCheck {
             Optional<Damage> damage = histories.forEach(id, schemaOf(id), event -> events[0] = event.number());
             findings.accept(new Finding.History(id, events[0], damage, Optional.empty()));
         });
+        checkNames(histories, wanted, findings);
+    }
+
+    /** There may be millions of names, so only damaged ones are told. */
+    private static void checkNames(GraphJournal histories, Predicate<String> wanted, Consumer<Finding> findings) {
+        try {
+            histories.forEachName(name -> {
+                try {
+                    IndexCodec.decode(name);
+                } catch (IndexUnusableException e) {
+                    Optional.of(GraphHistories.idOfKey(name.key()))
+                            .filter(wanted)
+                            .ifPresent(id ->
+                                    findings.accept(new Finding.Name(name.key(), String.valueOf(e.getMessage()))));
+                }
+            });
+        } catch (UncheckedIOException e) {
+            findings.accept(new Finding.Name(
+                    "",
+                    "the names of pruned graphs cannot be read: " + e.getMessage()
+                            + "; restore the journal from a backup"));
+        }
     }
 
     /** That of the history with this persistence id. */
@@ -92,6 +115,7 @@ public final class JournalCheck {
             ids.addAll(histories.markedIds());
             ids.removeIf(wanted.negate());
             ids.forEach(id -> check(histories, id));
+            checkNames(histories, wanted, finding -> tell(histories, finding));
             if (!files.damages().isEmpty()) {
                 histories.requireUnchanged();
             }

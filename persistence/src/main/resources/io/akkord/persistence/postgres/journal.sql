@@ -1,5 +1,5 @@
--- The journal of Akkord in PostgreSQL, version ${version} of its schema: the tables of Akka Persistence JDBC, and one
--- that holds the version. Run it once, as the user of the coordinators. It changes nothing that is there.
+-- The journal of Akkord in PostgreSQL, version ${version} of its schema: the tables of Akka Persistence JDBC, the
+-- index of graphs, and the version. Run it once, as the user of the coordinators. It changes nothing that is there.
 
 CREATE SCHEMA IF NOT EXISTS ${schema};
 
@@ -43,6 +43,8 @@ CREATE TABLE IF NOT EXISTS ${schema}.snapshot (
   meta_payload BYTEA,
   PRIMARY KEY (persistence_id, sequence_number)
 );
+
+${index}
 
 CREATE TABLE IF NOT EXISTS ${schema}.journal_schema (
   version INTEGER PRIMARY KEY

@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
@@ -153,9 +155,13 @@ class CheckpointStoreTest {
 
     @Test
     void namesCannotLeaveTheDirectory() {
-        for (String name : new String[] {"..", ".", "a/b", "../x", "a\\b", "", "a\0", "~"}) {
-            assertThatThrownBy(() -> new GraphId(name)).isInstanceOf(IllegalArgumentException.class);
-        }
+        List<GraphId> graphs = Stream.of("..", ".", "a/b", "../x", "a\\b", ".code")
+                .map(GraphId::new)
+                .toList();
+        graphs.forEach(graph -> store.store(graph, 0, bytes(1)));
+
+        assertThat(store.graphs(any -> true)).containsExactlyInAnyOrderElementsOf(graphs);
+        assertThat(directory.resolve("shared").toFile().list()).containsExactly("checkpoints");
         assertThatThrownBy(() -> store.store(GRAPH, -1, bytes(1))).isInstanceOf(IllegalArgumentException.class);
     }
 
@@ -255,5 +261,49 @@ class CheckpointStoreTest {
         assertThat(store.storeFirst(GRAPH, 1, ResultBytes.of(bytes(20)), () -> {}))
                 .isEmpty();
         assertThat(store.read(GRAPH, 1)).contains(bytes(20));
+    }
+
+    private Optional<byte[]> storeAs(long life, byte[] result, Runnable whileWriting) {
+        ResultBytes bytes = ResultBytes.of(result);
+        return store.asIncarnation(
+                GRAPH,
+                life,
+                0,
+                bytes,
+                isCurrent -> store.storeFirst(GRAPH, 0, bytes, () -> {
+                    isCurrent.run();
+                    whileWriting.run();
+                }));
+    }
+
+    @Test
+    void anAttemptOfADeletedGraphStoresNothingForTheNextGraphOfItsName() {
+        store.retire(GRAPH, 1);
+        store.delete(GRAPH);
+
+        assertThatThrownBy(() -> storeAs(1, bytes(10), () -> {})).isInstanceOf(CancellationException.class);
+        assertThat(storeAs(2, bytes(20), () -> {})).isEmpty();
+        assertThat(store.read(GRAPH, 0)).contains(bytes(20));
+        assertThat(store.graphs(any -> true)).containsExactly(GRAPH);
+    }
+
+    @Test
+    void neitherDoesOneThatStandsStillJustBeforeItsResultBecomesVisible() {
+        assertThatThrownBy(() -> storeAs(1, bytes(10), () -> {
+                    store.retire(GRAPH, 1);
+                    store.delete(GRAPH);
+                    store.store(GRAPH, 1, bytes(20));
+                }))
+                .isInstanceOf(CheckpointException.class);
+
+        assertThat(store.read(GRAPH, 0)).isEmpty();
+    }
+
+    @Test
+    void anIncarnationThatIsImportedAgainStoresAgain() {
+        store.retire(GRAPH, 1);
+        store.reinstate(GRAPH, 1);
+
+        assertThat(storeAs(1, bytes(10), () -> {})).isEmpty();
     }
 }

@@ -16,6 +16,9 @@ import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.SignalHandler;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.akkord.api.Results;
+import io.akkord.persistence.store.GraphIndex;
+import io.akkord.persistence.store.StoredName;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -107,6 +110,25 @@ class LevelDbJournalTest {
     private static void end(ActorSystem<?> system) throws Exception {
         system.terminate();
         system.getWhenTerminated().toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void namesExpireByTheEndsOfTheirGraphs() throws Exception {
+        ActorSystem<String> system = start(Behaviors.empty(), "");
+        try {
+            GraphIndex index = LevelDbJournal.start(system);
+            Results.await(index.keepName(new StoredName("earlier", 4, new byte[0]), 0));
+            Results.await(index.keepName(new StoredName("again", 4, new byte[0]), 0));
+            Results.await(index.keepName(new StoredName("again", 5, new byte[0]), 0));
+            Results.await(index.expireNames(5, 10));
+
+            assertThat(Results.await(index.names("", 10)))
+                    .extracting(StoredName::key)
+                    .containsExactly("again");
+            assertThat(Results.await(index.names("again", 10))).isEmpty();
+        } finally {
+            end(system);
+        }
     }
 
     @Test

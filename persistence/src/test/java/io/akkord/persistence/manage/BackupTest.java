@@ -14,6 +14,7 @@ import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.persistence.store.HistoryChangedException;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.JournalStore;
+import io.akkord.persistence.store.StoredName;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,6 +40,9 @@ class BackupTest {
     private Runnable afterEachEvent = () -> {};
 
     private final class Store implements JournalStore {
+        @Override
+        public void forEachName(Consumer<StoredName> consumer) {}
+
         private final Set<String> ids = Set.copyOf(histories.keySet());
 
         @Override

@@ -1,11 +1,12 @@
 package io.akkord.api;
 
 import io.akkord.api.internal.UnicodeText;
-import java.util.regex.Pattern;
-import java.nio.charset.StandardCharsets;
 import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.regex.Pattern;
+
 /**
  * The name of a graph: its unit of journal, cancel and recovery. It is any text without control characters, of at most
  * 120 bytes in UTF-8. Names are compared exactly. A leading {@code ~} marks a graph of durability {@link
@@ -28,8 +29,9 @@ public record GraphId(String value) implements Comparable<GraphId> {
         }
         for (int i = 0; i < name.length(); i++) {
             if (Character.isISOControl(name.charAt(i))) {
-                throw new IllegalArgumentException("the graph's name has a control character, such as a line break, at index "
-                        + i + "; leave it out");
+                throw new IllegalArgumentException(
+                        "the graph's name has a control character, such as a line break, at index " + i
+                                + "; leave it out");
             }
         }
     }

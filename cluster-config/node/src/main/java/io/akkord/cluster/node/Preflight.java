@@ -13,14 +13,12 @@ import io.akkord.cluster.settings.MisspeltAkkaKeys;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.Role;
 import io.akkord.cluster.settings.SettingsReader;
-import io.akkord.core.space.RetentionPolicy;
 import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.checkpoint.Bucket;
 import io.akkord.persistence.checkpoint.CheckpointStore;
 import io.akkord.persistence.checkpoint.TransientNotes;
 import io.akkord.persistence.leveldb.LevelDbPreflight;
 import io.akkord.persistence.leveldb.LevelDbVersion;
-import io.akkord.persistence.manage.Housekeeping;
 import io.akkord.persistence.manage.JournalEdit;
 import io.akkord.persistence.postgres.PostgresSchema;
 import io.akkord.persistence.replay.LocalSnapshots;
@@ -141,7 +139,7 @@ final class Preflight {
             LevelDbPreflight.check(storage.journal(), plan.minFreeSpace(), requireFitLevelDb(plan));
             make("akkord.storage.snapshots", storage.snapshots());
             setForeignSnapshotsAside(storage);
-            prune(plan.settings().coordinator().retention(), storage, plan.minFreeSpace());
+
             // This coordinator is the only one, and has no graphs yet.
             new TransientNotes(HighWaterMark.directoryBeside(storage.journal()))
                     .deleteResults(new CheckpointStore(storage.checkpoints()));
@@ -177,43 +175,6 @@ final class Preflight {
         } catch (IOException e) {
             throw new NodeStartException("the snapshots in " + storage.snapshots() + " cannot be looked through", e);
         }
-    }
-
-    /**
-     * Deletes what need not be kept any longer, while nobody has the journal open. It is copied and written anew for that; where
-     * there is no room, the coordinator deletes by itself later.
-     */
-    private static void prune(RetentionPolicy retention, Storage storage, long minFreeSpace) {
-        if (retention.equals(RetentionPolicy.EVERYTHING)
-                || !hasJournal(storage)
-                || free(storage.journal()) < 2 * Housekeeping.bytes(storage.journal()) + minFreeSpace) {
-            return;
-        }
-        Housekeeping housekeeping = new Housekeeping(storage.journal(), storage.snapshots(), storage.checkpoints());
-        try {
-            long now = System.currentTimeMillis();
-            if (!housekeeping.plan(retention, now).graphs().isEmpty()) {
-                Housekeeping.Plan plan = housekeeping.carryOut(retention, now);
-                LOG.info("{} ended graphs were deleted, {} stay", plan.graphs().size(), plan.kept());
-                if (!plan.unknownFolders().isEmpty()) {
-                    LOG.info(
-                            "{} folders of stored results stay, as this journal does not know them, such as {}",
-                            plan.unknownFolders().size(),
-                            plan.unknownFolders().get(0));
-                }
-            }
-        } catch (JournalUnavailableException e) {
-            LOG.warn("no ended graph is deleted: {}", e.getMessage());
-        }
-    }
-
-    private static long free(Path directory) {
-        return directory.toFile().getUsableSpace();
-    }
-
-    /** A directory that LevelDB has not written to yet has no such file. */
-    private static boolean hasJournal(Storage storage) {
-        return Files.exists(storage.journal().resolve("CURRENT"));
     }
 
     private static void make(String key, Path directory) {

@@ -1,7 +1,7 @@
 package io.akkord.core.graph;
 
-import io.akkord.api.GraphId;
 import io.akkord.api.EffectToken;
+import io.akkord.api.GraphId;
 
 /**
  * The incarnation of a graph is a number that is recorded with its submission, and tells it from deleted graphs of the

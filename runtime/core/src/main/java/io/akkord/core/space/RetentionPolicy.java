@@ -13,20 +13,42 @@ import java.util.List;
  *
  * @param keepGraphs how many ended graphs are kept, the latest ones
  * @param keepMillis how long an ended graph is kept, milliseconds
+ * @param keepNamedMillis how long the name of an ended graph stays taken, also without its history, milliseconds
  */
-public record RetentionPolicy(int keepGraphs, long keepMillis) {
+public record RetentionPolicy(int keepGraphs, long keepMillis, long keepNamedMillis) {
 
     /** Keeps every graph. */
-    public static final RetentionPolicy EVERYTHING = new RetentionPolicy(Integer.MAX_VALUE, Long.MAX_VALUE);
+    public static final RetentionPolicy EVERYTHING =
+            new RetentionPolicy(Integer.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
 
     private static final long SCATTERED_MILLIS = Duration.ofDays(7).toMillis();
+
+    /** A policy that keeps names for 30 days, which is the default of the setting. */
+    public RetentionPolicy(int keepGraphs, long keepMillis) {
+        this(keepGraphs, keepMillis, Duration.ofDays(30).toMillis());
+    }
 
     /** A graph that has ended, and when, by the wall clock in milliseconds since 1970. */
     public record Ended(String id, long endedMillis) {}
 
     /** Twice as many graphs: those that run would feel it if others were deleted beside them. */
     public RetentionPolicy whileOthersRun() {
-        return new RetentionPolicy((int) Math.min(Integer.MAX_VALUE, 2L * keepGraphs), keepMillis);
+        return new RetentionPolicy((int) Math.min(Integer.MAX_VALUE, 2L * keepGraphs), keepMillis, keepNamedMillis);
+    }
+
+    /** The same, but a name is freed together with its history. */
+    public RetentionPolicy withoutNames() {
+        return new RetentionPolicy(keepGraphs, keepMillis, 0);
+    }
+
+    /** Whether no history is ever pruned. */
+    public boolean keepsEveryHistory() {
+        return keepGraphs == Integer.MAX_VALUE && keepMillis == Long.MAX_VALUE;
+    }
+
+    /** Whether the name of a graph that has ended at this time is still taken, if its history is gone. */
+    public boolean protectsName(long endedMillis, long nowMillis) {
+        return keepNamedMillis > 0 && endedMillis >= nowMillis - keepNamedMillis;
     }
 
     /** The graphs that need not be kept any longer, the oldest first. */

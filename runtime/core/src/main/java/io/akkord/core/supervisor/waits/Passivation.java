@@ -82,6 +82,11 @@ public final class Passivation {
 
     /** When a passivated graph has to be woken; empty if it is not passivated. */
     public Optional<Long> wakeMillis() {
-        return state.passivation().map(passivated -> passivated.untilMillis() - LEAD_MILLIS);
+        return state.passivation().map(event -> wakeMillis(event));
+    }
+
+    /** When a graph that this event has passivated has to be woken. */
+    public static long wakeMillis(GraphEvent.GraphPassivated passivated) {
+        return passivated.untilMillis() - LEAD_MILLIS;
     }
 }

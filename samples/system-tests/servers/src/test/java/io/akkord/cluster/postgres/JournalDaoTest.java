@@ -15,6 +15,8 @@ import akka.serialization.SerializationExtension;
 import akka.stream.SystemMaterializer;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.akkord.api.GraphId;
+import io.akkord.api.Results;
 import io.akkord.cluster.settings.ConfigLayers;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.Chain;
@@ -23,7 +25,12 @@ import io.akkord.persistence.chain.JournalRecordSerializer;
 import io.akkord.persistence.postgres.JournalDao;
 import io.akkord.persistence.postgres.LostEndException;
 import io.akkord.persistence.postgres.PostgresAccess;
+import io.akkord.persistence.postgres.PostgresIndex;
 import io.akkord.persistence.schema.GraphEventSchema;
+import io.akkord.persistence.store.GraphHistories;
+import io.akkord.persistence.store.GraphIndex;
+import io.akkord.persistence.store.HistoryChangedException;
+import io.akkord.persistence.store.StoredName;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -191,5 +198,40 @@ class JournalDaoTest {
                 Statement statement = connection.createStatement()) {
             statement.execute(sql.formatted(journal.schema()));
         }
+    }
+
+    @Test
+    void theIndexCountsOnlyWhileTheHistoryEndsWhereItSays() {
+        GraphId id = new GraphId("order:7");
+        GraphIndex index = new PostgresIndex(system);
+        Life life = begin(GraphHistories.idOf(id));
+        life.write(1).join();
+        Results.await(index.rest(id, 1, new byte[] {1}));
+        assertThat(Results.await(index.resting(List.of(id, new GraphId("other")))))
+                .containsOnlyKeys(id);
+
+        life.write(2).join();
+        assertThat(Results.await(index.resting(List.of(id)))).isEmpty();
+        assertThatThrownBy(() -> Results.await(index.keepName(new StoredName(id.key(), 5, new byte[0]), 1)))
+                .isInstanceOf(HistoryChangedException.class);
+        assertThat(Results.await(index.name(id))).isEmpty();
+
+        Results.await(index.rest(id, 2, new byte[] {2}));
+        assertThat(Results.await(index.resting(List.of(id))).get(id)).containsExactly(2);
+        Results.await(index.erased(id, 2, true));
+        assertThat(Results.await(index.resting(List.of(id)))).isEmpty();
+    }
+
+    @Test
+    void namesExpireByTheEndsOfTheirGraphs() {
+        GraphIndex index = new PostgresIndex(system);
+        Results.await(index.keepName(new StoredName("earlier", 4, new byte[0]), 0));
+        Results.await(index.keepName(new StoredName("again", 4, new byte[0]), 0));
+        Results.await(index.keepName(new StoredName("again", 5, new byte[0]), 0));
+
+        assertThat(Results.await(index.expireNames(5, 10))).isEqualTo(1);
+        assertThat(Results.await(index.names("", 10)))
+                .extracting(StoredName::key)
+                .containsExactly("again");
     }
 }

@@ -1,6 +1,7 @@
 package io.akkord.cluster.postgres;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -9,6 +10,7 @@ import io.akkord.actors.client.ClusterAdmin;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.OpenGraph;
+import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.cluster.cli.CommandRun;
 import io.akkord.cluster.cli.output.ExitCode;
@@ -99,6 +101,42 @@ class PostgresHousekeepingTest {
             run(node, "one");
         }
         assertThat(command("verify").code()).isZero();
+    }
+
+    private void execute(String sql) throws Exception {
+        try (Connection connection = journal.connect("test");
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql.formatted(journal.schema()));
+        }
+    }
+
+    @Test
+    void aSchemaOfTheLastReleaseGetsItsIndexAndKeepsTheNamesOfPrunedGraphs() throws Exception {
+        execute("DROP TABLE %1$s.graph_name, %1$s.graph_index; UPDATE %1$s.journal_schema SET version = 1");
+        Task<Long> pay = Task.call(System::nanoTime).effect();
+        GraphId id = new GraphId("order:7");
+        try (AkkordNode node = node(0)) {
+            run(node, "before");
+            node.access().admin().raiseVersion();
+        }
+        long paid;
+        long paidLater;
+        try (AkkordNode node = node(0)) {
+            Session session = node.akkord();
+            paid = session.compute(id.value(), pay);
+            paidLater = session.compute("order:8", pay);
+            node.access().admin().prune(id, true);
+            assertThat(rows(id.key())).isEqualTo(1);
+        }
+        assertThat(command("prune", "--keep", "0").code()).isZero();
+        assertThat(command("verify").code()).isZero();
+        try (AkkordNode node = node(0)) {
+            assertThat(node.akkord().compute(id.value(), pay)).isEqualTo(paid);
+            assertThat(node.akkord().compute("order:8", pay)).isEqualTo(paidLater);
+            assertThatThrownBy(() -> run(node, id.value())).hasMessageContaining("taken by other work");
+            node.akkord().delete(id);
+            run(node, id.value());
+        }
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.akkord.cluster.cli.command;
 
-import io.akkord.persistence.store.GraphHistories;
 import com.typesafe.config.Config;
 import io.akkord.actors.measure.MeasurementFiles;
 import io.akkord.api.GraphNotFoundException;
@@ -21,6 +20,7 @@ import io.akkord.persistence.replay.LocalSnapshots;
 import io.akkord.persistence.replay.RunRecord;
 import io.akkord.persistence.replay.StoredEvent;
 import io.akkord.persistence.schema.GraphEventSchema;
+import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.StoreLocation;
 import io.akkord.persistence.store.StoredSnapshot;
 import java.io.IOException;
@@ -36,7 +36,6 @@ import picocli.CommandLine.Option;
 
 /** Where a journal lies, and what it is called in there. */
 public final class JournalOptions {
-
 
     private static final Path HOME = Path.of(".akkord");
 
@@ -311,10 +310,10 @@ public final class JournalOptions {
     /** The name in the journal of a graph, or of anything else that is in there. */
     public static String persistenceId(GraphJournal journal, String name) {
         return journal.persistenceIds().stream()
- .filter(id -> isGraph(id) && graphOf(id).equals(name))
- .findFirst()
- .or(() -> Optional.of(name).filter(journal.persistenceIds()::contains))
-.orElseThrow(() -> new GraphNotFoundException("the journal has no graph \"" + name + "\". "
+                .filter(id -> isGraph(id) && graphOf(id).equals(name))
+                .findFirst()
+                .or(() -> Optional.of(name).filter(journal.persistenceIds()::contains))
+                .orElseThrow(() -> new GraphNotFoundException("the journal has no graph \"" + name + "\". "
                         + SpellingSuggestion.to(name, graphs(journal))
                                 .map(near -> "Maybe you mean " + near + "; \"akkord journal list\" shows all")
                                 .orElse("It has none")));

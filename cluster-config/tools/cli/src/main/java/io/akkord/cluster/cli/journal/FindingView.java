@@ -29,6 +29,9 @@ final class FindingView {
                     .put("number", snapshot.number())
                     .put("what", snapshot.problem());
         }
+        if (finding instanceof Finding.Name name) {
+            return start("name", finding).put("key", name.key()).put("what", name.problem());
+        }
         Finding.Checkpoint checkpoint = (Finding.Checkpoint) finding;
         return start("checkpoint", finding)
                 .put("graph", checkpoint.graph())
@@ -63,6 +66,9 @@ final class FindingView {
         }
         if (finding instanceof Finding.Snapshot snapshot) {
             return row(finding, "snapshot", snapshot.file() + reason(snapshot.problem()));
+        }
+        if (finding instanceof Finding.Name name) {
+            return row(finding, "name", name.problem());
         }
         Finding.Checkpoint checkpoint = (Finding.Checkpoint) finding;
         return row(

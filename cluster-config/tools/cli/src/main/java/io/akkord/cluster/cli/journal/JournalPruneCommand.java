@@ -28,7 +28,7 @@ import picocli.CommandLine.Spec;
         name = "prune",
         description = {
             "Delete graphs that have ended, with their results, snapshots and marks; look with --dry-run first.",
-            "Unfinished and damaged graphs stay."
+            "Unfinished and damaged graphs stay. Names stay taken for akkord.journal.keep-named-for."
         })
 final class JournalPruneCommand implements Callable<Integer> {
 
@@ -51,6 +51,9 @@ final class JournalPruneCommand implements Callable<Integer> {
     @Option(names = "--keep", paramLabel = "N", description = "All but the N that ended last.")
     private @Nullable Integer keep;
 
+    @Option(names = "--free-names", description = "Also free the names of these graphs, so that they can run again.")
+    private boolean freeNames;
+
     @Option(names = "--dry-run", description = "Only say what would go.")
     private boolean dryRun;
 
@@ -67,7 +70,9 @@ final class JournalPruneCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--keep is " + keep + "; give 0 graphs or more.");
         }
         RetentionPolicy policy = new RetentionPolicy(
-                keep == null ? Integer.MAX_VALUE : keep, olderThan == null ? Long.MAX_VALUE : olderThan.toMillis());
+                keep == null ? Integer.MAX_VALUE : keep,
+                olderThan == null ? Long.MAX_VALUE : olderThan.toMillis(),
+                freeNames ? 0 : Long.MAX_VALUE);
         return source.use(context, () -> pruneClosed(policy), access -> pruneRunning(policy, access));
     }
 
@@ -97,7 +102,7 @@ final class JournalPruneCommand implements Callable<Integer> {
 
     private boolean prune(ClusterAdmin admin, String graph) {
         try {
-            admin.prune(new GraphId(graph));
+            admin.prune(new GraphId(graph), !freeNames);
             return true;
         } catch (GraphRejectedException stays) {
             context.terminal().error(String.valueOf(stays.getMessage()));

@@ -60,7 +60,9 @@ final class JournalVerifyCommand implements Callable<Integer> {
                     findings.add(finding);
                     print(finding);
                 });
-        if (!all && findings.stream().noneMatch(Finding.History.class::isInstance)) {
+        if (!all
+                && findings.stream()
+                        .noneMatch(each -> each instanceof Finding.History || each instanceof Finding.Name)) {
             throw new GraphNotFoundException(
                     "the journal " + journal + " has no graph \"" + name + "\"; \"akkord journal list\" shows all");
         }

@@ -1,4 +1,4 @@
-package io.akkord.actors.inline;
+package io.akkord.persistence.replay;
 
 import io.akkord.core.message.Completions;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -12,11 +12,11 @@ import java.util.Set;
  * @param tasks of the event, also those without an inline result
  * @param lengths bytes of the result of each; 0 if it is not inline
  */
-record InlineBatch(int[] tasks, int[] lengths, byte[] results) {
+public record InlineBatch(int[] tasks, int[] lengths, byte[] results) {
 
-    static final InlineBatch NONE = new InlineBatch(new int[0], new int[0], new byte[0]);
+    public static final InlineBatch NONE = new InlineBatch(new int[0], new int[0], new byte[0]);
 
-    static InlineBatch of(GraphEvent event) {
+    public static InlineBatch of(GraphEvent event) {
         if (event instanceof GraphEvent.TasksCompleted completed) {
             return of(completed.completions());
         }
@@ -34,12 +34,12 @@ record InlineBatch(int[] tasks, int[] lengths, byte[] results) {
         return new InlineBatch(batch.tasks(), batch.inlineLengths(), batch.inline());
     }
 
-    boolean isEmpty() {
+    public boolean isEmpty() {
         return results.length == 0;
     }
 
     /** Adds the results that are wanted. */
-    void collect(Set<Integer> wanted, Map<Integer, byte[]> into) {
+    public void collect(Set<Integer> wanted, Map<Integer, byte[]> into) {
         int at = 0;
         for (int row = 0; row < tasks.length; row++) {
             int end = at + lengths[row];

@@ -1,0 +1,195 @@
+package io.akkord.actors.index;
+
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.ActorContext;
+import io.akkord.actors.entity.Backlog;
+import io.akkord.actors.inline.InlineResults;
+import io.akkord.actors.membership.ClusterVersions;
+import io.akkord.actors.protocol.CatalogueCommand;
+import io.akkord.actors.protocol.ClientReply;
+import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.api.GraphId;
+import io.akkord.api.Results;
+import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.name.NameRecord;
+import io.akkord.core.name.RestingGraph;
+import io.akkord.core.name.UserNames;
+import io.akkord.core.space.RetentionPolicy;
+import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.status.TaskResult;
+import io.akkord.persistence.index.IndexCodec;
+import io.akkord.persistence.store.GraphIndex;
+import io.akkord.persistence.store.IndexUnusableException;
+import io.akkord.persistence.store.StoredName;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+
+/**
+ * What the index of the journal has of one graph. A graph without a history may be one that was pruned, so the record
+ * of its name is looked up before anything begins; and that record is stored before a history is given up. While the
+ * index is asked, the command and all behind it are held back. For the supervisor's thread.
+ */
+public final class IndexEntry {
+
+    /** After that the supervisor ends, and whoever waits asks again. */
+    private static final long PATIENCE_SECONDS = 30;
+
+    /** What the supervisor is to do with a command. */
+    public enum Step {
+        GO_ON,
+        /** It was answered, or is handed over again later. */
+        NOTHING,
+        /** It was answered by the record of the name, for which no supervisor needs to stay. */
+        ANSWERED_AS_PRUNED,
+        /** The journal is away, or has another history than this supervisor knows. */
+        END
+    }
+
+    private final ActorContext<GraphCommand> context;
+    private final Backlog<GraphCommand> backlog;
+    private final GraphId id;
+    private final GraphIndex index;
+    private final RetentionPolicy retention;
+    private final PrunedGraph pruned = new PrunedGraph();
+
+    /** Under way for the command that is held back. */
+    private @Nullable CompletableFuture<Optional<StoredName>> asked;
+
+    /** A record that was found is looked up again for each command, because a deletion does not tell the supervisor. */
+    private boolean isFree;
+
+    public IndexEntry(
+            ActorContext<GraphCommand> context, Backlog<GraphCommand> backlog, GraphId id, RetentionPolicy retention) {
+        this.context = context;
+        this.backlog = backlog;
+        this.id = id;
+        this.index = JournalIndex.of(context.getSystem());
+        this.retention = retention;
+        this.isFree = !UserNames.mayBe(id);
+    }
+
+    /** For a command to a graph that has no history: answers it if the name is taken all the same. */
+    public Step beforeBeginning(GraphCommand command) {
+        isFree |= command instanceof GraphCommand.SubmitGraph submit && !UserNames.is(id, submit.life());
+        if (isFree || !(command instanceof GraphCommand.OfClient client)) {
+            return Step.GO_ON;
+        }
+        try {
+            return await(command, () -> index.name(id), found -> answer(found, command, client.replyTo()));
+        } catch (IndexUnusableException e) {
+            // A deletion begins with a cancellation, and must be able to remove a damaged record.
+            if (command instanceof GraphCommand.CancelGraph) {
+                return Step.GO_ON;
+            }
+            client.replyTo().tell(new ClientReply.Damaged(String.valueOf(e.getMessage())));
+            return Step.NOTHING;
+        }
+    }
+
+    private Step answer(Optional<StoredName> found, GraphCommand command, ActorRef<ClientReply> client) {
+        Optional<NameRecord> name = found.map(IndexCodec::decode)
+                .filter(record -> retention.protectsName(record.endedMillis(), System.currentTimeMillis()));
+        isFree = name.isEmpty();
+        name.ifPresent(record -> client.tell(pruned.answer(record, command)));
+        return isFree ? Step.GO_ON : Step.ANSWERED_AS_PRUNED;
+    }
+
+    /** Whether the present command was held back for an answer of the index, which has to be taken now. */
+    public boolean isAsking() {
+        return asked != null;
+    }
+
+    /**
+     * Stores the record of the name, if one is due; the history may go once that is durable.
+     *
+     * @param lastEvent the last one that is committed
+     */
+    public Step beforePruning(GraphCommand.PruneGraph prune, GraphView state, long lastEvent, InlineResults inline) {
+        boolean isDue = ClusterVersions.get(context.getSystem()).version() >= ClusterVersion.CHECKED_REPLAY
+                && NameRecord.isDue(id, state, retention, System.currentTimeMillis());
+        if (!isDue && !isAsking()) {
+            return Step.GO_ON;
+        }
+        try {
+            return await(prune, () -> keep(NameRecord.draft(id, state), lastEvent, inline), kept -> Step.GO_ON);
+        } catch (IndexUnusableException e) {
+            context.getLog().warn("graph {} is not pruned: {}", id, e.getMessage());
+            prune.replyTo().tell(new CatalogueCommand.GraphStays(id.value()));
+            return Step.NOTHING;
+        }
+    }
+
+    private CompletionStage<Optional<StoredName>> keep(NameRecord.Draft draft, long lastEvent, InlineResults inline) {
+        Collection<TaskResult.InJournal> places = draft.wanted().values();
+        return inline.read(
+                        places.stream().mapToInt(TaskResult.InJournal::task).toArray(),
+                        places.stream()
+                                .mapToLong(TaskResult.InJournal::eventNumber)
+                                .toArray())
+                .thenApply(values -> IndexCodec.encode(draft.with(values.byTask())))
+                .thenCompose(name -> index.keepName(name, lastEvent).thenApply(kept -> Optional.of(name)));
+    }
+
+    /** Asks when a command comes first, and takes the answer when the backlog hands that command over again. */
+    private Step await(
+            GraphCommand command,
+            Supplier<CompletionStage<Optional<StoredName>>> question,
+            Function<Optional<StoredName>, Step> then) {
+        CompletableFuture<Optional<StoredName>> answer = asked;
+        if (answer == null) {
+            answer = question.get().toCompletableFuture().orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            asked = answer;
+            backlog.repeatAfter(answer, command);
+            return Step.NOTHING;
+        }
+        asked = null;
+        try {
+            return then.apply(answer.join());
+        } catch (CompletionException e) {
+            if (Results.causeOf(e) instanceof IndexUnusableException lasting) {
+                throw lasting;
+            }
+            context.getLog()
+                    .warn(
+                            "graph {} is read again, as the index has not answered: {}",
+                            id,
+                            Results.causeOf(e).toString());
+            return Step.END;
+        }
+    }
+
+    /**
+     * Notes the status of a graph that has ended or is passivated. If that is lost, its history is read once more.
+     *
+     * @param lastEvent the last one that is committed; nothing is noted of a state that is ahead of it
+     */
+    public void rest(GraphView state, long lastEvent) {
+        if (state.eventNumber() == lastEvent
+                && ClusterVersions.get(context.getSystem()).version() >= ClusterVersion.CHECKED_REPLAY) {
+            RestingGraph.of(id, state)
+                    .ifPresent(graph -> logFailure(index.rest(id, lastEvent, IndexCodec.encode(graph))));
+        }
+    }
+
+    /** See {@link GraphIndex#erased}; if that is lost, it costs some bytes. */
+    public void erased(long lastEvent, boolean wholly) {
+        logFailure(index.erased(id, lastEvent, wholly));
+    }
+
+    private void logFailure(CompletionStage<Void> change) {
+        Logger log = context.getLog();
+        change.whenComplete((done, error) -> {
+            if (error != null) {
+                log.debug("the index entry of graph {} stays as it is", id, error);
+            }
+        });
+    }
+}

@@ -1,0 +1,90 @@
+package io.akkord.actors.index;
+
+import io.akkord.actors.protocol.ClientReply;
+import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.core.admin.Condition;
+import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.name.NameRecord;
+import io.akkord.core.name.NameRecord.Output;
+import io.akkord.core.supervisor.status.TaskResult;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Answers the clients of a graph of which only the record of its name is left. Nothing runs. For the supervisor's thread. */
+final class PrunedGraph {
+
+    /** Of a submission that is arriving; they are compared as a whole. */
+    private final List<byte[]> parts = new ArrayList<>();
+
+    /** @param command a command of a client */
+    ClientReply answer(NameRecord name, GraphCommand command) {
+        if (command instanceof GraphCommand.SubmitPart part && part.sequence() == 0) {
+            return new ClientReply.PartTaken(take(part.index(), part.bytes()));
+        } else if (command instanceof GraphCommand.SubmitGraph submit) {
+            return submit(name, submit);
+        } else if (command instanceof GraphCommand.GetStatus || command instanceof GraphCommand.WatchGraph) {
+            return new ClientReply.Status(name.status());
+        } else if (command instanceof GraphCommand.CancelGraph || command instanceof GraphCommand.SealGraph) {
+            return new ClientReply.Accepted(name.status());
+        } else if (command instanceof GraphCommand.DescribeGraph) {
+            return new ClientReply.Described(new GraphSummary(
+                    name.status(), Condition.NONE, name.provenance(), 0, name.endedMillis(), "", List.of()));
+        } else if (command instanceof GraphCommand.GetOutputs get) {
+            return outputs(name, get.from());
+        } else if (command instanceof GraphCommand.GetResult get) {
+            return result(name, get.key());
+        }
+        return new ClientReply.Refused(name.explainPruned("its tasks"));
+    }
+
+    /** Returns the index of the part that is wanted next. */
+    private int take(int index, byte[] bytes) {
+        if (index == 0) {
+            parts.clear();
+        }
+        if (index == parts.size()) {
+            parts.add(bytes);
+        }
+        return parts.size();
+    }
+
+    private ClientReply submit(NameRecord name, GraphCommand.SubmitGraph submit) {
+        boolean areAll = take(submit.parts() - 1, submit.lastPart()) == submit.parts();
+        byte[] segment = SegmentCodec.join(parts);
+        parts.clear();
+        if (!areAll || SegmentCodec.digest(segment) != submit.digest()) {
+            return submit.parts() > 1
+                    ? new ClientReply.PartTaken(0)
+                    : new ClientReply.Refused("the graph does not have the digest that was announced; send it again");
+        }
+        return name.refusalOf(segment)
+                .<ClientReply>map(ClientReply.Refused::new)
+                .orElseGet(() -> new ClientReply.Accepted(name.status()));
+    }
+
+    private static ClientReply outputs(NameRecord name, int from) {
+        return name.outputs()
+                .<ClientReply>map(all -> new ClientReply.Outputs(
+                        all.size(),
+                        all.keySet().stream().skip(Math.max(0, from)).toList()))
+                .orElseGet(() -> new ClientReply.Refused(name.explainPruned("its outputs")));
+    }
+
+    private static ClientReply result(NameRecord name, String key) {
+        Output output = name.outputs().map(all -> all.get(key)).orElseGet(Output.Pruned::new);
+        if (output instanceof Output.Value value) {
+            return new ClientReply.ResultInline(value.bytes());
+        } else if (output instanceof Output.Failed failed) {
+            TaskResult.Failed task = failed.failure();
+            return new ClientReply.ResultFailed(task.key(), task.node(), task.attempt(), task.inputs(), task.failure());
+        } else if (output instanceof Output.Cancelled cancelled) {
+            return new ClientReply.ResultCancelled(cancelled.message());
+        } else if (output instanceof Output.NotComputed) {
+            return new ClientReply.ResultMissing("the graph ended before " + key + " was computed"
+                    + name.status().message().map(why -> ": " + why).orElse(""));
+        }
+        return new ClientReply.ResultMissing(
+                name.explainPruned("the result \"" + key + "\", as only small outputs are kept"));
+    }
+}

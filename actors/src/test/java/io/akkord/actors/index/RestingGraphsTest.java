@@ -1,0 +1,159 @@
+package io.akkord.actors.index;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import akka.actor.testkit.typed.javadsl.ActorTestKit;
+import akka.actor.testkit.typed.javadsl.TestProbe;
+import akka.actor.typed.ActorRef;
+import io.akkord.actors.errand.CheckpointOperations;
+import io.akkord.actors.membership.ClusterVersions;
+import io.akkord.actors.membership.LatestWorkers;
+import io.akkord.actors.node.NodeSettings;
+import io.akkord.actors.node.Ops;
+import io.akkord.actors.node.Patience;
+import io.akkord.actors.node.SpaceGauge;
+import io.akkord.actors.node.TestNode;
+import io.akkord.actors.node.TestSettings;
+import io.akkord.actors.protocol.CatalogueCommand;
+import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.supervisor.AbandonedGraphs;
+import io.akkord.actors.supervisor.Environment;
+import io.akkord.actors.supervisor.GraphSupervisor;
+import io.akkord.actors.supervisor.IdleSupervisorRetention;
+import io.akkord.actors.supervisor.SupersededEpochs;
+import io.akkord.actors.supervisor.UnreadableJournals;
+import io.akkord.actors.worker.WorkerHost;
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphOptions;
+import io.akkord.api.GraphRejectedException;
+import io.akkord.api.GraphStatus;
+import io.akkord.api.Task;
+import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.graph.compiler.GraphCompiler;
+import io.akkord.core.name.RestingGraph;
+import io.akkord.execution.allow.AllowList;
+import io.akkord.execution.operation.OperationEncoder;
+import io.akkord.execution.value.ValueCodec;
+import io.akkord.persistence.checkpoint.CheckpointStore;
+import io.akkord.persistence.index.IndexCodec;
+import io.akkord.persistence.store.GraphHistories;
+import io.akkord.persistence.store.GraphIndex;
+import io.akkord.persistence.store.HistoryChangedException;
+import io.akkord.persistence.store.StoredVersion;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The index answers for graphs that rest. */
+class RestingGraphsTest {
+
+    private static final Duration PATIENCE = Duration.ofSeconds(60);
+    private static final GraphId ID = new GraphId("order:7");
+
+    @TempDir
+    Path directory;
+
+    /** Submits the graph to a supervisor that passivates it at once. */
+    private static void passivate(TestNode node, NodeSettings settings) {
+        ActorTestKit kit = ActorTestKit.create(node.system());
+        TestProbe<CatalogueCommand> catalogue = kit.createTestProbe();
+        ActorRef<GraphCommand> supervisor = kit.spawn(GraphSupervisor.create(
+                ID.value(),
+                new Environment(
+                        settings,
+                        node.system().ignoreRef(),
+                        new LatestWorkers(),
+                        catalogue.ref(),
+                        "127.0.0.1",
+                        1,
+                        new IdleSupervisorRetention(Duration.ofMillis(40)),
+                        new UnreadableJournals(),
+                        new SupersededEpochs(),
+                        AbandonedGraphs.thatGoOn(),
+                        SpaceGauge.unlimited(),
+                        new CheckpointOperations(
+                                new CheckpointStore(settings.storage().checkpoints()), node.system()))));
+        ValueCodec codec = new ValueCodec(AllowList.everything(), RestingGraphsTest.class.getClassLoader());
+        byte[] segment = SegmentCodec.encode(new GraphCompiler(new OperationEncoder(codec), GraphOptions.DEFAULT)
+                .extend(Map.of("result", Task.awaiting("go", String.class))));
+        supervisor.tell(new GraphCommand.SubmitGraph(
+                1,
+                SegmentCodec.digest(segment),
+                GraphOptions.DEFAULT,
+                false,
+                7,
+                segment,
+                node.system().ignoreRef()));
+        supervisor.tell(new GraphCommand.WakeGraph(catalogue.ref()));
+        catalogue.expectTerminated(supervisor, PATIENCE);
+    }
+
+    @Test
+    void theStatusOfAWaitingGraphComesFromTheIndexUntilItsHistoryGoesOn() {
+        NodeSettings settings = TestSettings.in(directory).get();
+        try (WorkerHost host = WorkerHost.start(settings, getClass().getClassLoader());
+                TestNode node = TestNode.start(settings, host)) {
+            passivate(node, settings);
+            GraphIndex index = JournalIndex.of(node.system());
+            RestingGraph written = IndexCodec.resting(
+                            ID, Patience.get(index.resting(List.of(ID))).get(ID))
+                    .orElseThrow();
+            assertThat(written.status().state()).isEqualTo(GraphStatus.State.RUNNING);
+            assertThat(written.status().message()).get().asString().contains("go");
+            assertThat(written.wakeMillis()).isGreaterThan(System.currentTimeMillis());
+
+            // Only the index knows this status.
+            GraphStatus marked =
+                    new GraphStatus(ID, GraphStatus.State.RUNNING, 1, 0, 0, 0, 0, 0, 1, 0, Optional.of("indexed"));
+            byte[] entry = IndexCodec.encode(new RestingGraph(marked, Long.MAX_VALUE));
+            long last = node.session().admin().journal().highestSequenceNumber(GraphHistories.idOf(ID));
+            assertThat(Patience.failure(index.rest(ID, last - 1, entry))).isInstanceOf(HistoryChangedException.class);
+            Patience.get(index.rest(ID, last, entry));
+            assertThat(Patience.get(node.session().attach(ID).status())).isEqualTo(marked);
+
+            node.session().signal(ID, "go", "now");
+            assertThat(Patience.get(index.resting(List.of(ID)))).isEmpty();
+            assertThat(Patience.get(node.session().attach(ID).result())).containsValue("now");
+        }
+    }
+
+    @Test
+    void aClusterOfTheOldVersionTakesOnlyOldNamesAndWritesNoIndex() {
+        NodeSettings settings = TestSettings.in(directory).get();
+        try (WorkerHost host = WorkerHost.start(settings, getClass().getClassLoader());
+                TestNode node = TestNode.start(settings, host)) {
+            ClusterVersions.get(node.system()).follow(new OldJournal());
+
+            assertThatThrownBy(() -> node.session().compute(ID.value(), Task.call(Ops::constant)))
+                    .isInstanceOf(GraphRejectedException.class)
+                    .hasMessageContaining("akkord upgrade");
+            node.session().compute("plain", Task.call(Ops::constant));
+            node.session().admin().prune(new GraphId("plain"), true);
+            assertThat(Patience.get(JournalIndex.of(node.system()).names("", 1)))
+                    .isEmpty();
+        }
+    }
+
+    private static final class OldJournal implements StoredVersion {
+        @Override
+        public int read() {
+            return ClusterVersion.OLDEST;
+        }
+
+        @Override
+        public void raise() {
+            throw new AssertionError("nobody asked for that");
+        }
+
+        @Override
+        public boolean isShared() {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package io.akkord.actors.node;
+
+import io.akkord.api.GraphId;
+import io.akkord.persistence.store.GraphIndex;
+import io.akkord.persistence.store.IndexUnusableException;
+import io.akkord.persistence.store.StoredName;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** The index of a journal that has none, such as that of Akka's test kit. */
+public final class EmptyIndex implements GraphIndex {
+
+    @Override
+    public CompletionStage<Optional<StoredName>> name(GraphId graph) {
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    @Override
+    public CompletionStage<Void> keepName(StoredName name, long lastEvent) {
+        return CompletableFuture.failedFuture(new IndexUnusableException("there is no index", null));
+    }
+
+    @Override
+    public CompletionStage<Void> freeName(GraphId graph) {
+        return CompletableFuture.allOf();
+    }
+
+    @Override
+    public CompletionStage<Integer> expireNames(long beforeMillis, int most) {
+        return CompletableFuture.completedFuture(0);
+    }
+
+    @Override
+    public CompletionStage<List<StoredName>> names(String behind, int most) {
+        return CompletableFuture.completedFuture(List.of());
+    }
+
+    @Override
+    public CompletionStage<Void> rest(GraphId graph, long lastEvent, byte[] entry) {
+        return CompletableFuture.allOf();
+    }
+
+    @Override
+    public CompletionStage<Map<GraphId, byte[]>> resting(List<GraphId> graphs) {
+        return CompletableFuture.completedFuture(Map.of());
+    }
+
+    @Override
+    public CompletionStage<Void> erased(GraphId graph, long lastEvent, boolean wholly) {
+        return CompletableFuture.allOf();
+    }
+}

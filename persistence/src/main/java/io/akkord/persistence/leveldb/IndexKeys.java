@@ -1,0 +1,122 @@
+package io.akkord.persistence.leveldb;
+
+import io.akkord.persistence.store.StoredName;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
+import org.iq80.leveldb.DB;
+import org.iq80.leveldb.WriteBatch;
+
+/**
+ * The index of graphs in an open database, under numbers that Akka gives to no persistence id. Each key is a {@link
+ * LevelDbKey} followed by the key of a graph. Damage comes as {@link java.io.UncheckedIOException}.
+ */
+record IndexKeys(DB db) {
+
+    /** The time at which the graph ended, then the record of its name. */
+    private static final int NAMES = 2;
+
+    /** Empty values, with that time as the sequence number: the order in which names expire. */
+    private static final int ENDS = 3;
+
+    /** The number of the last event, then the entry of a graph that rests. */
+    private static final int RESTING = 4;
+
+    /** The entry of a graph that rests, as of an event. */
+    record Entry(long lastEvent, byte[] bytes) {}
+
+    Optional<StoredName> name(String key) {
+        return LevelDbScan.get(db, key(NAMES, 0, key)).map(value -> name(key, value));
+    }
+
+    private static StoredName name(String key, byte[] value) {
+        return new StoredName(key, number(value), rest(value));
+    }
+
+    /** @param step says whether to go on */
+    void names(String behind, Predicate<StoredName> step) {
+        scan(NAMES, key(NAMES, 0, behind + "\0"), (key, value) -> step.test(name(graph(key), value)));
+    }
+
+    /** A time of an earlier record stays until it expires, and then deletes nothing. */
+    static void put(BiConsumer<byte[], byte[]> batch, StoredName name) {
+        batch.accept(key(NAMES, 0, name.key()), value(name.endedMillis(), name.record()));
+        batch.accept(key(ENDS, name.endedMillis(), name.key()), new byte[0]);
+    }
+
+    static void delete(WriteBatch batch, StoredName name) {
+        batch.delete(key(NAMES, 0, name.key()));
+        batch.delete(key(ENDS, name.endedMillis(), name.key()));
+    }
+
+    /** Deletes at most so many names of graphs that ended before a time, and says how many. */
+    int expire(WriteBatch batch, long beforeMillis, int most) {
+        List<byte[]> due = new ArrayList<>();
+        scan(
+                ENDS,
+                key(ENDS, 0, ""),
+                (key, value) ->
+                        LevelDbKey.of(key).sequenceNumber() < beforeMillis && due.add(key) && due.size() < most);
+        for (byte[] key : due) {
+            batch.delete(key);
+            name(graph(key)).filter(name -> name.endedMillis() < beforeMillis).ifPresent(name -> delete(batch, name));
+        }
+        return due.size();
+    }
+
+    Optional<Entry> entry(String key) {
+        return LevelDbScan.get(db, key(RESTING, 0, key)).map(value -> new Entry(number(value), rest(value)));
+    }
+
+    static void put(BiConsumer<byte[], byte[]> batch, String key, Entry entry) {
+        batch.accept(key(RESTING, 0, key), value(entry.lastEvent(), entry.bytes()));
+    }
+
+    static void deleteEntry(WriteBatch batch, String key) {
+        batch.delete(key(RESTING, 0, key));
+    }
+
+    /** Hands over the entries of the graphs that rest, by their keys. */
+    void entries(BiConsumer<String, Entry> consumer) {
+        scan(RESTING, key(RESTING, 0, ""), (key, value) -> {
+            consumer.accept(graph(key), new Entry(number(value), rest(value)));
+            return true;
+        });
+    }
+
+    private void scan(int section, byte[] first, BiPredicate<byte[], byte[]> step) {
+        LevelDbScan.from(db, first, (key, value) -> LevelDbKey.of(key).id() == section && step.test(key, value));
+    }
+
+    private static byte[] key(int section, long number, String graph) {
+        return ByteBuffer.allocate(LevelDbKey.LENGTH + graph.length())
+                .put(new LevelDbKey(section, number, 0).toBytes())
+                .put(graph.getBytes(StandardCharsets.US_ASCII))
+                .array();
+    }
+
+    private static String graph(byte[] key) {
+        return new String(key, LevelDbKey.LENGTH, key.length - LevelDbKey.LENGTH, StandardCharsets.US_ASCII);
+    }
+
+    private static byte[] value(long number, byte[] rest) {
+        return ByteBuffer.allocate(Long.BYTES + rest.length)
+                .putLong(number)
+                .put(rest)
+                .array();
+    }
+
+    private static long number(byte[] value) {
+        return ByteBuffer.wrap(value).getLong();
+    }
+
+    private static byte[] rest(byte[] value) {
+        return Arrays.copyOfRange(value, Long.BYTES, value.length);
+    }
+}

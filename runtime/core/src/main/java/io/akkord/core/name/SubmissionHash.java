@@ -1,0 +1,81 @@
+package io.akkord.core.name;
+
+import io.akkord.core.graph.CodeFingerprint;
+import io.akkord.core.graph.GraphSegment;
+import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.SegmentCodec;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.function.Predicate;
+
+/**
+ * Recognises a submission whose tasks are no longer stored. As in {@link io.akkord.core.graph.SegmentComparison}, the
+ * version of an operation's code is not part of the content, and a lambda is known by its name or by its instructions.
+ * Journals hold these hashes, so the hash of a segment must never change.
+ *
+ * @param byNames the hash with lambdas known by their generated names
+ * @param byInstructions the hash with lambdas known by their instructions
+ */
+public record SubmissionHash(long byNames, long byInstructions) {
+
+    public static SubmissionHash of(GraphSegment segment) {
+        long byNames = hash(segment, row -> false);
+        return new SubmissionHash(
+                byNames,
+                segment.operationTable().stream().anyMatch(SubmissionHash::hasKnownInstructions)
+                        ? hash(segment, SubmissionHash::hasKnownInstructions)
+                        : byNames);
+    }
+
+    /** Whether both ask for the same work. */
+    public boolean matches(SubmissionHash other) {
+        return byNames == other.byNames || byInstructions == other.byInstructions;
+    }
+
+    private static boolean hasKnownInstructions(OperationSpec row) {
+        return row.lambda() && CodeFingerprint.is(row.fingerprint());
+    }
+
+    private static long hash(GraphSegment segment, Predicate<OperationSpec> byInstructions) {
+        GraphSegment bare = new GraphSegment(
+                segment.firstTask(),
+                segment.inputOffsets(),
+                segment.inputs(),
+                segment.operations(),
+                segment.firstOperation(),
+                segment.operationTable().stream()
+                        .map(row -> withoutVersion(row, byInstructions.test(row)))
+                        .toList(),
+                segment.options(),
+                segment.firstOptions(),
+                segment.optionsTable(),
+                segment.literalOffsets(),
+                segment.literals(),
+                segment.keyedTasks(),
+                segment.keys(),
+                segment.outputs(),
+                segment.outputNames(),
+                segment.inputParts(),
+                new int[0]);
+        try {
+            return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(SegmentCodec.encode(bare)))
+                    .getLong();
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JVM has SHA-256", e);
+        }
+    }
+
+    private static OperationSpec withoutVersion(OperationSpec row, boolean byInstructions) {
+        return new OperationSpec(
+                row.kind(),
+                row.className(),
+                byInstructions ? "" : row.methodName(),
+                row.signature(),
+                0,
+                row.captured(),
+                byInstructions ? CodeFingerprint.identity(row.fingerprint()) : 0,
+                false,
+                row.steps());
+    }
+}
