@@ -14,6 +14,7 @@ import io.akkord.samples.bench.StartupCommand;
 import io.akkord.samples.bench.SubmitBenchCommand;
 import io.akkord.samples.bench.TransferCommand;
 import io.akkord.samples.bench.TreeCommand;
+import io.akkord.samples.bench.WaitingCommand;
 import io.akkord.samples.bench.array.ArrayBenchCommand;
 import io.akkord.samples.bench.bag.BagBenchCommand;
 import io.akkord.samples.bench.compare.CompareCommand;
@@ -55,6 +56,7 @@ final class BenchCommand implements Runnable {
                 .add("spill", () -> new SpillCommand(terminal))
                 .add("memory", () -> new MemoryCommand(terminal))
                 .add("startup", () -> new StartupCommand(terminal))
+                .add("waiting", () -> new WaitingCommand(terminal))
                 .add("images", () -> new ImageBenchCommand(terminal))
                 .add("first-result", FirstResultCommand::new)
                 .add("guard", () -> new GuardCommand(terminal))
