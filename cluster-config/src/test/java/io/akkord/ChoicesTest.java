@@ -111,21 +111,31 @@ class ChoicesTest extends OnOneSlot {
         });
     }
 
-    public static class Refused extends Exception { private static final long serialVersionUID = 1L; }
+    public static class Refused extends Exception {
+        private static final long serialVersionUID = 1L;
+    }
 
-public static final class Declined extends Refused {
-private static final long serialVersionUID = 1L;
-final int code;
+    public static final class Declined extends Refused {
+        private static final long serialVersionUID = 1L;
+        final int code;
 
-Declined(int code) { this.code = code; } }
+        Declined(int code) {
+            this.code = code;
+        }
+    }
 
-public static int decline(int code) throws Refused { throw new Declined(code); }
+    public static int decline(int code) throws Refused {
+        throw new Declined(code);
+    }
 
-@Test
-void aHandlerTakesSubclassesOfTheProgramsOwnExceptionsWithTheirFields() {
-everywhere(session -> assertThat(session.compute(Task.call(ChoicesTest::decline, 51).recover(Refused.class, e -> Task.literal(((Declined) e).code)))).isEqualTo(51)); }
+    @Test
+    void aHandlerTakesSubclassesOfTheProgramsOwnExceptionsWithTheirFields() {
+        everywhere(session -> assertThat(session.compute(Task.call(ChoicesTest::decline, 51)
+                        .recover(Refused.class, e -> Task.literal(((Declined) e).code))))
+                .isEqualTo(51));
+    }
 
-public static String parse(String text) {
+    public static String parse(String text) {
         throw new NumberFormatException(text);
     }
 

@@ -1,7 +1,9 @@
 package io.akkord;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.api.GraphFilter;
 import io.akkord.api.GraphHandle;
@@ -13,7 +15,6 @@ import io.akkord.cluster.cli.CommandRun;
 import io.akkord.cluster.node.AkkordNode;
 import io.akkord.cluster.node.ClusterClient;
 import java.io.IOException;
-import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import javax.tools.ToolProvider;
@@ -69,6 +71,21 @@ class DeploysTest {
                   case "report" -> akkord.schedule(name, Schedule.every("* * * * * *"), due -> due.map(time -> [["old"|"new"]]));
                   default -> akkord.submit(name, go.map(Steps::edited));
                 };
+              }
+            }
+            """;
+
+    private static final String SENDER =
+            """
+            import io.akkord.api.*;
+            public class Sender implements java.util.function.BiConsumer<String, String> {
+              static String then(String before, boolean go) { return before + ", then " + Steps.edited(go); }
+              public void accept(String cluster, String what) {
+                try (Session akkord = io.akkord.Akkord.connect(cluster)) {
+                  Task<String> before = Task.call(Steps::edited, true).checkpointed().withKey("before");
+                  if (what.equals("submit")) akkord.submit("sent", Task.combine(Sender::then, before, Task.awaiting("go", Boolean.class)));
+                  else Results.await(akkord.attach("sent").replaceCode("ada"));
+                }
               }
             }
             """;
@@ -154,14 +171,50 @@ class DeploysTest {
         });
     }
 
+    @Test
+    @SuppressWarnings("unchecked") // the source says so
+    void aGraphWhoseCodeWasSentCanBeGivenAnotherVersion() throws Exception {
+        Config settings = ConfigFactory.parseMap(
+                        Map.of("akkord.directory", directory.resolve("data").toString()))
+                .withFallback(ConfigFactory.load());
+        try (AkkordNode node = AkkordNode.start(settings)) {
+            BiConsumer<ClassLoader, String> send = (version, name) -> {
+                try {
+                    ((BiConsumer<String, String>)
+                                    version.loadClass("Sender").getConstructor().newInstance())
+                            .accept(node.address().toString(), name);
+                } catch (ReflectiveOperationException e) {
+                    throw new IllegalStateException(e);
+                }
+            };
+            send.accept(compile(1), "submit");
+            GraphHandle<String> graph = node.akkord().attach("sent", String.class);
+            assertThat(Results.await(graph.result("before"))).isEqualTo("old");
+            assertThatThrownBy(() -> Results.await(graph.replaceCode("ada"))).hasMessageContaining("sends no code");
+
+            send.accept(compile(2), "replace");
+            node.akkord().signal("sent", "go", true);
+
+            assertThat(graph.await()).isEqualTo("old, then new");
+        }
+    }
+
     private ClassLoader compile(int version) throws IOException {
         Path classes = Files.createDirectory(directory.resolve("v" + version));
         Path source = Files.writeString(
                 classes.resolve("Deployed.java"), SOURCE.replaceAll("\\[\\[(.*?)\\|(.*?)]]", "$" + version));
-        Path api = Path.of(URI.create(
-                Task.class.getProtectionDomain().getCodeSource().getLocation().toString()));
+        Path sender = Files.writeString(classes.resolve("Sender.java"), SENDER);
+
         assertThat(ToolProvider.getSystemJavaCompiler()
-                        .run(null, null, null, "-proc:none", "-cp", api.toString(), source.toString()))
+                        .run(
+                                null,
+                                null,
+                                null,
+                                "-proc:none",
+                                "-cp",
+                                System.getProperty("java.class.path"),
+                                source.toString(),
+                                sender.toString()))
                 .isZero();
         return new URLClassLoader(
                 new URL[] {classes.toUri().toURL()}, getClass().getClassLoader());

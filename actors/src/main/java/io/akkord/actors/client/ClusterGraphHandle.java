@@ -1,7 +1,5 @@
 package io.akkord.actors.client;
 
-import java.util.function.Supplier;
-import io.akkord.core.graph.ProgramCode;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphDamagedException;
@@ -11,6 +9,7 @@ import io.akkord.api.GraphStatus;
 import io.akkord.api.TaskStatus;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.core.await.ExposedValues;
+import io.akkord.core.graph.ProgramCode;
 import io.akkord.execution.call.OutputNames;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A handle on a graph of the cluster. */
@@ -33,7 +33,8 @@ final class ClusterGraphHandle<T> implements GraphHandle<T>, OutputNames {
     private final GraphId id;
     private final Function<Map<String, Object>, T> shape;
     private final Optional<List<String>> outputs;
-    private final Map<String, CompletionStage<ClientReply>> early; private final Supplier<ProgramCode> program;
+    private final Map<String, CompletionStage<ClientReply>> early;
+    private final Supplier<ProgramCode> program;
 
     /**
      * A handle.
@@ -41,7 +42,7 @@ final class ClusterGraphHandle<T> implements GraphHandle<T>, OutputNames {
      * @param shape makes the handle's result of the map of outputs
      * @param outputs their names, if they are known; they are asked for otherwise
      * @param early results that were asked for already, by output
- * @param program sends the code of the session's program
+     * @param program sends the code of the session's program
      */
     ClusterGraphHandle(
             GatewayClient gateway,
@@ -49,7 +50,9 @@ final class ClusterGraphHandle<T> implements GraphHandle<T>, OutputNames {
             GraphId id,
             Function<Map<String, Object>, T> shape,
             Optional<List<String>> outputs,
-            Map<String, CompletionStage<ClientReply>> early, Supplier<ProgramCode> program) { this.program = program;
+            Map<String, CompletionStage<ClientReply>> early,
+            Supplier<ProgramCode> program) {
+        this.program = program;
         this.gateway = gateway;
         this.fetcher = fetcher;
         this.id = id;
@@ -161,9 +164,12 @@ final class ClusterGraphHandle<T> implements GraphHandle<T>, OutputNames {
         return UserFuture.of(control().terminate(bounded(reason)));
     }
 
-    @Override public CompletionStage<GraphStatus> replaceCode(String by) { return UserFuture.of(control().replaceCode(program.get(), bounded(by))); }
+    @Override
+    public CompletionStage<GraphStatus> replaceCode(String by) {
+        return UserFuture.of(control().replaceCode(program.get(), bounded(by)));
+    }
 
-@Override
+    @Override
     public CompletionStage<GraphStatus> retry(String by) {
 
         return UserFuture.of(control().retry(bounded(by)));

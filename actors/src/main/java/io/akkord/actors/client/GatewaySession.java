@@ -162,9 +162,11 @@ public final class GatewaySession implements ClusterSession {
         return session;
     }
 
-    private ProgramCode program() { return encoders.get().program(); }
+    private ProgramCode program() {
+        return encoders.get().program();
+    }
 
-private OperationEncoder encoder() {
+    private OperationEncoder encoder() {
         return encoder(ProgramCode.NONE);
     }
 
@@ -276,7 +278,9 @@ private OperationEncoder encoder() {
                 fetcher,
                 id,
                 shape,
-                Optional.of(List.copyOf(graph.outputs().keySet())), early, this::program);
+                Optional.of(List.copyOf(graph.outputs().keySet())),
+                early,
+                this::program);
         return new Submitted<>(handle, accepted);
     }
 
@@ -303,7 +307,8 @@ private OperationEncoder encoder() {
 
     @Override
     public GraphHandle<Map<String, Object>> attach(GraphId id) {
-        return new ClusterGraphHandle<>(gateway, fetcher, asked(id), outputs -> outputs, Optional.empty(), Map.of(), this::program);
+        return new ClusterGraphHandle<>(
+                gateway, fetcher, asked(id), outputs -> outputs, Optional.empty(), Map.of(), this::program);
     }
 
     @Override

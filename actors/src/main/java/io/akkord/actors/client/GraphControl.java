@@ -1,7 +1,5 @@
 package io.akkord.actors.client;
 
-import io.akkord.core.graph.ProgramCode;
-import java.util.function.Function;
 import akka.actor.typed.ActorRef;
 import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.membership.ClusterVersions;
@@ -13,11 +11,13 @@ import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.StandingGraphs;
 import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.graph.ProgramCode;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Cancels and retries one graph, and replaces its code. Safe for use by several threads. */
@@ -75,25 +75,32 @@ record GraphControl(GatewayClient gateway, GraphId id, Supplier<CompletionStage<
     }
 
     private CompletionStage<GraphStatus> retry(String by, long epoch) {
-    return askTwoLives(client -> new GraphCommand.RetryGraph(epoch, by, client));
-}
-
-CompletionStage<GraphStatus> replaceCode(ProgramCode code, String by) {
-    if (code.hash().isEmpty() || id.isTransient()) {
-        return refused(id.isTransient() ? "graph " + id + " has no journal; submit it again with the new code"
-            : "this session sends no code, so it has none to give to graph " + id + (code.whyNotSent().isEmpty() ? "" : ": " + code.whyNotSent()));
+        return askTwoLives(client -> new GraphCommand.RetryGraph(epoch, by, client));
     }
-    return hasNewestVersion().thenCompose(mayReplace -> mayReplace ? status.get() : refused(ClusterVersion.lacking("the replacement of sent code")))
-        .thenCompose(known -> askTwoLives(client -> new GraphCommand.ReplaceCode(code.hash(), by, client)));
-}
 
-/** A supervisor that ends its life with a request answers with its status, and the next one acknowledges the request. */
-private CompletionStage<GraphStatus> askTwoLives(Function<ActorRef<ClientReply>, GraphCommand> request) {
-    return gateway.ask(id.value(), request::apply)
-        .thenCompose(reply -> reply instanceof ClientReply.Status ? soon(() -> askTwoLives(request)) : CompletableFuture.completedStage(accepted(reply)));
-}
+    CompletionStage<GraphStatus> replaceCode(ProgramCode code, String by) {
+        if (code.hash().isEmpty() || id.isTransient()) {
+            return refused(
+                    id.isTransient()
+                            ? "graph " + id + " has no journal; submit it again with the new code"
+                            : "this session sends no code, so it has none to give to graph " + id
+                                    + (code.whyNotSent().isEmpty() ? "" : ": " + code.whyNotSent()));
+        }
+        return hasNewestVersion()
+                .thenCompose(mayReplace ->
+                        mayReplace ? status.get() : refused(ClusterVersion.lacking("the replacement of sent code")))
+                .thenCompose(known -> askTwoLives(client -> new GraphCommand.ReplaceCode(code.hash(), by, client)));
+    }
 
-private static CompletionStage<GraphStatus> soon(Supplier<CompletionStage<GraphStatus>> request) {
+    /** A supervisor that ends its life with a request answers with its status, and the next one acknowledges the request. */
+    private CompletionStage<GraphStatus> askTwoLives(Function<ActorRef<ClientReply>, GraphCommand> request) {
+        return gateway.ask(id.value(), request::apply)
+                .thenCompose(reply -> reply instanceof ClientReply.Status
+                        ? soon(() -> askTwoLives(request))
+                        : CompletableFuture.completedStage(accepted(reply)));
+    }
+
+    private static CompletionStage<GraphStatus> soon(Supplier<CompletionStage<GraphStatus>> request) {
         return CompletableFuture.supplyAsync(request, SOON).thenCompose(answer -> answer);
     }
 

@@ -22,7 +22,7 @@ import java.util.List;
     @JsonSubTypes.Type(value = GraphCommand.RetryGraph.class, name = "RetryGraph"),
     @JsonSubTypes.Type(value = GraphCommand.GetExposed.class, name = "GetExposed"),
     @JsonSubTypes.Type(value = GraphCommand.ReplaceCode.class, name = "ReplaceCode"),
-@JsonSubTypes.Type(value = GraphCommand.GetStatus.class, name = "GetStatus"),
+    @JsonSubTypes.Type(value = GraphCommand.GetStatus.class, name = "GetStatus"),
     @JsonSubTypes.Type(value = GraphCommand.DescribeGraph.class, name = "DescribeGraph"),
     @JsonSubTypes.Type(value = GraphCommand.GetOutputs.class, name = "GetOutputs"),
     @JsonSubTypes.Type(value = GraphCommand.WatchGraph.class, name = "WatchGraph"),
@@ -114,9 +114,9 @@ public sealed interface GraphCommand {
     record RetryGraph(long epoch, String by, ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
     /** From a client: the graph runs with the sent code of this hash. Answers as for {@link RetryGraph}. */
-record ReplaceCode(String hash, String by, ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
+    record ReplaceCode(String hash, String by, ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
-/** From a client. Answer: {@link ClientReply.ResultInline}, or {@link ClientReply.Status} if nothing is exposed under the name. */
+    /** From a client. Answer: {@link ClientReply.ResultInline}, or {@link ClientReply.Status} if nothing is exposed under the name. */
     record GetExposed(String name, ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
     /** From a client. Answer: {@link ClientReply.Status}. */

@@ -190,7 +190,9 @@ final class ClientRequests {
         } else if (command instanceof GraphCommand.RetryGraph retry) {
             retry(retry);
         } else if (command instanceof GraphCommand.ReplaceCode replace) {
-answerOrHandOver(scheduler.replaceCode(replace.hash(), replace.by(), System.currentTimeMillis()), replace.replyTo()); } else if (command instanceof GraphCommand.AcceptChanged accept) {
+            answerOrHandOver(
+                    scheduler.replaceCode(replace.hash(), replace.by(), System.currentTimeMillis()), replace.replyTo());
+        } else if (command instanceof GraphCommand.AcceptChanged accept) {
             Optional<String> refusal = scheduler.acceptChangedCode(accept.by(), System.currentTimeMillis());
             answer(refusal, accept.replyTo());
         } else if (command instanceof GraphCommand.ResolveDivergence resolve) {
@@ -206,17 +208,25 @@ answerOrHandOver(scheduler.replaceCode(replace.hash(), replace.by(), System.curr
     }
 
     private void retry(GraphCommand.RetryGraph retry) {
-    boolean isRepetition = !scheduler.isEnded() || scheduler.endedEpoch() > retry.epoch();
-    answerOrHandOver(isRepetition ? Optional.empty() : scheduler.retry(retry.by(), System.currentTimeMillis()), retry.replyTo());
-}
+        boolean isRepetition = !scheduler.isEnded() || scheduler.endedEpoch() > retry.epoch();
+        answerOrHandOver(
+                isRepetition ? Optional.empty() : scheduler.retry(retry.by(), System.currentTimeMillis()),
+                retry.replyTo());
+    }
 
-/** If a request ends this life, the next one acknowledges it, once the catalogue has the graph. */
-private void answerOrHandOver(Optional<String> refusal, ActorRef<ClientReply> client) {
-    boolean handsOver = scheduler.handsOver();
-    answer(SubmissionReply.of(refusal), client, () -> { if (handsOver) { lines.send(client, status()); } else { entry.accept(client); } });
-}
+    /** If a request ends this life, the next one acknowledges it, once the catalogue has the graph. */
+    private void answerOrHandOver(Optional<String> refusal, ActorRef<ClientReply> client) {
+        boolean handsOver = scheduler.handsOver();
+        answer(SubmissionReply.of(refusal), client, () -> {
+            if (handsOver) {
+                lines.send(client, status());
+            } else {
+                entry.accept(client);
+            }
+        });
+    }
 
-private boolean ofOneTask(GraphCommand command) {
+    private boolean ofOneTask(GraphCommand command) {
         if (command instanceof GraphCommand.GetTask get) {
             tellState(get.task(), get.replyTo());
         } else if (command instanceof GraphCommand.CancelTask cancel) {

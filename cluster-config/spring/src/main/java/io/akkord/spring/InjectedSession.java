@@ -31,9 +31,10 @@ record InjectedSession(Session outer) implements InvocationHandler {
             return outer;
         }
         if (method.getName().equals("entity")) {
-// The entity keeps this session, so that a bean may hold it in a field and call it from its tasks.
-return InvocationHandler.invokeDefault(proxy, method, arguments); }
-boolean ofTask = CurrentSession.isBound()
+            // The entity keeps this session, so that a bean may hold it in a field and call it from its tasks.
+            return InvocationHandler.invokeDefault(proxy, method, arguments);
+        }
+        boolean ofTask = CurrentSession.isBound()
                 && method.getDeclaringClass() != Object.class
                 && !method.getName().equals("close");
         try {

@@ -74,8 +74,11 @@ public final class GraphAudit {
         if (audited.event() instanceof GraphEvent.GraphResumed && outcome == GraphStatus.State.FAILED) {
             outcome = null;
         }
-        boolean mendsFailed = outcome == GraphStatus.State.FAILED && (audited.event() instanceof GraphEvent.CodeReplaced || audited.event() instanceof GraphEvent.WorkerLost);
-findings.require(outcome == null || mendsFailed,
+        boolean mendsFailed = outcome == GraphStatus.State.FAILED
+                && (audited.event() instanceof GraphEvent.CodeReplaced
+                        || audited.event() instanceof GraphEvent.WorkerLost);
+        findings.require(
+                outcome == null || mendsFailed,
                 AuditRule.NOTHING_AFTER_THE_END,
                 () -> name(audited.event()) + " after the graph was " + outcome);
         accept(audited.event());

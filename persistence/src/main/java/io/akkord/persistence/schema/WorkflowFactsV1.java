@@ -30,7 +30,8 @@ final class WorkflowFactsV1 {
                 CancelRequested::of,
                 CancelRequested::event);
         all.writes(1, GraphEvent.GraphResumed.class, GraphResumed.class, GraphResumed::of, GraphResumed::event);
-        all.writes(1, GraphEvent.CodeReplaced.class, CodeReplaced.class, CodeReplaced::of, CodeReplaced::event); all.writes(1, GraphEvent.ValueExposed.class, ValueExposed.class, ValueExposed::of, ValueExposed::event);
+        all.writes(1, GraphEvent.CodeReplaced.class, CodeReplaced.class, CodeReplaced::of, CodeReplaced::event);
+        all.writes(1, GraphEvent.ValueExposed.class, ValueExposed.class, ValueExposed::of, ValueExposed::event);
     }
 
     record ChoiceMade(int vertex, int input, byte[] failure) {
@@ -104,8 +105,13 @@ final class WorkflowFactsV1 {
         }
     }
 
-record CodeReplaced(String hash, String by, long wallMillis) {
-static CodeReplaced of(GraphEvent.CodeReplaced e) { return new CodeReplaced(e.hash(), e.by(), e.wallMillis()); }
+    record CodeReplaced(String hash, String by, long wallMillis) {
+        static CodeReplaced of(GraphEvent.CodeReplaced e) {
+            return new CodeReplaced(e.hash(), e.by(), e.wallMillis());
+        }
 
-GraphEvent.CodeReplaced event() { return new GraphEvent.CodeReplaced(hash, by, wallMillis); } }
+        GraphEvent.CodeReplaced event() {
+            return new GraphEvent.CodeReplaced(hash, by, wallMillis);
+        }
+    }
 }

@@ -59,17 +59,18 @@ public interface GraphHandle<T> {
     CompletionStage<GraphStatus> acceptChanged(String by);
 
     /**
- * Gives a graph whose code was sent the code of this program instead, for example after a bug was fixed. Changed operations are then
- * accepted as by {@link #acceptChanged}. Tasks that are running begin again with the new code. Fails with {@link
- * GraphRejectedException} if the graph has completed or was cancelled, or if the graph or this session sends no code.
- *
- * @param by who asks for it; the journal keeps it
- */
-default CompletionStage<GraphStatus> replaceCode(String by) {
-    return CompletableFuture.failedStage(new GraphRejectedException("this session sends no code, so it has none to give to graph " + id()));
-}
+     * Gives a graph whose code was sent the code of this program instead, for example after a bug was fixed. Changed operations are then
+     * accepted as by {@link #acceptChanged}. Tasks that are running begin again with the new code. Fails with {@link
+     * GraphRejectedException} if the graph has completed or was cancelled, or if the graph or this session sends no code.
+     *
+     * @param by who asks for it; the journal keeps it
+     */
+    default CompletionStage<GraphStatus> replaceCode(String by) {
+        return CompletableFuture.failedStage(
+                new GraphRejectedException("this session sends no code, so it has none to give to graph " + id()));
+    }
 
-/** What an operator says about a replay that has left out a call with an effect. */
+    /** What an operator says about a replay that has left out a call with an effect. */
     enum Resolution {
         /** The new call is the recorded one, so it gets the recorded answer and does not run. */
         SAME_CALL,

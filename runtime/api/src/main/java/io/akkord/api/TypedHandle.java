@@ -67,9 +67,12 @@ record TypedHandle<T>(GraphHandle<Map<String, Object>> graph, Class<T> type) imp
         return graph.resolveDivergence(resolution, by);
     }
 
-    @Override public CompletionStage<GraphStatus> replaceCode(String by) { return graph.replaceCode(by); }
+    @Override
+    public CompletionStage<GraphStatus> replaceCode(String by) {
+        return graph.replaceCode(by);
+    }
 
-@Override
+    @Override
     public CompletionStage<GraphStatus> retry(String by) {
         return graph.retry(by);
     }

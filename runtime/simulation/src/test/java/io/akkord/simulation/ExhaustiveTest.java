@@ -37,7 +37,7 @@ class ExhaustiveTest {
         Stream.of(ToWorker.class, ToSupervisor.class, ToPeer.class)
                 .forEach(protocol -> all.addAll(List.of(protocol.getPermittedSubclasses())));
         // Simulated bodies expose no values.
-all.remove(ToSupervisor.Exposed.class);
-assertThat(occurred).isEqualTo(all);
+        all.remove(ToSupervisor.Exposed.class);
+        assertThat(occurred).isEqualTo(all);
     }
 }

@@ -26,9 +26,19 @@ class SoakTest {
     private static final int MOST_SEEDS = 5000;
 
     /** Simulated journals are deleted by nobody, and keep their end. Signals are sent only at a cluster version that records their types.
- * The simulator has no choices, clean-ups, resumed graphs, replaced code or exposed values; tests with real nodes cover them. */
-    private static final Set<Class<?>> NOT_SIMULATED =
-            Set.of(GraphEvent.ChoiceMade.class, GraphEvent.TasksSkipped.class, GraphEvent.CleanUpsRequested.class, GraphEvent.CallInterrupted.class, GraphEvent.CancelRequested.class, GraphEvent.GraphResumed.class, GraphEvent.CodeReplaced.class, GraphEvent.ValueExposed.class, GraphEvent.GraphPruned.class,  GraphEvent.EventsLost.class, GraphEvent.SignalReceived.class);
+     * The simulator has no choices, clean-ups, resumed graphs, replaced code or exposed values; tests with real nodes cover them. */
+    private static final Set<Class<?>> NOT_SIMULATED = Set.of(
+            GraphEvent.ChoiceMade.class,
+            GraphEvent.TasksSkipped.class,
+            GraphEvent.CleanUpsRequested.class,
+            GraphEvent.CallInterrupted.class,
+            GraphEvent.CancelRequested.class,
+            GraphEvent.GraphResumed.class,
+            GraphEvent.CodeReplaced.class,
+            GraphEvent.ValueExposed.class,
+            GraphEvent.GraphPruned.class,
+            GraphEvent.EventsLost.class,
+            GraphEvent.SignalReceived.class);
 
     @Test
     void randomGraphsSurviveRandomFaultsAndNothingThatMustHoldIsEverBroken() {

@@ -181,12 +181,12 @@ public final class CompiledGraph {
     }
 
     /** From now on the graph runs with the sent code that has this hash. */
-public void replaceCode(String hash) {
-    OperationSpec first = operationTable.get(0);
-    operationTable.set(0, first.withProgram(first.program().replacedBy(hash)));
-}
+    public void replaceCode(String hash) {
+        OperationSpec first = operationTable.get(0);
+        operationTable.set(0, first.withProgram(first.program().replacedBy(hash)));
+    }
 
-public int operationCount() {
+    public int operationCount() {
         return operationTable.size();
     }
 

@@ -48,11 +48,17 @@ public record ProgramCode(String hash, String hindrance, List<ClassVersion> clas
     }
 
     /** Another version of the same program. Its fingerprints are not known without looking into the jars. */
-ProgramCode replacedBy(String otherHash) {
-    return new ProgramCode(otherHash, hindrance, operationClasses().stream().map(each -> new ClassVersion(each.name(), 0)).toList()).reading(readableVersion());
-}
+    ProgramCode replacedBy(String otherHash) {
+        return new ProgramCode(
+                        otherHash,
+                        hindrance,
+                        operationClasses().stream()
+                                .map(each -> new ClassVersion(each.name(), 0))
+                                .toList())
+                .reading(readableVersion());
+    }
 
-/** See {@link #reading}. */
+    /** See {@link #reading}. */
     public int readableVersion() {
         return (int) Math.max(ClusterVersion.OLDEST, fingerprintOf(""));
     }

@@ -21,8 +21,8 @@ public record Failure(String type, String message, List<String> stack, List<Fail
         /** The encoded fields of the exception. */
         FIELDS("#fields "),
         /** The names of the superclasses of the exception, separated by spaces. */
-SUPERCLASSES("#extends "),
-/** The task could not decode a value with the classes of its worker. */
+        SUPERCLASSES("#extends "),
+        /** The task could not decode a value with the classes of its worker. */
         UNDECODABLE("#undecodable "),
         /** The worker does not have the operation of the task. */
         MISSING_CODE("#missing-code ");

@@ -11,7 +11,11 @@ public final class FailureTypes {
 
     /** Whether the exception is an instance of the class with this name. */
     public static boolean isA(Failure failure, String type) {
-        return failure.type().equals(type) || failure.note(Failure.Note.SUPERCLASSES).map(names -> Stream.of(names.split(" ", -1))).orElseGet(() -> superclasses(failure.type())).anyMatch(type::equals);
+        return failure.type().equals(type)
+                || failure.note(Failure.Note.SUPERCLASSES)
+                        .map(names -> Stream.of(names.split(" ", -1)))
+                        .orElseGet(() -> superclasses(failure.type()))
+                        .anyMatch(type::equals);
     }
 
     /** For a failure without that note. Those that the runtime makes itself name classes that every node has. */

@@ -1,9 +1,13 @@
 package io.akkord.core.name;
 
+import io.akkord.core.graph.CapturedValues;
 import io.akkord.core.graph.CodeFingerprint;
 import io.akkord.core.graph.GraphSegment;
+import io.akkord.core.graph.LiteralBlock;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.packed.LayoutHeader;
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -38,6 +42,12 @@ public record SubmissionHash(long byNames, long byInstructions) {
     }
 
     private static long hash(GraphSegment segment, Predicate<OperationSpec> byInstructions) {
+        int[] offsets = new int[segment.taskCount() + 1];
+        ByteArrayOutputStream literals = new ByteArrayOutputStream();
+        for (int task = 0; task < segment.taskCount(); task++) {
+            literals.writeBytes(withoutLayouts(segment.literalsOf(task)));
+            offsets[task + 1] = literals.size();
+        }
         GraphSegment bare = new GraphSegment(
                 segment.firstTask(),
                 segment.inputOffsets(),
@@ -50,8 +60,8 @@ public record SubmissionHash(long byNames, long byInstructions) {
                 segment.options(),
                 segment.firstOptions(),
                 segment.optionsTable(),
-                segment.literalOffsets(),
-                segment.literals(),
+                offsets,
+                literals.toByteArray(),
                 segment.keyedTasks(),
                 segment.keys(),
                 segment.outputs(),
@@ -66,6 +76,13 @@ public record SubmissionHash(long byNames, long byInstructions) {
         }
     }
 
+    /** Whether a value has layouts depends on the cluster's version. */
+    private static byte[] withoutLayouts(byte[] literals) {
+        return LiteralBlock.encode(LiteralBlock.decode(literals).stream()
+                .map(entry -> new LiteralBlock.Entry(entry.step(), entry.position(), LayoutHeader.strip(entry.value())))
+                .toList());
+    }
+
     private static OperationSpec withoutVersion(OperationSpec row, boolean byInstructions) {
         return new OperationSpec(
                 row.kind(),
@@ -73,7 +90,7 @@ public record SubmissionHash(long byNames, long byInstructions) {
                 byInstructions ? "" : row.methodName(),
                 row.signature(),
                 0,
-                row.captured(),
+                CapturedValues.withoutLayouts(row).captured(),
                 byInstructions ? CodeFingerprint.identity(row.fingerprint()) : 0,
                 false,
                 row.steps());

@@ -320,26 +320,36 @@ public final class GraphScheduler {
     }
 
     /**
- * Has the graph run with other sent code; the refusal, if it cannot. Workers must drop its classes and its values, so this life
- * decides nothing more, and the next one meets them anew.
- */
-public Optional<String> replaceCode(String hash, String by, long wallMillis) {
-    String present = state.graph().operationCount() == 0 ? "" : state.graph().operationAt(0).program().hash();
-    if (present.equals(hash)) {
+     * Has the graph run with other sent code; the refusal, if it cannot. Workers must drop its classes and its values, so this life
+     * decides nothing more, and the next one meets them anew.
+     */
+    public Optional<String> replaceCode(String hash, String by, long wallMillis) {
+        String present = state.graph().operationCount() == 0
+                ? ""
+                : state.graph().operationAt(0).program().hash();
+        if (present.equals(hash)) {
+            return Optional.empty();
+        }
+        boolean isOver = state.isEnded() && state.outcome() != GraphStatus.State.FAILED;
+        if (isOver || present.isEmpty()) {
+            return Optional.of(
+                    isOver
+                            ? "the graph has ended, so its code cannot be replaced"
+                            : "no code was sent with the graph; install the new code on its workers instead");
+        }
+        if (!begun) {
+            beginEpoch();
+        }
+        arrivals.loseAll();
+        recorder.record(new GraphEvent.CodeReplaced(hash, by, wallMillis));
+        handsOver = true;
         return Optional.empty();
     }
-    boolean isOver = state.isEnded() && state.outcome() != GraphStatus.State.FAILED;
-if (isOver || present.isEmpty()) { return Optional.of(isOver ? "the graph has ended, so its code cannot be replaced"
-            : "no code was sent with the graph; install the new code on its workers instead");
-    }
-    if (!begun) { beginEpoch(); } arrivals.loseAll();
-    recorder.record(new GraphEvent.CodeReplaced(hash, by, wallMillis));
-    handsOver = true;
-    return Optional.empty();
-}
 
-/** Whether this life has ended by a {@link #retry} or by {@link #replaceCode}. */
-public boolean handsOver() { return handsOver; }
+    /** Whether this life has ended by a {@link #retry} or by {@link #replaceCode}. */
+    public boolean handsOver() {
+        return handsOver;
+    }
 
     /** Decides on everything that has arrived since the last call. */
     public Decision decide(long nowNanos, long wallMillis) {

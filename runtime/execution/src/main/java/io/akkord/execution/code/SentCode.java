@@ -1,7 +1,7 @@
 package io.akkord.execution.code;
 
-import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.graph.CodeFingerprint;
+import io.akkord.core.graph.InstanceReferences;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.execution.operation.OperationMissingException;
@@ -37,9 +37,10 @@ record SentCode(ProgramCode program, ProgramLoader loader, ValueCodec codec) imp
     @Override
     public long presentFingerprint(OperationSpec spec) {
         if (!InstanceReferences.in(spec).isEmpty()) {
-// Code that was sent has no application around it.
-return InstanceReferences.MISSING; }
-return CodeFingerprint.is(spec.fingerprint()) || spec.className().isEmpty()
+            // Code that was sent has no application around it.
+            return InstanceReferences.MISSING;
+        }
+        return CodeFingerprint.is(spec.fingerprint()) || spec.className().isEmpty()
                 ? 0
                 : program.fingerprintOf(spec.className());
     }

@@ -44,7 +44,8 @@ final class MethodFinder {
      * have returned: so chunks of arrays and samples of images pass between them without being copied.
      */
     boolean isOwn(OperationSpec spec) {
-        return spec.className().equals(EntityGraph.class.getName()) || (names.isOfLibrary(spec.className()) && !spec.className().startsWith("io.akkord.api."));
+        return spec.className().equals(EntityGraph.class.getName())
+                || (names.isOfLibrary(spec.className()) && !spec.className().startsWith("io.akkord.api."));
     }
 
     /** Whether it is an instance method that no subclass can override. */

@@ -72,9 +72,12 @@ public final class OperationEncoder implements ValueEncoder {
         return operation.fingerprint() != Fingerprints.NONE && writesCodeFingerprints();
     }
 
-    @Override public int clusterVersion() { return version.getAsInt(); }
+    @Override
+    public int clusterVersion() {
+        return version.getAsInt();
+    }
 
-private boolean writesCodeFingerprints() {
+    private boolean writesCodeFingerprints() {
         return version.getAsInt() >= ClusterVersion.CHECKED_REPLAY;
     }
 

@@ -1,7 +1,5 @@
 package io.akkord.execution.task;
 
-import java.util.stream.Stream;
-import java.util.stream.Collectors;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.core.message.Failure;
 import io.akkord.execution.failure.ExceptionFields;
@@ -11,6 +9,8 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes one exception with its causes within a budget of characters. Used once. */
@@ -44,10 +44,13 @@ final class FailureText {
             next = causeOf(next);
         }
         String superclasses = codec == null ? null : take(superclassesOf(thrown), MOST_MESSAGE_CHARS / 2);
-List<Failure> parts = new ArrayList<>();
+        List<Failure> parts = new ArrayList<>();
         for (Throwable next : chain) {
             Failure part = write(next, chain.size() - parts.size());
-parts.add(parts.isEmpty() && superclasses != null ? part.with(Failure.Note.SUPERCLASSES, superclasses) : part);
+            parts.add(
+                    parts.isEmpty() && superclasses != null
+                            ? part.with(Failure.Note.SUPERCLASSES, superclasses)
+                            : part);
         }
         Failure whole = parts.get(parts.size() - 1);
         for (int i = parts.size() - 2; i >= 0; i--) {
@@ -58,9 +61,13 @@ parts.add(parts.isEmpty() && superclasses != null ? part.with(Failure.Note.SUPER
     }
 
     private static String superclassesOf(Throwable thrown) {
-return Stream.<Class<?>>iterate(thrown.getClass().getSuperclass(), type -> type != Object.class, Class::getSuperclass).map(Class::getName).collect(Collectors.joining(" ")); }
+        return Stream.<Class<?>>iterate(
+                        thrown.getClass().getSuperclass(), type -> type != Object.class, Class::getSuperclass)
+                .map(Class::getName)
+                .collect(Collectors.joining(" "));
+    }
 
-/** One of the chain; it may use half of what is left, unless it is the last. */
+    /** One of the chain; it may use half of what is left, unless it is the last. */
     private Failure write(Throwable thrown, int remaining) {
         int share = remaining == 1 ? left : left / 2;
         int before = left;

@@ -65,7 +65,8 @@ abstract class FileCommand implements Callable<Integer> {
                 () -> read(new ClosedJournal(
                         journal.options().open(name), journal.options().measurements(name))),
                 access -> read(RunningCluster.of(access.session())));
-        return follower.look(run -> save(run, follower.damage(), out == null ? Path.of(graph.id().key() + ending) : out));
+        return follower.look(run ->
+                save(run, follower.damage(), out == null ? Path.of(graph.id().key() + ending) : out));
     }
 
     private Follower read(GraphSource opened) {

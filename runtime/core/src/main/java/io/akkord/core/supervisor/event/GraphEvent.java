@@ -204,11 +204,13 @@ public sealed interface GraphEvent {
     }
 
     /** The graph runs with other sent code from now on, which this hash names. Workers that it has met count as unknown. */
-record CodeReplaced(String hash, String by, long wallMillis) implements GraphEvent {
-    public CodeReplaced { by = UnicodeText.replaceLoneSurrogates(by); }
-}
+    record CodeReplaced(String hash, String by, long wallMillis) implements GraphEvent {
+        public CodeReplaced {
+            by = UnicodeText.replaceLoneSurrogates(by);
+        }
+    }
 
-/** A worker said that it is about to leave: it is given no more tasks, and what only it has goes to others. */
+    /** A worker said that it is about to leave: it is given no more tasks, and what only it has goes to others. */
     record WorkerLeaving(int worker) implements GraphEvent {}
 
     /**

@@ -8,7 +8,8 @@ import java.util.TreeMap;
 /** Code that was accepted in place of what the graph was submitted with; part of the truth. Mostly none. */
 final class AcceptedCode {
 
-    private final TreeMap<Integer, Long> fingerprints = new TreeMap<>(); private String replacement = "";
+    private final TreeMap<Integer, Long> fingerprints = new TreeMap<>();
+    private String replacement = "";
 
     void accept(CompiledGraph graph, GraphEvent.CodeAccepted event) {
         for (int i = 0; i < event.operations().length; i++) {
@@ -21,12 +22,17 @@ final class AcceptedCode {
         graph.acceptCode(operation, fingerprint);
     }
 
-    void replace(CompiledGraph graph, String hash) { replacement = hash; graph.replaceCode(hash); }
+    void replace(CompiledGraph graph, String hash) {
+        replacement = hash;
+        graph.replaceCode(hash);
+    }
 
-/** The hash of the sent code that has replaced the submitted one; empty if none has. */
-String replacement() { return replacement; }
+    /** The hash of the sent code that has replaced the submitted one; empty if none has. */
+    String replacement() {
+        return replacement;
+    }
 
-/** By row of the operation table. */
+    /** By row of the operation table. */
     Map<Integer, Long> all() {
         return fingerprints;
     }

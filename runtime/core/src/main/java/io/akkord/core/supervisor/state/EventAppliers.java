@@ -75,8 +75,11 @@ final class EventAppliers {
                 told -> truth.cleanUps.interrupt(
                         told.call(), truth.calls().id(told.call()).task()));
         onChecked(GraphEvent.CancelRequested.class, request -> truth.cleanUps.cancel(request.reason()));
-        onChecked(GraphEvent.CodeReplaced.class, replaced -> { truth.code.replace(truth.graph, replaced.hash()); truth.workers.forgetBefore(truth.workers.count()); });
-onChecked(GraphEvent.GraphResumed.class, resumed -> lifecycle.resumed());
+        onChecked(GraphEvent.CodeReplaced.class, replaced -> {
+            truth.code.replace(truth.graph, replaced.hash());
+            truth.workers.forgetBefore(truth.workers.count());
+        });
+        onChecked(GraphEvent.GraphResumed.class, resumed -> lifecycle.resumed());
         onChecked(GraphEvent.ValueExposed.class, exposed -> truth.exposed.put(exposed.name(), exposed.value()));
         on(GraphEvent.SignalTaken.class, taken -> truth.waits.takeSignal(taken.task()));
         on(GraphEvent.ResultTaken.class, taken -> truth.waits.take(taken.task(), taken.value()));

@@ -325,5 +325,8 @@ final class GraphTruth implements GraphView {
         return exposed;
     }
 
-@Override public boolean hasReplacedCode() { return !code.replacement().isEmpty(); }
+    @Override
+    public boolean hasReplacedCode() {
+        return !code.replacement().isEmpty();
+    }
 }

@@ -117,9 +117,9 @@ public interface GraphView extends Vertices {
     CleanUpTable cleanUps();
 
     /** Whether the code that was sent with the graph has been replaced. */
-boolean hasReplacedCode();
+    boolean hasReplacedCode();
 
-/** The values that tasks have exposed. */
+    /** The values that tasks have exposed. */
     ExposedValues exposed();
 
     /** Why a task, late or not, does not run: {@link TaskTable#FAILED}, {@link TaskTable#BARRED}, {@link TaskTable#CANCELLED}, or 0. */

@@ -44,7 +44,8 @@ final class SnapshotTail {
             truth.marks.writeTo(out);
             truth.retries.writeTo(out);
             truth.cleanUps.writeTo(out);
-            truth.exposed.writeTo(out); out.text(truth.code.replacement()).unsigned(truth.workers.firstKnown());
+            truth.exposed.writeTo(out);
+            out.text(truth.code.replacement()).unsigned(truth.workers.firstKnown());
             out.unsigned(truth.failures.contained.size());
             truth.failures.contained.forEach((task, entry) -> write(out.unsigned(task), entry));
         }
@@ -100,8 +101,11 @@ final class SnapshotTail {
             truth.marks.readFrom(in);
             truth.retries.readFrom(in);
             truth.cleanUps.readFrom(in);
-            truth.exposed.readFrom(in); Optional.of(in.text()).filter(hash -> !hash.isEmpty()).ifPresent(hash -> truth.code.replace(truth.graph, hash));
-truth.workers.forgetBefore(in.unsignedInt());
+            truth.exposed.readFrom(in);
+            Optional.of(in.text())
+                    .filter(hash -> !hash.isEmpty())
+                    .ifPresent(hash -> truth.code.replace(truth.graph, hash));
+            truth.workers.forgetBefore(in.unsignedInt());
             for (int n = in.unsignedInt(); n > 0; n--) {
                 truth.failures.contained.put(in.unsignedInt(), failure(in));
             }

@@ -16,7 +16,8 @@ public final class WorkerTable {
     private final List<String> nodes = new ArrayList<>();
     private final BitSet adopted = new BitSet();
     private int[] inFlight = new int[4];
-    private int[] held = new int[4]; private int firstKnown;
+    private int[] held = new int[4];
+    private int firstKnown;
 
     void seen(GraphEvent.WorkerSeen seen) {
         add(seen.worker(), seen.workerId(), seen.node());
@@ -44,15 +45,19 @@ public final class WorkerTable {
     }
 
     /** Workers with lower numbers are not found any more. They get new numbers, and are told to drop what they have of the graph. */
-void forgetBefore(int worker) {
-    firstKnown = worker;
-    numbers.clear();
-    for (int known = worker; known < ids.size(); known++) { numbers.putIfAbsent(ids.get(known), known); }
-}
+    void forgetBefore(int worker) {
+        firstKnown = worker;
+        numbers.clear();
+        for (int known = worker; known < ids.size(); known++) {
+            numbers.putIfAbsent(ids.get(known), known);
+        }
+    }
 
-int firstKnown() { return firstKnown; }
+    int firstKnown() {
+        return firstKnown;
+    }
 
-/** A worker may be given tasks from now on. */
+    /** A worker may be given tasks from now on. */
     void adopt(int worker, String node) {
         nodes.set(worker, node);
         adopted.set(worker);

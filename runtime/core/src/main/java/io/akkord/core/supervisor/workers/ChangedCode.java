@@ -200,7 +200,12 @@ public final class ChangedCode {
             return false;
         }
         triedAt = sessions.version();
-        return accept(state.hasReplacedCode() ? "the replacement of the sent code" : "the setting akkord.code.changed", wallMillis).isEmpty();
+        return accept(
+                        state.hasReplacedCode()
+                                ? "the replacement of the sent code"
+                                : "the setting akkord.code.changed",
+                        wallMillis)
+                .isEmpty();
     }
 
     /** A graph that only waits has told no worker of its operations. */

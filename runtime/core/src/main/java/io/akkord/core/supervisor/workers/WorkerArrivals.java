@@ -1,6 +1,5 @@
 package io.akkord.core.supervisor.workers;
 
-import java.util.stream.IntStream;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.ToWorker;
@@ -18,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * Decides what the coming and going of workers means for one graph: links, numbers, and the verdict of loss.
@@ -129,9 +129,11 @@ public final class WorkerArrivals {
     }
 
     /** Gives up all workers with what they have of the graph. */
-public void loseAll() { IntStream.range(0, state.workers().count()).forEach(this::lose); }
+    public void loseAll() {
+        IntStream.range(0, state.workers().count()).forEach(this::lose);
+    }
 
-/** Gives up a worker that has not come back in this life, so that nobody knows what it was running. */
+    /** Gives up a worker that has not come back in this life, so that nobody knows what it was running. */
     void lose(int worker) {
         lose(worker, ExecutingTasks.NOTHING);
     }

@@ -64,10 +64,12 @@ public final class ResumeCommand implements Callable<Integer> {
             })
     private boolean acceptChanged;
 
-    @Option(names = "--failed", description = "Run the failed tasks of a failed graph again, with the same effect tokens.")
-private boolean failed;
+    @Option(
+            names = "--failed",
+            description = "Run the failed tasks of a failed graph again, with the same effect tokens.")
+    private boolean failed;
 
-@ArgGroup
+    @ArgGroup
     private @Nullable Divergence divergence;
 
     /** At most one of these may be given. */
@@ -124,8 +126,10 @@ private boolean failed;
     private int resume(GraphId id) {
         try (ClusterAccess access = cluster.connect(context)) {
             GraphStatus status = Answers.status(access, id);
-            if (failed) { status = Answers.of(access.session().attach(id).retry(user())); }
-if (acceptChanged && !status.state().isFinal()) {
+            if (failed) {
+                status = Answers.of(access.session().attach(id).retry(user()));
+            }
+            if (acceptChanged && !status.state().isFinal()) {
                 status = Answers.of(CodeAcceptance.accept(access.session().attach(id), user()));
             }
             if (divergence != null && !status.state().isFinal()) {
