@@ -27,9 +27,9 @@ public final class CatalogueSettling {
     private CatalogueSettling() {}
 
     /**
-     * Completes when it has, and in any case after three seconds; at once if this node cannot reach all others.
+     * Completes when it has, and in any case after a few seconds; at once if this node cannot reach all others.
      *
-     * @param isOnlyCoordinator whether nobody prunes after this node. It then prunes first, for at most a second, because
+     * @param isOnlyCoordinator whether nobody prunes after this node. It then prunes first, for at most two seconds, because
      * a program that is its own cluster may never live long enough to come to that.
      */
     public static CompletionStage<Void> settled(
@@ -40,9 +40,16 @@ public final class CatalogueSettling {
         if (!isOnlyCoordinator) {
             return ask(system, catalogue);
         }
+        // The time for pruning begins when the catalogue is there.
+        return ask(system, catalogue)
+                .thenCompose(there -> prune(catalogue))
+                .thenCompose(done -> ask(system, catalogue));
+    }
+
+    private static CompletionStage<Boolean> prune(ActorRef<CatalogueCommand> catalogue) {
         CompletableFuture<Boolean> pruned = new CompletableFuture<>();
         catalogue.tell(new GraphCatalogue.PruneNow(pruned));
-        return pruned.completeOnTimeout(false, 1, TimeUnit.SECONDS).thenCompose(done -> ask(system, catalogue));
+        return pruned.completeOnTimeout(false, PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private static boolean isWhole(ActorSystem<?> system) {
