@@ -110,9 +110,9 @@ class ClusterCommandsTest {
 
     @Test
     void anImpossibleGraphIdIsAUsageError() {
-        CommandRun run = run("status", "bad/id");
+        CommandRun run = run("status", "x".repeat(121));
         assertThat(run.code()).isEqualTo(ExitCode.USAGE);
-        assertThat(run.err()).contains("\"bad/id\"");
+        assertThat(run.err()).contains("121 bytes");
     }
 
     @Test
