@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.actors.client.ClusterSession;
+import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Results;
 import io.akkord.api.RetryPolicy;
@@ -14,6 +15,8 @@ import io.akkord.api.WaitTimeoutException;
 import io.akkord.cluster.node.AkkordNode;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.persistence.chain.HighWaterMark;
+import io.akkord.persistence.manage.GraphCensus;
+import io.akkord.persistence.replay.GraphJournal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -141,6 +144,27 @@ class RestartedWorkflowsTest {
             session.signal("account", "deposit", 0);
             assertThat(session.attach("account", Integer.class).await()).isEqualTo(101);
             assertThat(LEDGER).containsExactly("valid");
+        }
+    }
+
+    @Test
+    void aResumedGraphCountsAsUnfinishedAndGoesOnAfterARestart() {
+        LedgerSteps.reset("deposit");
+        try (AkkordNode node = AkkordNode.startLocal(settings())) {
+            GraphHandle<String> graph = node.akkord()
+                    .submit("transfer", LedgerSteps.step("deposit").flatMap(done -> LedgerSteps.signal("confirmed")));
+            Statuses.awaitEnd(graph);
+            LedgerSteps.reset();
+            Results.await(graph.retry("ada"));
+            Statuses.awaitMessage(graph, "confirmed");
+        }
+        try (GraphJournal journal = GraphJournal.open(directory.resolve("journal"))) {
+            assertThat(GraphCensus.of(journal).ended()).isEmpty();
+        }
+        try (AkkordNode node = AkkordNode.startLocal(settings())) {
+            node.akkord().signal("transfer", "confirmed", "yes");
+            assertThat(node.akkord().attach("transfer", String.class).await()).isEqualTo("yes");
+            assertThat(LedgerSteps.LEDGER).containsExactly("deposit");
         }
     }
 }

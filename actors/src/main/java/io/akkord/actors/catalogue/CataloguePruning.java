@@ -4,6 +4,9 @@ import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.actors.supervisor.Supervisors;
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphStatus;
+import io.akkord.core.name.UserNames;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.persistence.catalogue.CatalogueState;
 import java.util.ArrayDeque;
@@ -39,6 +42,7 @@ final class CataloguePruning {
     private final Set<String> staying = new HashSet<>();
     private final Deque<String> due = new ArrayDeque<>();
     private long seconds;
+    private long awaitingRetry;
     /** When it was last seen what is due, how many more may be told since, and how many of those that were have not answered. */
     private long looked;
 
@@ -69,8 +73,8 @@ final class CataloguePruning {
 
     void eachSecond(CatalogueState state, long nowMillis) {
         seconds++;
-        boolean tooMany =
-                state.closed().size() - staying.size() > present(state).keepGraphs();
+        boolean tooMany = state.closed().size() - staying.size() - awaitingRetry
+                > present(state).keepGraphs();
         if (tooMany || seconds % SECONDS_BETWEEN_LOOKS == 0) {
             look(state, nowMillis);
         }
@@ -90,7 +94,11 @@ final class CataloguePruning {
     private void look(CatalogueState state, long nowMillis) {
         told.values().removeIf(at -> seconds - at > SECONDS_FOR_AN_ANSWER);
         due.clear();
-        present(state).expired(ended(state, nowMillis), nowMillis).stream()
+        List<RetentionPolicy.Ended> ended = ended(state, nowMillis);
+        awaitingRetry = ended.stream()
+                .filter(graph -> retention.awaitsRetry(graph, nowMillis))
+                .count();
+        present(state).expired(ended, nowMillis).stream()
                 .filter(graph -> !staying.contains(graph) && !told.containsKey(graph))
                 .forEach(due::add);
         looked = seconds;
@@ -129,7 +137,13 @@ final class CataloguePruning {
         long latest = 0;
         for (int i = 0; i < times.length; i++) {
             latest = Math.max(latest + 1, times[i]);
-            ended.add(new RetentionPolicy.Ended(ids.get(i), latest));
+            ended.add(new RetentionPolicy.Ended(
+                    ids.get(i),
+                    latest,
+                    Objects.requireNonNull(state.closed().get(ids.get(i)))
+                                    .outcome()
+                                    .equals(GraphStatus.State.FAILED.name())
+                            && UserNames.is(new GraphId(ids.get(i)), 0)));
         }
         return ended;
     }

@@ -94,7 +94,7 @@ record GraphControl(GatewayClient gateway, GraphId id, Supplier<CompletionStage<
 
     /** A supervisor that ends its life with a request answers with its status, and the next one acknowledges the request. */
     private CompletionStage<GraphStatus> askTwoLives(Function<ActorRef<ClientReply>, GraphCommand> request) {
-        return gateway.ask(id.value(), request::apply)
+        return gateway.ask(id.value(), request)
                 .thenCompose(reply -> reply instanceof ClientReply.Status
                         ? soon(() -> askTwoLives(request))
                         : CompletableFuture.completedStage(accepted(reply)));

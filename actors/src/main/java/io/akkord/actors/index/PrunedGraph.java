@@ -25,7 +25,9 @@ final class PrunedGraph {
             return submit(name, submit);
         } else if (command instanceof GraphCommand.GetStatus || command instanceof GraphCommand.WatchGraph) {
             return new ClientReply.Status(name.status());
-        } else if (command instanceof GraphCommand.CancelGraph || command instanceof GraphCommand.SealGraph) {
+        } else if (command instanceof GraphCommand.CancelGraph
+                || command instanceof GraphCommand.RequestCancel
+                || command instanceof GraphCommand.SealGraph) {
             return new ClientReply.Accepted(name.status());
         } else if (command instanceof GraphCommand.DescribeGraph) {
             return new ClientReply.Described(new GraphSummary(

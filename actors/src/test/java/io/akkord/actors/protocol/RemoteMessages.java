@@ -2,6 +2,7 @@ package io.akkord.actors.protocol;
 
 import akka.actor.typed.ActorRef;
 import io.akkord.actors.access.Pass;
+import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
@@ -157,6 +158,11 @@ public final class RemoteMessages {
                 new GraphCommand.ExtendGraph(4, 1, Long.MIN_VALUE, bytes(1), client),
                 new GraphCommand.SealGraph(5, client),
                 new GraphCommand.AcceptChanged("ada@büro", client),
+                new GraphCommand.ResolveDivergence(-7, GraphHandle.Resolution.SAME_CALL, "ada@büro", client),
+                new GraphCommand.RequestCancel("zu spät", client),
+                new GraphCommand.RetryGraph(3, "ada@büro", client),
+                new GraphCommand.ReplaceCode("9f86d081", "ada@büro", client),
+                new GraphCommand.GetExposed("state", client),
                 new GraphCommand.CancelGraph("no \"more\" of it: ünï", client),
                 new GraphCommand.GetStatus(client),
                 new GraphCommand.DescribeGraph(client),

@@ -53,6 +53,8 @@ public record GraphCensus(
             free[0] = stored.event() instanceof GraphEvent.GraphPruned;
             if (stored.event() instanceof GraphEvent.GraphCompleted) {
                 endedAt[0] = stored.wallMillis();
+            } else if (stored.event() instanceof GraphEvent.GraphResumed) {
+                endedAt[0] = 0;
             }
         });
         if (free[0] && damage.isEmpty()) {

@@ -23,7 +23,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.zip.CRC32C;
@@ -180,11 +182,9 @@ public final class GraphTransfer {
     private static Optional<GraphEvent.GraphCompleted> completion(GraphArchive archive) {
         HistoryVerifier<GraphEvent> verifier =
                 new HistoryVerifier<>(archive.persistenceId(), GraphEventSchema.INSTANCE, null);
-        GraphEvent.GraphCompleted[] outcome = new GraphEvent.GraphCompleted[1];
-        archive.events().forEach(event -> verifier.next(event)
-                .map(stored -> stored.event())
-                .filter(GraphEvent.GraphCompleted.class::isInstance)
-                .ifPresent(end -> outcome[0] = (GraphEvent.GraphCompleted) end));
-        return Optional.ofNullable(outcome[0]);
+        AtomicReference<Optional<GraphEvent.GraphCompleted>> end = new AtomicReference<>(Optional.empty());
+        archive.events().forEach(entry -> verifier.next(entry)
+                .ifPresent(stored -> end.updateAndGet(before -> GraphEvent.endAfter(stored.event(), before))));
+        return Objects.requireNonNull(end.get());
     }
 }

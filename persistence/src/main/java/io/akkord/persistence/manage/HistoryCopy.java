@@ -74,7 +74,7 @@ record HistoryCopy(
             if (verifier.next(entry).map(StoredEvent::event).orElse(null) instanceof GraphEvent event) {
                 ledger.apply(event);
                 isPruned = event instanceof GraphEvent.GraphPruned;
-                outcome = event instanceof GraphEvent.GraphCompleted ended ? Optional.of(ended) : outcome;
+                outcome = GraphEvent.endAfter(event, outcome);
             }
         }
     }

@@ -81,7 +81,7 @@ public interface Session extends AutoCloseable {
      * As {@link #compute(Task)}, under a name: a program that was killed, and computes the same again, goes on with what was
      * done.
      *
-     * @param name letters, digits, dots, dashes and underscores
+     * @param name any text, as a {@link GraphId} takes it
      * @throws GraphRejectedException if other work has the name
      */
     default <T> T compute(String name, Task<T> task) {

@@ -323,7 +323,9 @@ public final class SettingsReader {
         Duration time = checked.time(SettingTable.KEEP_FOR);
         boolean forEver = time.compareTo(SettingTable.FOR_EVER) >= 0;
         return new RetentionPolicy(
-                graphs == 0 ? Integer.MAX_VALUE : graphs, forEver ? Long.MAX_VALUE : time.toMillis());
+                graphs == 0 ? Integer.MAX_VALUE : graphs,
+                forEver ? Long.MAX_VALUE : time.toMillis(),
+                checked.time(SettingTable.KEEP_NAMED_FOR).toMillis());
     }
 
     private SpaceLimits limits() {

@@ -21,6 +21,9 @@ public record RetentionPolicy(int keepGraphs, long keepMillis, long keepNamedMil
     public static final RetentionPolicy EVERYTHING =
             new RetentionPolicy(Integer.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
 
+    /** So many times as many failed graphs are kept, because an outage fails many at once. */
+    private static final int FAILED_FACTOR = 100;
+
     private static final long SCATTERED_MILLIS = Duration.ofDays(7).toMillis();
 
     /** A policy that keeps names for 30 days, which is the default of the setting. */
@@ -28,8 +31,21 @@ public record RetentionPolicy(int keepGraphs, long keepMillis, long keepNamedMil
         this(keepGraphs, keepMillis, Duration.ofDays(30).toMillis());
     }
 
-    /** A graph that has ended, and when, by the wall clock in milliseconds since 1970. */
-    public record Ended(String id, long endedMillis) {}
+    /**
+     * A graph that has ended, and when, by the wall clock in milliseconds since 1970.
+     *
+     * @param mayResume whether it has failed and has a name, so that somebody may want to retry it
+     */
+    public record Ended(String id, long endedMillis, boolean mayResume) {
+        public Ended(String id, long endedMillis) {
+            this(id, endedMillis, false);
+        }
+    }
+
+    /** Whether a graph is counted apart from the others, because a retry needs its history. */
+    public boolean awaitsRetry(Ended graph, long nowMillis) {
+        return graph.mayResume() && protectsName(graph.endedMillis(), nowMillis);
+    }
 
     /** Twice as many graphs: those that run would feel it if others were deleted beside them. */
     public RetentionPolicy whileOthersRun() {
@@ -57,9 +73,12 @@ public record RetentionPolicy(int keepGraphs, long keepMillis, long keepNamedMil
         newestFirst.sort(Comparator.comparingLong(Ended::endedMillis).reversed().thenComparing(Ended::id));
         List<String> expired = new ArrayList<>();
         int counted = 0;
+        int failed = 0;
         for (Ended graph : newestFirst) {
-            if ((counts(graph.id()) && counted++ >= keepGraphs)
-                    || nowMillis - graph.endedMillis() > keepMillis(graph.id())) {
+            boolean isOneTooMany = awaitsRetry(graph, nowMillis)
+                    ? failed++ >= (long) FAILED_FACTOR * keepGraphs
+                    : counts(graph.id()) && counted++ >= keepGraphs;
+            if (isOneTooMany || nowMillis - graph.endedMillis() > keepMillis(graph.id())) {
                 expired.add(graph.id());
             }
         }

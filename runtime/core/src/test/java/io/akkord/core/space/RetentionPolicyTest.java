@@ -46,4 +46,16 @@ class RetentionPolicyTest {
 
         assertThat(new RetentionPolicy(1, 1000).expired(ended, week + 1)).containsExactly("scattered.old");
     }
+
+    @Test
+    void aFailedGraphWithANameKeepsItsHistoryForAsLongAsItsName() {
+        List<RetentionPolicy.Ended> ended = List.of(
+                new RetentionPolicy.Ended("expired", 1, true),
+                new RetentionPolicy.Ended("failed", 950, true),
+                new RetentionPolicy.Ended("older", 960),
+                new RetentionPolicy.Ended("newer", 970));
+
+        assertThat(new RetentionPolicy(1, Long.MAX_VALUE, 100).expired(ended, 1000))
+                .containsExactly("expired", "older");
+    }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.cluster.terminal.TestTerminal;
+import io.akkord.samples.drill.CompiledProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,7 +28,9 @@ class UpgradeCommandTest {
 
     @Test
     void theLoadCompilesAgainstThisBuild() throws IOException {
-        try (JarFile jar = new JarFile(LoadProgram.jarIn(folder).toFile())) {
+        try (JarFile jar = new JarFile(
+                CompiledProgram.jar(folder, "load.UpgradeLoad", CompiledProgram.source(Upgrade.class, "UpgradeLoad"))
+                        .toFile())) {
             String main = jar.getManifest().getMainAttributes().getValue("Main-Class");
 
             assertThat(jar.getEntry(main.replace('.', '/') + ".class")).isNotNull();

@@ -11,6 +11,7 @@ import io.akkord.core.message.Completions;
 import io.akkord.core.message.Failure;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A fact of one graph. Facts are applied in order and never refused; the journal holds them in a schema of its own.
@@ -18,6 +19,13 @@ import java.util.Map;
  * An event replaces lone surrogates in its diagnostic text when it is created, so the live state equals the replayed one.
  */
 public sealed interface GraphEvent {
+
+    /** For who reads a history: how the graph has ended after one more event; empty if it has not, or runs again. */
+    static Optional<GraphCompleted> endAfter(GraphEvent event, Optional<GraphCompleted> before) {
+        return event instanceof GraphCompleted end
+                ? Optional.of(end)
+                : before.filter(any -> !(event instanceof GraphResumed));
+    }
 
     /** A supervisor began a life: persisted before anything else that it does. */
     record EpochStarted(long epoch, String node, long wallMillis) implements GraphEvent {}
