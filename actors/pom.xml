@@ -14,6 +14,8 @@
   <description>Protocol, graph supervisor, worker, task actor, client: Akka shells around the core.</description>
 
   <properties>
+    <!-- akkord-client has a size limit, and the names of local variables are a tenth of these classes. -->
+    <maven.compiler.debuglevel>lines,source</maven.compiler.debuglevel>
     <!-- These tests often wait for timeouts, and most other modules wait for this one. -->
     <forkCount>2</forkCount>
   </properties>
@@ -106,6 +108,8 @@
                 <exclude>io/akkord/actors/statistics/**</exclude>
                 <exclude>io/akkord/actors/NodeRuntime*</exclude>
                 <exclude>io/akkord/actors/node/BucketCode*</exclude>
+                <exclude>io/akkord/actors/index/**</exclude>
+                <exclude>%regex[io/akkord/actors/protocol/(Catalogue|Directory|Lease)(Command|Reply)\$.*]</exclude>
               </excludes>
             </configuration>
           </execution>

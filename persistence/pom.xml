@@ -13,6 +13,11 @@
   <name>Akkord: persistence</name>
   <description>Journal schema, event and snapshot adapters, checkpoint store, replay and time travel.</description>
 
+  <properties>
+    <!-- akkord-client has a size limit, and the names of local variables are a tenth of these classes. -->
+    <maven.compiler.debuglevel>lines,source</maven.compiler.debuglevel>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.akkord</groupId>
@@ -135,6 +140,11 @@
                 <exclude>io/akkord/persistence/schema/Columns*</exclude>
                 <exclude>io/akkord/persistence/schema/PackedArrays*</exclude>
                 <exclude>io/akkord/persistence/schema/SchemaTable*</exclude>
+                <exclude>io/akkord/persistence/index/**</exclude>
+                <exclude>io/akkord/persistence/postgres/*Index*</exclude>
+                <exclude>%regex[io/akkord/persistence/chain/HighWaterMark[A-Z].*]</exclude>
+                <exclude>io/akkord/persistence/chain/Chained*</exclude>
+                <exclude>io/akkord/persistence/chain/KnownEnds*</exclude>
               </excludes>
             </configuration>
           </execution>

@@ -13,6 +13,11 @@
   <name>Akkord: core</name>
   <description>The pure decisions: graph compilation, scheduling, placement, worker dataflow, liveness.</description>
 
+  <properties>
+    <!-- akkord-client has a size limit, and the names of local variables are a tenth of these classes. -->
+    <maven.compiler.debuglevel>lines,source</maven.compiler.debuglevel>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.akkord</groupId>
@@ -71,6 +76,12 @@
                 <exclude>io/akkord/core/liveness/LeaseTable*</exclude>
                 <exclude>io/akkord/core/scaling/**</exclude>
                 <exclude>%regex[io/akkord/core/worker/slots/(?!GraphOrdering).*]</exclude>
+                <exclude>io/akkord/core/name/**</exclude>
+                <exclude>%regex[io/akkord/core/worker/state/(?!LocalParts|BodyWait).*]</exclude>
+                <exclude>io/akkord/core/replay/RetryTable*</exclude>
+                <exclude>io/akkord/core/replay/CleanUpTable*</exclude>
+                <exclude>%regex[io/akkord/core/message/ToWorker\$(?!ReplayCheck).*]</exclude>
+                <exclude>%regex[io/akkord/core/message/ToSupervisor\$(?!Diverged).*]</exclude>
               </excludes>
             </configuration>
           </execution>

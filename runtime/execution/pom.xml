@@ -13,6 +13,11 @@
   <name>Akkord: execution</name>
   <description>The effects on one worker: operations, executor, result store, spill, codecs.</description>
 
+  <properties>
+    <!-- akkord-client has a size limit, and the names of local variables are a tenth of these classes. -->
+    <maven.compiler.debuglevel>lines,source</maven.compiler.debuglevel>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.akkord</groupId>
@@ -85,6 +90,7 @@
                 <exclude>io/akkord/execution/result/Stored*</exclude>
                 <exclude>io/akkord/execution/task/SlotExecutor*</exclude>
                 <exclude>io/akkord/execution/task/TaskRun*</exclude>
+                <exclude>io/akkord/execution/instance/GatedTasks*</exclude>
               </excludes>
             </configuration>
           </execution>

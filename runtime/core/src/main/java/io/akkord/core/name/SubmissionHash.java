@@ -90,9 +90,13 @@ public record SubmissionHash(long byNames, long byInstructions) {
                 byInstructions ? "" : row.methodName(),
                 row.signature(),
                 0,
-                CapturedValues.withoutLayouts(row).captured(),
+                captured(row),
                 byInstructions ? CodeFingerprint.identity(row.fingerprint()) : 0,
                 false,
                 row.steps());
     }
+
+/** Malformed bytes count as they are, so that their graph can be pruned like any other. */
+private static byte[] captured(OperationSpec row) {
+try { return CapturedValues.withoutLayouts(row).captured(); } catch (IllegalArgumentException malformed) { return row.captured(); } }
 }
