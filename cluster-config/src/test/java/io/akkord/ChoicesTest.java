@@ -193,6 +193,13 @@ class ChoicesTest extends OnOneSlot {
     }
 
     @Test
+    void aWaitUntilADeadlineThatHasPassedIsOverAtOnce() {
+        everywhere(session -> assertThat(session.compute(Task.awaiting("paid", String.class, Duration.ofMillis(-3))
+                        .delayedBy(Duration.ofDays(-1))))
+                .isEmpty());
+    }
+
+    @Test
     void anOptionThatCannotApplyIsRefusedWhereItIsGiven() {
         Task<String> returned = Task.literal("x").flatMap(LedgerSteps::step);
         assertThatThrownBy(() -> signal("paid").withDeadline(Duration.ofSeconds(1)))

@@ -430,6 +430,7 @@ class SupervisorLifeTest {
         all.addAll(List.of(
                 new SupervisorMessage.Decide(),
                 new SupervisorMessage.Tick(),
+                new SupervisorMessage.Due(),
                 new SupervisorMessage.WorkersChanged(),
                 new SupervisorMessage.ErrandDone(() -> {}),
                 new SupervisorMessage.CatalogueAnswered(new CatalogueReply.Entered("g")),

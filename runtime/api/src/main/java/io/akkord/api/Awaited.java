@@ -12,7 +12,7 @@ public sealed interface Awaited {
     /** So much time has passed since the task's input was there; without one, since the task joined its graph. */
     record Delay(Duration length) implements Awaited {
         public Delay {
-            requireLength(length);
+            length = checkedLength(length);
         }
     }
 
@@ -34,7 +34,7 @@ public sealed interface Awaited {
     record Signal(String name, String type, Optional<Duration> limit) implements Awaited {
         public Signal {
             requireName(name);
-            limit.ifPresent(Awaited::requireLength);
+            limit = limit.map(Awaited::checkedLength);
         }
 
         /** The name, if a signal can have it. */
@@ -64,9 +64,11 @@ public sealed interface Awaited {
     /** What never comes: the one task of a graph that is a schedule. */
     record Runs() implements Awaited {}
 
-    private static void requireLength(Duration length) {
-        if (length.isNegative() || length.toDays() > 365_000) {
-            throw new IllegalArgumentException("the time to wait is " + length + "; give zero to a thousand years");
+    /** A negative time is that until a deadline which has just passed, and it is over at once. */
+    private static Duration checkedLength(Duration length) {
+        if (length.toDays() > 365_000) {
+            throw new IllegalArgumentException("the time to wait is " + length + "; give at most a thousand years");
         }
+        return length.isNegative() ? Duration.ZERO : length;
     }
 }

@@ -96,7 +96,12 @@ public record SubmissionHash(long byNames, long byInstructions) {
                 row.steps());
     }
 
-/** Malformed bytes count as they are, so that their graph can be pruned like any other. */
-private static byte[] captured(OperationSpec row) {
-try { return CapturedValues.withoutLayouts(row).captured(); } catch (IllegalArgumentException malformed) { return row.captured(); } }
+    /** Malformed bytes count as they are, so that their graph can be pruned like any other. */
+    private static byte[] captured(OperationSpec row) {
+        try {
+            return CapturedValues.withoutLayouts(row).captured();
+        } catch (IllegalArgumentException malformed) {
+            return row.captured();
+        }
+    }
 }

@@ -94,12 +94,23 @@ final class OrdersDrill implements AutoCloseable {
             settled.stream()
                     .skip(i)
                     .findFirst()
-                    .ifPresent(order -> requests.add(CompletableFuture.runAsync(() -> settle(order), clients)));
+                    .ifPresent(
+                            order -> requests.add(CompletableFuture.runAsync(() -> settle(session, order), clients)));
         }
         return requests;
     }
 
-    private void settle(Order order) {
+    /** The result of an order, or what it has ended with instead. */
+    static CompletableFuture<String> outcome(GraphHandle<?> graph) {
+        return graph.result()
+                .thenApply(String::valueOf)
+                .exceptionally(error ->
+                        Results.causeOf(error) instanceof GraphCancelledException ? "cancelled" : error.toString())
+                .toCompletableFuture();
+    }
+
+    /** Approves, rejects or cancels an order, if that is its fate. */
+    static void settle(Session session, Order order) {
         if (order.isSignalled()) {
             session.signal(order.name(), "approved", order.fate() == Order.Fate.APPROVED);
         } else if (order.fate() == Order.Fate.CANCELLED) {
@@ -139,10 +150,7 @@ final class OrdersDrill implements AutoCloseable {
         for (int number = 0; number < count; number++) {
             Order order = new Order(number);
             GraphHandle<String> graph = session.attach(order.name(), String.class);
-            CompletableFuture<String> result = graph.result()
-                    .exceptionally(error ->
-                            Results.causeOf(error) instanceof GraphCancelledException ? "cancelled" : error.toString())
-                    .toCompletableFuture();
+            CompletableFuture<String> result = outcome(graph);
             if (Results.awaitAny(List.of(result), patience)) {
                 results.put(order, deadline.within(result));
             } else {
