@@ -89,6 +89,9 @@
             </goals>
             <configuration>
               <classifier>client</classifier>
+              <archive>
+                <addMavenDescriptor>false</addMavenDescriptor>
+              </archive>
               <excludes>
                 <exclude>io/akkord/actors/supervisor/**</exclude>
                 <exclude>io/akkord/actors/worker/**</exclude>
@@ -109,7 +112,6 @@
                 <exclude>io/akkord/actors/NodeRuntime*</exclude>
                 <exclude>io/akkord/actors/node/BucketCode*</exclude>
                 <exclude>io/akkord/actors/index/**</exclude>
-                <exclude>%regex[io/akkord/actors/protocol/(Catalogue|Directory|Lease)(Command|Reply)\$.*]</exclude>
               </excludes>
             </configuration>
           </execution>

@@ -120,6 +120,9 @@
             </goals>
             <configuration>
               <classifier>client</classifier>
+              <archive>
+                <addMavenDescriptor>false</addMavenDescriptor>
+              </archive>
               <excludes>
                 <exclude>io/akkord/persistence/audit/**</exclude>
                 <exclude>io/akkord/persistence/catalogue/**</exclude>
@@ -142,9 +145,10 @@
                 <exclude>io/akkord/persistence/schema/SchemaTable*</exclude>
                 <exclude>io/akkord/persistence/index/**</exclude>
                 <exclude>io/akkord/persistence/postgres/*Index*</exclude>
-                <exclude>%regex[io/akkord/persistence/chain/HighWaterMark[A-Z].*]</exclude>
+                <exclude>io/akkord/persistence/chain/HighWaterMark*</exclude>
                 <exclude>io/akkord/persistence/chain/Chained*</exclude>
                 <exclude>io/akkord/persistence/chain/KnownEnds*</exclude>
+                <exclude>**/package-info.class</exclude>
               </excludes>
             </configuration>
           </execution>

@@ -73,6 +73,9 @@
             </goals>
             <configuration>
               <classifier>client</classifier>
+              <archive>
+                <addMavenDescriptor>false</addMavenDescriptor>
+              </archive>
               <excludes>
                 <exclude>io/akkord/cluster/node/NodeLife*</exclude>
                 <exclude>io/akkord/cluster/node/Join*</exclude>
@@ -88,6 +91,7 @@
                 <exclude>io/akkord/cluster/monitor/HealthProbe*</exclude>
                 <exclude>io/akkord/cluster/settings/SettingsPage*</exclude>
                 <exclude>io/akkord/cluster/settings/ReferenceComments*</exclude>
+                <exclude>**/package-info.class</exclude>
               </excludes>
             </configuration>
           </execution>

@@ -50,6 +50,9 @@
             </goals>
             <configuration>
               <classifier>client</classifier>
+              <archive>
+                <addMavenDescriptor>false</addMavenDescriptor>
+              </archive>
               <excludes>
                 <exclude>io/akkord/core/supervisor/**</exclude>
                 <exclude>io/akkord/core/placement/**</exclude>
@@ -77,11 +80,12 @@
                 <exclude>io/akkord/core/scaling/**</exclude>
                 <exclude>%regex[io/akkord/core/worker/slots/(?!GraphOrdering).*]</exclude>
                 <exclude>io/akkord/core/name/**</exclude>
-                <exclude>%regex[io/akkord/core/worker/state/(?!LocalParts|BodyWait).*]</exclude>
+                <exclude>io/akkord/core/worker/state/**</exclude>
                 <exclude>io/akkord/core/replay/RetryTable*</exclude>
-                <exclude>io/akkord/core/replay/CleanUpTable*</exclude>
-                <exclude>%regex[io/akkord/core/message/ToWorker\$(?!ReplayCheck).*]</exclude>
-                <exclude>%regex[io/akkord/core/message/ToSupervisor\$(?!Diverged).*]</exclude>
+                <exclude>io/akkord/core/replay/CallMarks*</exclude>
+                <exclude>io/akkord/core/message/ToWorker*</exclude>
+                <exclude>io/akkord/core/message/ToPeer*</exclude>
+                <exclude>**/package-info.class</exclude>
               </excludes>
             </configuration>
           </execution>

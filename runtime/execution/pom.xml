@@ -73,6 +73,9 @@
             </goals>
             <configuration>
               <classifier>client</classifier>
+              <archive>
+                <addMavenDescriptor>false</addMavenDescriptor>
+              </archive>
               <excludes>
                 <exclude>io/akkord/execution/executing/**</exclude>
                 <exclude>io/akkord/execution/call/CallingBody*</exclude>
@@ -91,6 +94,7 @@
                 <exclude>io/akkord/execution/task/SlotExecutor*</exclude>
                 <exclude>io/akkord/execution/task/TaskRun*</exclude>
                 <exclude>io/akkord/execution/instance/GatedTasks*</exclude>
+                <exclude>**/package-info.class</exclude>
               </excludes>
             </configuration>
           </execution>

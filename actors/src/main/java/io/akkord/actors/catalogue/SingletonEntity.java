@@ -13,6 +13,7 @@ import akka.persistence.typed.javadsl.Effect;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.SignalHandler;
 import io.akkord.actors.entity.Backlog;
+import io.akkord.actors.entity.EntityJournals;
 import io.akkord.actors.entity.HistoryEraser;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.protocol.CatalogueCommand;
@@ -60,7 +61,7 @@ abstract class SingletonEntity<E, S> extends EventSourcedBehavior<CatalogueComma
         this.context = context;
         this.lives = lives;
         this.backlog = new Backlog<>(CatalogueCommand.class, context.getSelf(), new Next());
-        this.journal = storage.journalOf(lives.name(), schema, lives.ends());
+        this.journal = EntityJournals.open(storage, lives.name(), schema, lives.ends());
     }
 
     final Behavior<CatalogueCommand> behindBacklog() {

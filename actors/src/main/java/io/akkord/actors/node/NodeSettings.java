@@ -7,10 +7,6 @@ import io.akkord.core.space.SpaceLimits;
 import io.akkord.core.worker.slots.GraphOrdering;
 import io.akkord.execution.handshake.Handshake;
 import io.akkord.execution.transfer.PortRange;
-import io.akkord.persistence.chain.ChainedJournal;
-import io.akkord.persistence.chain.HighWaterMark;
-import io.akkord.persistence.chain.KnownEnds;
-import io.akkord.persistence.schema.EventSchema;
 import io.akkord.persistence.store.JournalBackend;
 import io.akkord.persistence.store.StoreLocation;
 import java.io.IOException;
@@ -197,17 +193,6 @@ public record NodeSettings(
         /** The space of where coordinators write on this machine. */
         public SpaceGauge coordinatorSpace() {
             return backend.isShared() ? spaceBeside() : spaceBeside(journal, snapshots);
-        }
-
-        /**
-         * The journal of one entity; for {@code Behaviors.setup}.
-         *
-         * @param ends what this node knows of a journal that it shares
-         */
-        public <E> ChainedJournal<E> journalOf(String persistenceId, EventSchema<E> schema, KnownEnds ends) {
-            return backend.isShared()
-                    ? ChainedJournal.withoutMark(persistenceId, schema, ends)
-                    : ChainedJournal.open(persistenceId, schema, HighWaterMark.directoryBeside(journal));
         }
     }
 }

@@ -21,6 +21,7 @@ import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.Recovery;
 import akka.persistence.typed.javadsl.SignalHandler;
 import io.akkord.actors.entity.Backlog;
+import io.akkord.actors.entity.EntityJournals;
 import io.akkord.actors.index.IndexEntry;
 import io.akkord.actors.inline.InlineResults;
 import io.akkord.actors.inline.JournalInlineResults;
@@ -141,13 +142,11 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
                     timers,
                     environment,
                     graphId,
-                    environment
-                            .settings()
-                            .storage()
-                            .journalOf(
-                                    persistenceId(graphId).id(),
-                                    schema,
-                                    environment.lives().ends())));
+                    EntityJournals.open(
+                            environment.settings().storage(),
+                            persistenceId(graphId).id(),
+                            schema,
+                            environment.lives().ends())));
             return Behaviors.intercept(() -> backlog, supervisor);
         });
     }

@@ -10,6 +10,7 @@ import io.akkord.core.message.CallFailure;
 import io.akkord.core.message.Completions;
 import io.akkord.core.message.EarlierCall;
 import io.akkord.core.message.Failure;
+import io.akkord.core.message.ReplayCheck;
 import io.akkord.core.message.ToPeer;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
@@ -89,7 +90,7 @@ public final class LinkMessages {
                         7,
                         2,
                         List.of(new EarlierCall(CallId.numbered(7, 1, 0), new byte[] {4}, new long[] {-3})),
-                        ToWorker.ReplayCheck.ONCE));
+                        ReplayCheck.ONCE));
     }
 
     public static List<ToSupervisor> toSupervisor() {

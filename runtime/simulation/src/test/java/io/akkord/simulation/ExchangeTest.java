@@ -10,10 +10,10 @@ import io.akkord.api.Task;
 import io.akkord.api.TaskOptions;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.PartColumn;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
-import io.akkord.core.worker.state.LocalParts;
 import io.akkord.simulation.scenario.ClusterSpec;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -89,7 +89,7 @@ class ExchangeTest {
 
     @Test
     void morePartsThanOneFetchTakesComeByMore() {
-        int count = 2 * LocalParts.MOST_FETCHED + 1;
+        int count = 2 * PartColumn.MOST_FETCHED + 1;
         List<Task<Integer>> parts = Stream.of(producer(0, count * MEGA), producer(1, count * MEGA))
                 .flatMap(whole -> IntStream.range(0, count).mapToObj(index -> Task.part(whole, index)))
                 .toList();

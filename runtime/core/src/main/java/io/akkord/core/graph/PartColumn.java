@@ -10,6 +10,9 @@ import java.util.Arrays;
  */
 public final class PartColumn {
 
+    /** Parts that one fetch asks for at most. */
+    public static final int MOST_FETCHED = 1024;
+
     /** Instead of an index: the result itself. */
     public static final int WHOLE = -1;
 

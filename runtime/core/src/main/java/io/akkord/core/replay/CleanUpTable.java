@@ -17,6 +17,10 @@ import java.util.stream.Stream;
  */
 public final class CleanUpTable {
 
+    /** Why a retry is refused. */
+    public static final String CLEANED_UP =
+            "a part that would have to run again was cancelled and has been cleaned up; submit the work anew, under another name";
+
     private final TreeSet<Integer> due = new TreeSet<>();
     private final BitSet interruptedTasks = new BitSet();
     private final BitSet untold = new BitSet();

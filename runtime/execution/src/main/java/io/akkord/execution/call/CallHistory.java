@@ -5,8 +5,8 @@ import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.LiteralBlock;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.message.EarlierCall;
+import io.akkord.core.message.ReplayCheck;
 import io.akkord.core.message.ToSupervisor;
-import io.akkord.core.message.ToWorker;
 import io.akkord.core.replay.Markers;
 import io.akkord.execution.value.ValueCodec;
 import java.util.ArrayList;
@@ -26,7 +26,7 @@ public final class CallHistory {
 
     private final int task;
     private final int attempt;
-    private final ToWorker.ReplayCheck check;
+    private final ReplayCheck check;
     private final List<EarlierCall> calls = new ArrayList<>();
     private final RecordedValues values = new RecordedValues();
     private final Map<Question, CallId> questions = new HashMap<>();
@@ -34,7 +34,7 @@ public final class CallHistory {
     private boolean keepsOwnCalls = true;
 
     /** @param earlier the recorded calls, in their order */
-    public CallHistory(int task, int attempt, List<EarlierCall> earlier, ToWorker.ReplayCheck check, ValueCodec codec) {
+    public CallHistory(int task, int attempt, List<EarlierCall> earlier, ReplayCheck check, ValueCodec codec) {
         this.task = task;
         this.attempt = attempt;
         this.check = check;
@@ -58,7 +58,7 @@ public final class CallHistory {
         return values;
     }
 
-    ToWorker.ReplayCheck check() {
+    ReplayCheck check() {
         return check;
     }
 

@@ -5,6 +5,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.Session;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.message.ReplayCheck;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.worker.state.BodyWait;
@@ -82,7 +83,7 @@ public final class CallingBody implements BodyWait.Suspended, OwnGraph {
                 row.task(),
                 row.attempt(),
                 earlier == null ? List.of() : earlier.calls(),
-                earlier == null ? ToWorker.ReplayCheck.ONCE : earlier.check(),
+                earlier == null ? ReplayCheck.ONCE : earlier.check(),
                 code.codec());
     }
 

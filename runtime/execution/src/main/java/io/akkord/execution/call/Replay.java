@@ -3,7 +3,7 @@ package io.akkord.execution.call;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.message.EarlierCall;
-import io.akkord.core.message.ToWorker;
+import io.akkord.core.message.ReplayCheck;
 import io.akkord.core.replay.CallText;
 import io.akkord.execution.code.GraphCode;
 import java.nio.ByteBuffer;
@@ -119,7 +119,7 @@ final class Replay {
     }
 
     private boolean hasSkipped() {
-        return !unreported.isEmpty() && history.check() != ToWorker.ReplayCheck.NEVER;
+        return !unreported.isEmpty() && history.check() != ReplayCheck.NEVER;
     }
 
     private void report(String instead, long shape) {
@@ -128,7 +128,7 @@ final class Replay {
                 .mapToObj(place -> calls.get(place).id())
                 .toList();
         graph.check(history.question(skipped, instead, shape));
-        if (history.check() == ToWorker.ReplayCheck.ONCE) {
+        if (history.check() == ReplayCheck.ONCE) {
             unreported.clear();
         }
     }
@@ -140,7 +140,7 @@ final class Replay {
 
     /** Whether the action of a marker was carried out: a try has gone on to a later call, or has completed the task. */
     boolean hasCarriedOut(Call marker) {
-        return history.check() == ToWorker.ReplayCheck.NEVER
+        return history.check() == ReplayCheck.NEVER
                 || !calls.get(calls.size() - 1).id().equals(marker.id());
     }
 

@@ -6,8 +6,8 @@ import io.akkord.core.await.ExposedValues;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.message.EarlierCall;
+import io.akkord.core.message.ReplayCheck;
 import io.akkord.core.message.ToSupervisor;
-import io.akkord.core.message.ToWorker;
 import io.akkord.core.replay.CallEffects;
 import io.akkord.core.replay.CallText;
 import io.akkord.execution.call.Call;
@@ -94,7 +94,7 @@ final class InlineCalls implements OwnGraph {
                 .filter(call -> !dropped.get(call))
                 .mapToObj(call -> new EarlierCall(calls.id(call), calls.segment(call), new long[0]))
                 .toList();
-        return Optional.of(new CallHistory(task, ++runs, earlier, ToWorker.ReplayCheck.ONCE, world.codec));
+        return Optional.of(new CallHistory(task, ++runs, earlier, ReplayCheck.ONCE, world.codec));
     }
 
     @Override

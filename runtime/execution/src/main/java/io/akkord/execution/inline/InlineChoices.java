@@ -9,8 +9,8 @@ import io.akkord.core.graph.growth.FailureReach;
 import io.akkord.core.graph.growth.GrowingGraph;
 import io.akkord.core.message.Failure;
 import io.akkord.core.message.FailureTypes;
+import io.akkord.core.replay.CleanUpTable;
 import io.akkord.core.replay.LosingWaits;
-import io.akkord.core.supervisor.futures.FutureChanges;
 import io.akkord.execution.task.Failures;
 import io.akkord.execution.value.ValueCodec;
 import java.util.ArrayDeque;
@@ -242,7 +242,7 @@ final class InlineChoices {
     /** The choices among these vertices are open again. Throws if a clean-up has made that impossible. */
     void revive(Set<Integer> vertices) {
         if (vertices.stream().anyMatch(cleaned::contains)) {
-            throw new GraphRejectedException(FutureChanges.CLEANED_UP);
+            throw new GraphRejectedException(CleanUpTable.CLEANED_UP);
         }
         halted.removeAll(vertices);
     }

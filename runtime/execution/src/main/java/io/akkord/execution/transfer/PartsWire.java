@@ -1,6 +1,6 @@
 package io.akkord.execution.transfer;
 
-import io.akkord.core.worker.state.LocalParts;
+import io.akkord.core.graph.PartColumn;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.encoded.EncodedValue;
 import java.io.DataInputStream;
@@ -27,7 +27,7 @@ final class PartsWire {
     /** They ascend, so that no response is much larger than its result. */
     static int[] readIndexes(DataInputStream in) throws IOException {
         int count = in.readInt();
-        if (count < 1 || count > LocalParts.MOST_FETCHED) {
+        if (count < 1 || count > PartColumn.MOST_FETCHED) {
             throw new ProtocolException("a request for " + count + " parts");
         }
         int[] parts = new int[count];

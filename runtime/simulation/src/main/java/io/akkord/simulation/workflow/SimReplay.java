@@ -3,6 +3,7 @@ package io.akkord.simulation.workflow;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.message.EarlierCall;
+import io.akkord.core.message.ReplayCheck;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.worker.state.TaskRow;
@@ -21,7 +22,7 @@ public final class SimReplay {
     private final Tasks tasks;
     private final TaskRow row;
     private final List<EarlierCall> earlier;
-    private final ToWorker.ReplayCheck check;
+    private final ReplayCheck check;
     private final BitSet unmatched = new BitSet();
     private final BitSet unreported = new BitSet();
     private int reached = -1;
@@ -33,7 +34,7 @@ public final class SimReplay {
         this.tasks = tasks;
         this.row = row;
         this.earlier = tries == null ? List.of() : tries.calls();
-        this.check = tries == null ? ToWorker.ReplayCheck.ONCE : tries.check();
+        this.check = tries == null ? ReplayCheck.ONCE : tries.check();
         unmatched.set(0, earlier.size());
         unreported.set(0, earlier.size());
     }
@@ -87,7 +88,7 @@ public final class SimReplay {
     }
 
     private boolean mustAsk() {
-        return !asked && !unreported.isEmpty() && check != ToWorker.ReplayCheck.NEVER;
+        return !asked && !unreported.isEmpty() && check != ReplayCheck.NEVER;
     }
 
     private ToSupervisor.Diverged question(String instead, long shape) {
@@ -96,7 +97,7 @@ public final class SimReplay {
                 .mapToObj(place -> earlier.get(place).id())
                 .toList();
         asked = true;
-        if (check == ToWorker.ReplayCheck.ONCE) {
+        if (check == ReplayCheck.ONCE) {
             unreported.clear();
         }
         return new ToSupervisor.Diverged(nextId(), row.attempt(), skipped, instead, shape);

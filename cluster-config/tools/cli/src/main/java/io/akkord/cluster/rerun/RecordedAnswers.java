@@ -5,8 +5,8 @@ import io.akkord.api.Session;
 import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.message.EarlierCall;
+import io.akkord.core.message.ReplayCheck;
 import io.akkord.core.message.ToSupervisor;
-import io.akkord.core.message.ToWorker;
 import io.akkord.execution.call.Call;
 import io.akkord.execution.call.CallHistory;
 import io.akkord.execution.call.OwnGraph;
@@ -26,7 +26,7 @@ record RecordedAnswers(GraphId id, CallTable calls, ValueCodec codec, Function<C
         List<EarlierCall> earlier = calls.by(task)
                 .mapToObj(call -> new EarlierCall(calls.id(call), calls.segment(call), new long[0]))
                 .toList();
-        return Optional.of(new CallHistory(task, Integer.MAX_VALUE, earlier, ToWorker.ReplayCheck.NEVER, codec));
+        return Optional.of(new CallHistory(task, Integer.MAX_VALUE, earlier, ReplayCheck.NEVER, codec));
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.akkord.core.supervisor.decision;
 
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.message.EarlierCall;
+import io.akkord.core.message.ReplayCheck;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.state.GraphView;
 import java.util.List;
@@ -26,12 +27,10 @@ public final class TaskHistory {
         return Optional.of(new ToWorker.EarlierTries(task, failures, earlier, check(state, task)));
     }
 
-    private static ToWorker.ReplayCheck check(GraphView state, int task) {
+    private static ReplayCheck check(GraphView state, int task) {
         if (state.tasks().isRecorded(task)) {
-            return ToWorker.ReplayCheck.NEVER;
+            return ReplayCheck.NEVER;
         }
-        return state.calls().by(task).anyMatch(state.marks()::isAbandoned)
-                ? ToWorker.ReplayCheck.ALWAYS
-                : ToWorker.ReplayCheck.ONCE;
+        return state.calls().by(task).anyMatch(state.marks()::isAbandoned) ? ReplayCheck.ALWAYS : ReplayCheck.ONCE;
     }
 }

@@ -3,6 +3,7 @@ package io.akkord.core.supervisor.futures;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.TaskNames;
+import io.akkord.core.replay.CleanUpTable;
 import io.akkord.core.supervisor.decision.RecordedProgress;
 import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -25,9 +26,6 @@ import java.util.stream.IntStream;
  * cancelled itself. So what was only skipped is revived as soon as a future needs it that nothing else holds up.
  */
 public final class FutureChanges {
-    /** Why a retry is refused. */
-    public static final String CLEANED_UP =
-            "a part that would have to run again was cancelled and has been cleaned up; submit the work anew, under another name";
 
     private final GraphView state;
     private final Recorder recorder;
@@ -115,7 +113,7 @@ public final class FutureChanges {
         }
         Set<Integer> obstacles = upstream(vertex(name));
         if (obstacles.stream().anyMatch(cleanUps::isCleanedUp)) {
-            return Optional.of(CLEANED_UP);
+            return Optional.of(CleanUpTable.CLEANED_UP);
         }
         if (revive(obstacles)) {
             Readers readers = new Readers(state);
@@ -146,7 +144,7 @@ public final class FutureChanges {
                 .filter(each -> readers.isRequested(each) || isRecorded(each));
         Set<Integer> obstacles = upstream(IntStream.concat(Arrays.stream(origins), wanted));
         if (obstacles.stream().anyMatch(cleanUps::isCleanedUp)) {
-            return Optional.of(CLEANED_UP);
+            return Optional.of(CleanUpTable.CLEANED_UP);
         }
         resumption.run();
         revive(obstacles);

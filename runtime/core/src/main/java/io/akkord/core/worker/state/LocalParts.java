@@ -1,5 +1,6 @@
 package io.akkord.core.worker.state;
 
+import io.akkord.core.graph.PartColumn;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -12,9 +13,6 @@ import java.util.function.Consumer;
  * which goes with its last reader and is offered to nobody.
  */
 public final class LocalParts {
-
-    /** Parts that one fetch asks for at most. */
-    public static final int MOST_FETCHED = 1024;
 
     private static final class Part {
         private int users;
@@ -70,7 +68,7 @@ public final class LocalParts {
         return parts.keySet().stream()
                 .mapToInt(index -> index)
                 .filter(index -> !isHeld(index))
-                .limit(MOST_FETCHED)
+                .limit(PartColumn.MOST_FETCHED)
                 .toArray();
     }
 
