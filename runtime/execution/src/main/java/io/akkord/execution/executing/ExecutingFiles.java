@@ -9,6 +9,7 @@ import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -86,6 +87,9 @@ public final class ExecutingFiles {
             return isWhole(bytes) && wanted.test(bytes)
                     ? Optional.of(death(ExecutingLayout.workerOf(file), bytes))
                     : Optional.empty();
+        } catch (NoSuchFileException e) {
+            // The worker stopped normally and removed its file in the meantime.
+            return Optional.empty();
         } catch (IOException e) {
             log.warn("{} cannot be read: {}", file, e.toString());
             return Optional.empty();

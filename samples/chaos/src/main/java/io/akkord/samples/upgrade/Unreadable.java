@@ -16,6 +16,9 @@ final class Unreadable {
     private static final Pattern WORDS =
             Pattern.compile("(?i)deserializ|cannot be read|malformed |not a message of a link");
 
+    /** Earlier releases warn when a worker removes this file while they read it. It is no message or event. */
+    private static final String REMOVED_FILE = ".executing cannot be read: java.nio.file.NoSuchFileException";
+
     private Unreadable() {}
 
     /** The first such line of each log, behind its name. */
@@ -26,6 +29,7 @@ final class Unreadable {
                 new String(Files.readAllBytes(log), StandardCharsets.UTF_8)
                         .lines()
                         .filter(WORDS.asPredicate())
+                        .filter(line -> !line.contains(REMOVED_FILE))
                         .findFirst()
                         .ifPresent(line -> found.add("not understood, in " + log + ": " + line));
             }
