@@ -4,6 +4,7 @@ import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
+import io.akkord.api.StandingGraphs;
 import io.akkord.cluster.internal.message.Notice;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.SettingsReader;
@@ -55,6 +56,7 @@ final class UnfinishedGraphs {
         try {
             leftovers
                     .found()
+                    .thenApply(UnfinishedGraphs::withoutEntities)
                     .thenCompose(ids -> ids.isEmpty() ? CompletableFuture.completedFuture(null) : tell(session, ids))
                     .toCompletableFuture()
                     .get(PATIENCE_SECONDS, TimeUnit.SECONDS);
@@ -63,6 +65,11 @@ final class UnfinishedGraphs {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** The graph of an entity never ends. It holds the user's data, so it is neither reported nor forgotten. */
+    private static List<String> withoutEntities(List<String> ids) {
+        return ids.stream().filter(id -> !StandingGraphs.isEntity(id)).toList();
     }
 
     private CompletionStage<Void> tell(Session session, List<String> ids) {

@@ -13,6 +13,7 @@ import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -154,6 +155,26 @@ class UnfinishedGraphsTest {
             assertThat(node.roles()).isNotEmpty();
             awaitBody();
         }
+    }
+
+    static final class Tickets {
+        int last;
+
+        int next() {
+            return ++last;
+        }
+    }
+
+    @Test
+    void anEntityIsNeitherReportedAsUnfinishedWorkNorForgotten() {
+        int expected = 0;
+        for (String resume : List.of("off", "forget", "off")) {
+            try (AkkordNode node = program(resume)) {
+                int ticket = node.akkord().entity("tickets", Tickets::new).call(Tickets::next);
+                assertThat(ticket).isEqualTo(++expected);
+            }
+        }
+        assertThat(notices.list).isEmpty();
     }
 
     @Test
