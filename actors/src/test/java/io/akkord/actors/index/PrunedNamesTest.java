@@ -237,7 +237,7 @@ class PrunedNamesTest {
 
     @Test
     void anyTextIsANameAlsoOfGraphsThatStoreResults() {
-        List<String> names = List.of("tenant/7", "ada@example.org", "../up", "a|b c%", "注文".repeat(20));
+        List<String> names = List.of("tenant/7", "ada@example.org", "../up", "a|b?c%", "注文".repeat(20));
         for (String name : names) {
             assertThat(session().compute(name, Task.call(Ops::text, "x", LARGE)))
                     .hasSize(LARGE);

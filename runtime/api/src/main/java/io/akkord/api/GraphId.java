@@ -8,8 +8,8 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /**
- * The name of a graph: its unit of journal, cancel and recovery. It is any text without control characters, of at most
- * 120 bytes in UTF-8. Names are compared exactly. A leading {@code ~} marks a graph of durability {@link
+ * The name of a graph: its unit of journal, cancel and recovery. It is any text without spaces and control characters,
+ * of at most 120 bytes in UTF-8. Names are compared exactly. A leading {@code ~} marks a graph of durability {@link
  * Durability#NONE}; sessions add it themselves.
  */
 public record GraphId(String value) implements Comparable<GraphId> {
@@ -28,10 +28,9 @@ public record GraphId(String value) implements Comparable<GraphId> {
                     + MOST_BYTES + ", for example a hash of a longer text");
         }
         for (int i = 0; i < name.length(); i++) {
-            if (Character.isISOControl(name.charAt(i))) {
+            if (Character.isISOControl(name.charAt(i)) || Character.isSpaceChar(name.charAt(i))) {
                 throw new IllegalArgumentException(
-                        "the graph's name has a control character, such as a line break, at index " + i
-                                + "; leave it out");
+                        "the graph's name has a space or a control character at index " + i + "; leave it out");
             }
         }
     }

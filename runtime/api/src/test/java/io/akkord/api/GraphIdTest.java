@@ -17,8 +17,7 @@ class GraphIdTest {
             "..",
             "../x",
             "-",
-            "a|b %41 ?#*\\",
-            " ",
+            "a|b%41?#*\\",
             "~~",
             "~order:7",
             "Größe",
@@ -58,6 +57,7 @@ class GraphIdTest {
         assertThatThrownBy(() -> new GraphId("")).hasMessageContaining("use 1 to 120");
         assertThatThrownBy(() -> new GraphId("ä".repeat(61))).hasMessageContaining("122 bytes");
         assertThatThrownBy(() -> new GraphId("a\nb")).hasMessageContaining("control character");
+        assertThatThrownBy(() -> new GraphId("invoice-7 ")).hasMessageContaining("space");
         assertThatThrownBy(() -> new GraphId("a\ud800")).hasMessageContaining("surrogate");
     }
 }
