@@ -10,15 +10,21 @@ import io.akkord.api.GraphCancelledException;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.GraphStatus.State;
+import io.akkord.api.OpenGraph;
 import io.akkord.api.Results;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.api.TaskCancelledException;
+import io.akkord.api.TaskFuture;
 import io.akkord.api.TaskStatus;
 import io.akkord.api.WaitTimeoutException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is cancelled cleans up, the inner parts first, inline and with a journal. */
 class CleanUpTest extends OnOneSlot {
@@ -167,6 +173,122 @@ class CleanUpTest extends OnOneSlot {
             session.signal(race.id(), "stop", "stopped");
             assertThat(Statuses.awaitEnd(race).state()).isEqualTo(State.COMPLETED);
             assertThat(LEDGER).containsExactly("seat", "release seat");
+        });
+    }
+
+    public static String seat(boolean releases) {
+        Session own = Session.current();
+        own.compute(step("seat"));
+        try {
+            return own.compute(signal("paid"));
+        } catch (GraphCancelledException cancelled) {
+            if (releases) {
+                own.compute(Task.after(Duration.ofMillis(20)));
+                own.compute(step("release seat"));
+            }
+            throw cancelled;
+        }
+    }
+
+    private static Task<String> seating(boolean releases) {
+        return Task.call(CleanUpTest::seat, releases).impure();
+    }
+
+    public static String impatient(boolean mapped) {
+        Session own = Session.current();
+        GraphHandle<String> seated = own.submit(mapped ? seating(true).map(String::trim) : seating(true));
+        own.compute(signal("give up"));
+        Results.await(seated.cancel("too late"));
+        return "gave up";
+    }
+
+    @Test
+    void aMethodWhoseTimeIsOverCleansUp() {
+        try (TestSession session = TestSession.start()) {
+            LedgerSteps.reset();
+            assertThatThrownBy(() -> session.compute(
+                            Task.call(() -> Session.current().compute(seating(true), Duration.ofDays(1)))
+                                    .impure()))
+                    .hasCauseInstanceOf(WaitTimeoutException.class);
+            session.advance(Duration.ofSeconds(1));
+            assertThat(LEDGER).containsExactly("seat", "release seat");
+        }
+        LedgerSteps.reset();
+        GraphHandle<String> graph = node.akkord()
+                .submit(Task.call(() -> Session.current().compute(seating(true), Duration.ofSeconds(2)))
+                        .impure());
+        assertThatThrownBy(graph::await).hasCauseInstanceOf(WaitTimeoutException.class);
+        Statuses.awaitEnd(graph);
+        assertThat(LEDGER).containsExactly("seat", "release seat");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMethodWhoseSubmissionIsCancelledCleansUp(boolean mapped) {
+        fresh(session -> {
+            GraphHandle<String> graph =
+                    session.submit(Task.call(CleanUpTest::impatient, mapped).impure());
+            Statuses.awaitTasks(graph, mapped ? 6 : 5);
+            session.signal(graph.id(), "give up", "now");
+            assertThat(graph.await()).isEqualTo("gave up");
+            assertThat(Statuses.awaitEnd(graph).state()).isEqualTo(State.COMPLETED);
+            assertThat(LEDGER).containsExactly("seat", "release seat");
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMethodWhoseFutureIsCancelledCleansUpAndCannotBeRetriedThen(boolean mapped) {
+        fresh(session -> {
+            OpenGraph graph = session.open();
+            TaskFuture<String> future = graph.submit(mapped ? seating(true).map(String::trim) : seating(true));
+            Results.await(future.status());
+            Statuses.awaitMessage(session.attach(graph.id()), "paid");
+            assertThat(future.cancel()).isTrue();
+            assertThatThrownBy(future::await).isInstanceOf(TaskCancelledException.class);
+            Statuses.awaitState(session.attach(graph.id()), State.IDLE);
+            assertThat(LEDGER).containsExactly("seat", "release seat");
+            assertThatThrownBy(future::retry).hasMessageContaining("cleaned up");
+            assertThat(Results.await(future.status()).state()).isEqualTo(TaskStatus.State.CANCELLED);
+            assertThat(Results.await(graph.seal()).state()).isEqualTo(State.COMPLETED);
+        });
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false,false", "false,true", "true,false", "true,true"})
+    void aCancelledMethodThatHasUndoneNothingCanBeRetried(boolean mapped, boolean hasEnded) {
+        fresh(session -> {
+            OpenGraph graph = session.open();
+            TaskFuture<String> future = graph.submit(mapped ? seating(false).map(String::trim) : seating(false));
+            Results.await(future.status());
+            Statuses.awaitMessage(session.attach(graph.id()), "paid");
+            assertThat(future.cancel()).isTrue();
+            if (hasEnded) {
+                Statuses.awaitState(session.attach(graph.id()), State.IDLE);
+            }
+            future.retry();
+            session.signal(graph.id(), "paid", "receipt");
+            assertThat(future.await()).isEqualTo("receipt");
+            assertThat(Results.await(graph.seal()).state()).isEqualTo(State.COMPLETED);
+            assertThat(LEDGER).containsExactly("seat");
+        });
+    }
+
+    public static Task<String> carryOn(String any) {
+        try {
+            return step(seat(false));
+        } catch (GraphCancelledException cancelled) {
+            return step("charge anyway");
+        }
+    }
+
+    @Test
+    void theTasksThatACancelledFunctionReturnsDoNotRun() {
+        fresh(session -> {
+            assertThat(cancelAt("paid", session.submit(Task.literal("order").flatMap(CleanUpTest::carryOn)))
+                            .state())
+                    .isEqualTo(State.CANCELLED);
+            assertThat(LEDGER).containsExactly("seat");
         });
     }
 

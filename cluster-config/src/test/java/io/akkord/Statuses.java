@@ -23,6 +23,10 @@ final class Statuses {
         await(graph, status -> status.tasks() >= count);
     }
 
+    static void awaitState(GraphHandle<?> graph, GraphStatus.State state) {
+        await(graph, status -> status.state() == state);
+    }
+
     static GraphStatus awaitEnd(GraphHandle<?> graph) {
         return await(graph, status -> status.state().isFinal());
     }

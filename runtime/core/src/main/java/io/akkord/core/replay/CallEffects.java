@@ -43,6 +43,15 @@ public record CallEffects(CompiledGraph graph, CallTable calls, WaitTable waits,
                 || (graph.options(task).effect() && (progress.hasRun(task) || !progress.isHalted(task)));
     }
 
+    /** Whether a wait of a call has run and has returned its signal since, which the call would then deliver a second time. */
+    public boolean hasReturnedValue(int call) {
+        return calls.tasks(call)
+                .anyMatch(task -> progress.hasRun(task)
+                        && !progress.isHalted(task)
+                        && waits.awaitsSignal(task)
+                        && !waits.hasTaken(task));
+    }
+
     public boolean waitsForSignals(int call) {
         return calls.tasks(call).anyMatch(waits::awaitsSignal);
     }

@@ -21,10 +21,17 @@ public final class CleanUpTable {
     public static final String CLEANED_UP =
             "a part that would have to run again was cancelled and has been cleaned up; submit the work anew, under another name";
 
+    private static final int HAS_REASON = 1;
+    private static final int HAS_CANCELLED_TASKS = 2;
+
     private final TreeSet<Integer> due = new TreeSet<>();
     private final BitSet interruptedTasks = new BitSet();
     private final BitSet untold = new BitSet();
     private final BitSet interruptedCalls = new BitSet();
+
+    /** Interrupted tasks that were cancelled themselves. To everybody else they have ended, while they may still clean up. */
+    private final BitSet cancelledTasks = new BitSet();
+
     private Optional<String> cancellation = Optional.empty();
 
     /** The reason, if the whole graph was cancelled and has had something to clean up. */
@@ -58,6 +65,25 @@ public final class CleanUpTable {
         return interruptedCalls.get(call);
     }
 
+    public boolean isCancelled(int task) {
+        return cancelledTasks.get(task);
+    }
+
+    public boolean hasCancelledTasks() {
+        return !cancelledTasks.isEmpty();
+    }
+
+    /** An interrupted task counts as cancelled from now on. */
+    public void cancel(int task) {
+        cancelledTasks.set(task);
+    }
+
+    /** Takes back the interruption of a task, whose calls are given. */
+    public void revive(int task, IntStream calls) {
+        Stream.of(interruptedTasks, untold, cancelledTasks).forEach(set -> set.clear(task));
+        calls.forEach(interruptedCalls::clear);
+    }
+
     public void cancel(String reason) {
         cancellation = Optional.of(reason);
     }
@@ -89,8 +115,11 @@ public final class CleanUpTable {
         out.ints(due.stream().mapToInt(vertex -> ~vertex).toArray());
         Stream.of(interruptedTasks, untold, interruptedCalls)
                 .forEach(set -> out.ints(set.stream().toArray()));
-        out.oneByte(cancellation.isPresent() ? 1 : 0);
+        out.oneByte((cancellation.isPresent() ? HAS_REASON : 0) | (hasCancelledTasks() ? HAS_CANCELLED_TASKS : 0));
         cancellation.ifPresent(out::text);
+        if (hasCancelledTasks()) {
+            out.ints(cancelledTasks.stream().toArray());
+        }
     }
 
     /** Makes an empty table the one that was written. */
@@ -98,6 +127,10 @@ public final class CleanUpTable {
         Arrays.stream(in.ints()).forEach(id -> due.add(~id));
         Stream.of(interruptedTasks, untold, interruptedCalls)
                 .forEach(set -> Arrays.stream(in.ints()).forEach(set::set));
-        cancellation = in.oneByte() == 1 ? Optional.of(in.text()) : Optional.empty();
+        int parts = in.oneByte();
+        cancellation = (parts & HAS_REASON) != 0 ? Optional.of(in.text()) : Optional.empty();
+        if ((parts & HAS_CANCELLED_TASKS) != 0) {
+            Arrays.stream(in.ints()).forEach(cancelledTasks::set);
+        }
     }
 }

@@ -230,10 +230,11 @@ final class InlineCalls implements OwnGraph {
         tasks.cancelCall(call);
         cancelRest(call);
         waits.returnSignals(effects.undelivered(call));
+        wakeCaller(call);
     }
 
     private void cancelRest(int call) {
-        calls.tasks(call).filter(task -> !tasks.hasEnded(task)).forEach(runner::cancel);
+        runner.cancelOpen(calls.tasks(call));
     }
 
     /** A task has ended: what it has computed is not wanted any more, and the call that has brought it may have its answer. */
@@ -245,10 +246,14 @@ final class InlineCalls implements OwnGraph {
         calls.computedBy(task).forEach(this::withdraw);
         int call = calls.of(task);
         if (call != CallTable.NONE && tasks.isAnswered(call)) {
-            Optional.ofNullable(alarms.remove(call)).ifPresent(Runnable::run);
-            if (unwound.remove(calls.id(call).task(), call)) {
-                runner.wake(calls.id(call).task());
-            }
+            wakeCaller(call);
+        }
+    }
+
+    private void wakeCaller(int call) {
+        Optional.ofNullable(alarms.remove(call)).ifPresent(Runnable::run);
+        if (unwound.remove(calls.id(call).task(), call)) {
+            runner.wake(calls.id(call).task());
         }
     }
 

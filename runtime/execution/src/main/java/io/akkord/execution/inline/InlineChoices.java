@@ -16,8 +16,10 @@ import io.akkord.execution.value.ValueCodec;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Queue;
@@ -25,6 +27,7 @@ import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Makes the choices of an inline graph, and runs the clean-ups of what is cancelled, one after the other and the inner ones first.
@@ -48,6 +51,9 @@ final class InlineChoices {
 
     private final Set<Integer> cleaned = new HashSet<>();
     private final Set<Integer> begun = new HashSet<>();
+
+    /** The call by which each body was told. */
+    private final Map<Integer, Integer> interruptedCalls = new HashMap<>();
 
     /** What is to be decided once the task that led to it has ended. */
     private final Queue<Runnable> steps = new ArrayDeque<>();
@@ -158,6 +164,24 @@ final class InlineChoices {
         waits.returnSignals(losers.behind(dropped));
     }
 
+    /** Tells a body that it is cancelled, so that it cleans up. */
+    void interrupt(int task) {
+        steps.add(() -> drop(IntStream.of(task), true));
+        settle();
+    }
+
+    /** The bodies and the clean-ups that have yet to end. */
+    List<Integer> cleaningUp() {
+        return due.stream()
+                .map(vertex -> growth.lateTasks().cleanUpOf(vertex).orElse(vertex))
+                .toList();
+    }
+
+    /** Whether a vertex was told to clean up. */
+    boolean isTold(int vertex) {
+        return cleaned.contains(vertex);
+    }
+
     /** Cancels the whole graph; whether it has anything to clean up. */
     boolean cancelAll() {
         IntStream late = Arrays.stream(growth.lateTasks().all())
@@ -192,7 +216,9 @@ final class InlineChoices {
                 cleanUps.push(vertex);
             }
             if (isBody) {
-                open.add(growth.answerOf(calls.interrupt(vertex)));
+                int call = calls.interrupt(vertex);
+                interruptedCalls.put(vertex, call);
+                open.add(growth.answerOf(call));
             } else {
                 halt(vertex);
                 growth.inputs(vertex).filter(input -> !isRead(input)).forEach(open::add);
@@ -241,9 +267,19 @@ final class InlineChoices {
 
     /** The choices among these vertices are open again. Throws if a clean-up has made that impossible. */
     void revive(Set<Integer> vertices) {
-        if (vertices.stream().anyMatch(cleaned::contains)) {
+        if (vertices.stream().anyMatch(this::isCleanedUp)) {
             throw new GraphRejectedException(CleanUpTable.CLEANED_UP);
         }
-        halted.removeAll(vertices);
+        Stream.of(halted, cleaned, begun, interruptedCalls.keySet()).forEach(set -> set.removeAll(vertices));
+    }
+
+    /** A body may be resumed if nothing has come of its cancellation. */
+    private boolean isCleanedUp(int vertex) {
+        Integer call = interruptedCalls.get(vertex);
+        return call == null
+                ? cleaned.contains(vertex)
+                : !tasks.hasEnded(vertex)
+                        || !calls.mayRunAgain(call)
+                        || calls.effects().hasReturnedValue(call);
     }
 }

@@ -161,7 +161,7 @@ final class InlineGraph {
     boolean cancelTask(String name) {
         return turns.call(() -> {
             if (state(name) == TaskStatus.State.WAITING && tasks.vertex(name) >= 0) {
-                runner.cancel(tasks.vertex(name));
+                runner.cancelOpen(IntStream.of(tasks.vertex(name)));
                 hasCancelled = true;
             }
             return state(name) == TaskStatus.State.CANCELLED;
@@ -213,10 +213,8 @@ final class InlineGraph {
     private List<Runnable> rest() {
         runner.runRest();
         if (hasCancelled) {
-            BitSet unneeded = waits.needOnly(tasks.neededBy(outputNames()));
-            if (!open) {
-                unneeded.stream().filter(task -> !tasks.hasEnded(task)).forEach(runner::cancel);
-            }
+            BitSet unneeded = waits.needOnly(tasks.neededBy(outputNames(), runner.cleaningUp()));
+            runner.cancelOpen(unneeded.stream().filter(task -> !open || runner.mayCleanUp(task)));
             runner.runRest();
         }
         waits.setAlarm();
@@ -357,6 +355,9 @@ final class InlineGraph {
     }
 
     private TaskStatus.State state(int vertex) {
+        if (vertex >= 0 && runner.isCancelled(vertex)) {
+            return TaskStatus.State.CANCELLED;
+        }
         TaskStatus.State state = vertex < 0 ? TaskStatus.State.WAITING : tasks.state(vertex);
         return state == TaskStatus.State.WAITING && hasEnded() ? TaskStatus.State.SKIPPED : state;
     }

@@ -56,6 +56,9 @@ final class InlineRunner {
     /** Those that are laid aside, by the input that they miss. */
     private final Map<Integer, List<Integer>> behind = new HashMap<>();
 
+    /** Bodies that end as cancelled when they have cleaned up. */
+    private final BitSet cancelledBodies = new BitSet();
+
     private BooleanSupplier givenUp = () -> false;
     private boolean failFast;
     private boolean stopped;
@@ -126,10 +129,19 @@ final class InlineRunner {
         begun.set(task, tasks.hasEnded(task));
     }
 
-    /** Ends a task that does not run. */
+    /** Ends a task that does not run. A body that has had effects cleans up first. */
     void cancel(int task) {
-        begun.set(task);
+        if (calls.mayCleanUp(task)) {
+            cancelledBodies.set(task);
+            choices.interrupt(task);
+        } else {
+            endAsCancelled(task);
+        }
+    }
 
+    private void endAsCancelled(int task) {
+        begun.set(task);
+        cancelledBodies.clear(task);
         tasks.fail(
                 task,
                 new TaskCancelledException(
@@ -137,6 +149,28 @@ final class InlineRunner {
                 true);
         choices.cancelled(task);
         ended(task);
+    }
+
+    /** Whether a task was cancelled, and is still cleaning up. */
+    boolean isCancelled(int task) {
+        return cancelledBodies.get(task);
+    }
+
+    /** Whether a task is a body that would clean up if it were cancelled. */
+    boolean mayCleanUp(int task) {
+        return calls.mayCleanUp(task);
+    }
+
+    /** Cancels these tasks, but not those that have ended or are cleaning up. */
+    void cancelOpen(IntStream candidates) {
+        candidates
+                .filter(task -> !tasks.hasEnded(task) && !choices.isTold(task))
+                .forEach(this::cancel);
+    }
+
+    /** The vertices that are cleaning up. */
+    List<Integer> cleaningUp() {
+        return choices.cleaningUp();
     }
 
     /** Ends a task that nothing needs any more. */
@@ -219,6 +253,15 @@ final class InlineRunner {
         if (world.faults.losesAttempt(graph, task, tasks.restarts(task))) {
             tasks.loseAttempt(task);
             attempt(task);
+            return;
+        }
+        if (cancelledBodies.get(task) && (thrown == null || choices.contains(task, thrown))) {
+            endAsCancelled(task);
+            return;
+        }
+        cancelledBodies.clear(task);
+        if (thrown == null && growth.grows(task) && choices.isTold(task)) {
+            skip(task);
             return;
         }
         if (thrown == null) {

@@ -206,10 +206,11 @@ final class InlineTasks implements CallEffects.Progress {
         return found instanceof NamedTask.Known || found instanceof NamedTask.Late;
     }
 
-    /** The tasks that outputs need which are not cancelled. */
-    BitSet neededBy(List<String> outputs) {
+    /** The tasks that are not cancelled, and that outputs or clean-ups need. */
+    BitSet neededBy(List<String> outputs, List<Integer> cleanUps) {
         return BlockingTasks.of(
-                outputs.stream().map(this::vertex).toList(),
+                Stream.concat(outputs.stream().map(this::vertex), cleanUps.stream())
+                        .toList(),
                 growth,
                 task -> !(failures[task] instanceof TaskCancelledException));
     }

@@ -200,7 +200,7 @@ public final class BodyCalls {
         if (!state.calls().isSubmission(call)) {
             if (state.tasks().isRecorded(caller)) {
                 outcomes.giveUp(call);
-            } else if (state.halt(caller) == TaskTable.FAILED) {
+            } else if (state.hasThrown(caller)) {
                 outcomes.cancel(call);
             }
         }

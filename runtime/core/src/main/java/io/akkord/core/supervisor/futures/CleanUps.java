@@ -1,6 +1,7 @@
 package io.akkord.core.supervisor.futures;
 
 import io.akkord.core.collection.IntList;
+import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.graph.growth.Decided;
@@ -16,6 +17,7 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -115,8 +117,10 @@ public final class CleanUps {
         return !state.cleanUps().due().isEmpty() || underWay().findAny().isPresent();
     }
 
-    private boolean mayCleanUp(int task) {
-        return state.calls().lastBy(task) != CallTable.NONE
+    /** Whether a task is a body that has had effects, so that it is told of its cancellation and not just stopped. */
+    boolean mayCleanUp(int task) {
+        return recorder.version() >= ClusterVersion.CHECKED_REPLAY
+                && state.calls().lastBy(task) != CallTable.NONE
                 && state.calls().by(task).anyMatch(effects::isBinding);
     }
 
@@ -153,7 +157,7 @@ public final class CleanUps {
         request(vertices.filter(this::isGuard));
     }
 
-    private void request(IntStream vertices) {
+    void request(IntStream vertices) {
         recordInPieces(vertices.toArray(), GraphEvent.CleanUpsRequested::new);
     }
 
@@ -164,11 +168,26 @@ public final class CleanUps {
         }
     }
 
-    /** Whether the clean-up of a vertex was requested, so that it must never be resumed. */
+    /**
+     * Whether a vertex must never be resumed, because its clean-up was requested. A body may be resumed as long as nothing has come
+     * of its cancellation.
+     */
     boolean isCleanedUp(int vertex) {
         return state.cleanUps().isInterrupted(vertex)
-                || state.cleanUps().due().contains(vertex)
-                || state.lateTasks().cleanUpOf(vertex).isPresent();
+                ? hasActedOnCancellation(vertex)
+                : state.cleanUps().due().contains(vertex)
+                        || state.lateTasks().cleanUpOf(vertex).isPresent();
+    }
+
+    private boolean hasActedOnCancellation(int task) {
+        OptionalInt told = state.calls()
+                .by(task)
+                .filter(state.cleanUps()::throwsCancellation)
+                .min();
+        return told.isPresent()
+                && (state.tasks().isRecorded(task)
+                        || effects.hasReturnedValue(told.getAsInt())
+                        || state.calls().by(task).anyMatch(call -> call > told.getAsInt() && effects.isBinding(call)));
     }
 
     /** Begins the clean-ups that need not wait any more. */

@@ -3,6 +3,7 @@ package io.akkord.core.supervisor.futures;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.TaskNames;
+import io.akkord.core.replay.CallEffects;
 import io.akkord.core.replay.CleanUpTable;
 import io.akkord.core.supervisor.decision.RecordedProgress;
 import io.akkord.core.supervisor.decision.Recorder;
@@ -33,6 +34,7 @@ public final class FutureChanges {
     private final WaitGate waits;
 
     private final CleanUps cleanUps;
+    private final CallEffects effects;
 
     public FutureChanges(GraphView state, Recorder recorder, TaskReports reports, WaitGate waits, CleanUps cleanUps) {
         this.cleanUps = cleanUps;
@@ -40,6 +42,7 @@ public final class FutureChanges {
         this.state = state;
         this.recorder = recorder;
         this.reports = reports;
+        this.effects = RecordedProgress.effects(state);
     }
 
     /** Cancels the task of a name, unless it is too late for that. */
@@ -50,21 +53,23 @@ public final class FutureChanges {
     /** The same, by its vertex. */
     public void cancel(int vertex) {
         if (mayBeCancelled(vertex)) {
-            cancel(vertex, Skipping.with(state, vertex));
+            cancel(vertex, Skipping.with(state, vertex, cleanUps::mayCleanUp));
         }
     }
 
     /** As {@link #cancel(int)}, but without clean-up, because the task may be {@linkplain #resume resumed}. */
     public void suspend(int vertex) {
         if (mayBeCancelled(vertex)) {
-            halt(vertex, Skipping.with(state, vertex));
+            halt(vertex, Skipping.with(state, vertex, none -> false).skipped());
         }
     }
 
-    private void cancel(int vertex, int[] skipped) {
+    private void cancel(int vertex, Skipping.GivenUp rest) {
         boolean wasOpen = state.halt(vertex) == 0;
-        halt(vertex, skipped);
-        cleanUps.cancelled(IntStream.concat(IntStream.of(vertex).filter(any -> wasOpen), Arrays.stream(skipped)));
+        cleanUps.request(Arrays.stream(rest.bodies()));
+        halt(vertex, rest.skipped());
+        cleanUps.cancelled(
+                IntStream.concat(IntStream.of(vertex).filter(any -> wasOpen), Arrays.stream(rest.skipped())));
     }
 
     private void halt(int vertex, int[] skipped) {
@@ -83,14 +88,13 @@ public final class FutureChanges {
         if (state.isEnded()) {
             return;
         }
-        int[] rest = Skipping.restOf(state, call);
-        Arrays.stream(rest)
+        Skipping.GivenUp rest = Skipping.restOf(state, call, cleanUps::mayCleanUp);
+        IntStream.concat(Arrays.stream(rest.skipped()), Arrays.stream(rest.bodies()))
                 .filter(each -> each >= 0
                         && each != state.answerOf(call)
                         && state.calls().of(each) == call)
                 .findFirst()
-                .ifPresent(named -> cancel(
-                        named, Arrays.stream(rest).filter(each -> each != named).toArray()));
+                .ifPresent(named -> cancel(named, rest.without(named)));
     }
 
     /** A wait that has its signal is as good as completed. */
@@ -178,11 +182,12 @@ public final class FutureChanges {
 
     /** Whether any of them was halted. */
     private boolean revive(Set<Integer> vertices) {
-        int[] halted = stream(vertices).filter(each -> state.halt(each) != 0).toArray();
+        int[] halted = stream(vertices).filter(this::isHeldUp).toArray();
         if (Arrays.stream(halted).anyMatch(cleanUps::isCleanedUp)) {
             return false;
         }
         if (halted.length > 0) {
+            Arrays.stream(halted).filter(state.cleanUps()::isInterrupted).forEach(this::stopAttempts);
             reports.dropHalted();
             recorder.record(new GraphEvent.TasksRevived(halted));
             Arrays.stream(halted)
@@ -190,6 +195,18 @@ public final class FutureChanges {
                     .forEach(waits::revived);
         }
         return halted.length > 0;
+    }
+
+    /** Whether a vertex is halted, or is a body that will be once it has cleaned up. */
+    private boolean isHeldUp(int vertex) {
+        return state.halt(vertex) != 0 || (state.cleanUps().isInterrupted(vertex) && !isRecorded(vertex));
+    }
+
+    /** An attempt may have been told of its cancellation, so the body begins again. */
+    private void stopAttempts(int task) {
+        IntStream.of(state.copies().workerOf(task), state.tasks().worker(task))
+                .filter(worker -> worker != TaskTable.NO_WORKER && state.tasks().has(task, TaskTable.DISPATCHED))
+                .forEach(worker -> reports.stop(task, worker));
     }
 
     private Set<Integer> upstream(IntStream from) {
@@ -201,29 +218,17 @@ public final class FutureChanges {
      * answered the failure with an effect, such as a compensation. One that is suspended waits for a try that asks for it.
      */
     private IntStream answers(int caller) {
-        boolean anew = state.halt(caller) == TaskTable.FAILED && !isRecorded(caller);
-        int lastBinding = anew
-                ? state.calls()
-                        .by(caller)
-                        .filter(RecordedProgress.effects(state)::isBinding)
-                        .max()
-                        .orElse(0)
-                : Integer.MAX_VALUE;
+        boolean anew = state.halt(caller) == TaskTable.FAILED
+                && !isRecorded(caller)
+                && !state.cleanUps().isInterrupted(caller);
+        int lastBinding =
+                anew ? state.calls().by(caller).filter(effects::isBinding).max().orElse(0) : Integer.MAX_VALUE;
         return state.calls()
                 .by(caller)
-                .filter(call -> !state.marks().isSuspended(call) && !hasReturnedValue(call))
+                .filter(call -> !state.marks().isSuspended(call) && !effects.hasReturnedValue(call))
                 .filter(call -> call >= lastBinding
                         || FailureOrigin.of(state, state.answerOf(call)).isEmpty())
                 .map(state::answerOf);
-    }
-
-    /** Whether a recorded wait of a call has returned its signal, which the call would then deliver a second time. */
-    private boolean hasReturnedValue(int call) {
-        return state.calls()
-                .tasks(call)
-                .anyMatch(task -> isRecorded(task)
-                        && state.waits().awaitsSignal(task)
-                        && !state.waits().hasTaken(task));
     }
 
     /** All that is halted or late, and reached through such, in ascending order. */
@@ -233,7 +238,7 @@ public final class FutureChanges {
         from.forEach(open::add);
         while (!open.isEmpty()) {
             int vertex = open.removeLast();
-            if ((vertex < 0 || state.halt(vertex) != 0) && reached.add(vertex)) {
+            if ((vertex < 0 || isHeldUp(vertex)) && reached.add(vertex)) {
                 neighbours.apply(vertex).forEach(open::add);
             }
         }

@@ -9,7 +9,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds what does not run when a task is cancelled: first all that depends on it, then, by counting references down, all that only
@@ -25,39 +24,46 @@ final class Skipping {
     /** Tasks of calls that a failure has ended: they count as readers no more, but their other inputs go on. */
     private final IntList halted = new IntList();
 
-    /** Null unless the tasks are given up for good. Then it says which are bodies that may clean up. */
-    private @Nullable IntPredicate cleansUp;
+    /** Says which tasks are bodies that may clean up. */
+    private final IntPredicate cleansUp;
+
+    /** Whether the tasks are given up for good, so that the search goes on through those that are halted. */
+    private boolean isForGood;
 
     private final IntList bodies = new IntList();
 
-    /** What is given up for good: the vertices that are skipped, and the bodies that go on to clean up. */
-    record GivenUp(int[] skipped, int[] bodies) {}
+    /** The vertices that are skipped, and the bodies that go on to clean up. */
+    record GivenUp(int[] skipped, int[] bodies) {
+        GivenUp without(int vertex) {
+            return new GivenUp(
+                    Arrays.stream(skipped).filter(each -> each != vertex).toArray(), bodies);
+        }
+    }
 
-    private Skipping(GraphView state) {
+    private Skipping(GraphView state, IntPredicate cleansUp) {
         this.state = state;
         this.readers = new Readers(state);
+        this.cleansUp = cleansUp;
     }
 
-    /** Vertices, without the given one. */
-    static int[] with(GraphView state, int vertex) {
-        return new Skipping(state).find(vertex);
-    }
-
-    private int[] find(int cancelled) {
-        add(cancelled);
-        for (int next = 0; next < found.size(); next++) {
-            readers.of(found.get(next)).forEach(this::add);
+    /** What goes with a cancelled vertex. That is not among the skipped ones, but it may be one of the bodies. */
+    static GivenUp with(GraphView state, int vertex, IntPredicate cleansUp) {
+        Skipping rest = new Skipping(state, cleansUp);
+        rest.add(vertex);
+        if (!rest.bodies.isEmpty()) {
+            rest.readers.of(vertex).forEach(rest::add);
         }
-        addUnread();
-        return Arrays.stream(found.toArray()).skip(1).sorted().toArray();
+        for (int next = 0; next < rest.found.size(); next++) {
+            rest.readers.of(rest.found.get(next)).forEach(rest::add);
+        }
+        return rest.withUnread().without(vertex);
     }
 
     /** The vertices that are open although their call has failed. */
-    static int[] restOf(GraphView state, int call) {
-        Skipping rest = new Skipping(state);
+    static GivenUp restOf(GraphView state, int call, IntPredicate cleansUp) {
+        Skipping rest = new Skipping(state, cleansUp);
         rest.abandon(state.answerOf(call));
-        rest.addUnread();
-        return Arrays.stream(rest.found.toArray()).sorted().toArray();
+        return rest.withUnread();
     }
 
     /**
@@ -66,8 +72,8 @@ final class Skipping {
      * @param regardless whether they are given up although they are requested or read
      */
     static GivenUp from(GraphView state, int[] vertices, boolean regardless, IntPredicate cleansUp) {
-        Skipping rest = new Skipping(state);
-        rest.cleansUp = cleansUp;
+        Skipping rest = new Skipping(state, cleansUp);
+        rest.isForGood = true;
         for (int vertex : vertices) {
             if (regardless) {
                 rest.abandon(vertex);
@@ -75,11 +81,10 @@ final class Skipping {
                 rest.readLess(vertex, 0);
             }
         }
-        rest.addUnread();
-        return new GivenUp(Arrays.stream(rest.found.toArray()).sorted().toArray(), rest.bodies.toArray());
+        return rest.withUnread();
     }
 
-    private void addUnread() {
+    private GivenUp withUnread() {
         int next = 0;
         while (next < found.size() || !halted.isEmpty()) {
             if (halted.isEmpty()) {
@@ -90,6 +95,7 @@ final class Skipping {
                 state.inputs(halted.removeLast()).forEach(input -> readLess(input, 0));
             }
         }
+        return new GivenUp(Arrays.stream(found.toArray()).sorted().toArray(), bodies.toArray());
     }
 
     private void readLess(int input, int reads) {
@@ -102,7 +108,7 @@ final class Skipping {
 
     private void abandon(int vertex) {
         add(vertex);
-        boolean passes = cleansUp != null || (vertex >= 0 && state.calls().of(vertex) != CallTable.NONE);
+        boolean passes = isForGood || (vertex >= 0 && state.calls().of(vertex) != CallTable.NONE);
         if (passes && state.halt(vertex) != 0 && seen.add(vertex)) {
             halted.add(vertex);
         }
@@ -112,7 +118,7 @@ final class Skipping {
         boolean open =
                 vertex < 0 ? state.halt(vertex) == 0 : !state.tasks().isFinal(vertex) && !isCommitted(state, vertex);
         if (open && !state.cleanUps().isInterrupted(vertex) && seen.add(vertex)) {
-            (vertex >= 0 && cleansUp != null && cleansUp.test(vertex) ? bodies : found).add(vertex);
+            (vertex >= 0 && cleansUp.test(vertex) ? bodies : found).add(vertex);
         }
     }
 

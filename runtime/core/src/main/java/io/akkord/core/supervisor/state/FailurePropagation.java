@@ -75,7 +75,11 @@ final class FailurePropagation {
     }
 
     void cancel(GraphEvent.TaskCancelled event, Lineage lineage) {
-        halt(event.task(), TaskTable.CANCELLED, lineage);
+        if (truth.cleanUps.isInterrupted(event.task())) {
+            truth.cleanUps.cancel(event.task());
+        } else {
+            halt(event.task(), TaskTable.CANCELLED, lineage);
+        }
         skip(event.skipped(), lineage);
     }
 
@@ -121,7 +125,7 @@ final class FailurePropagation {
 
     private boolean dependsOnFailed(int task) {
         for (int at = graph.inputStart(task); at < graph.inputEnd(task); at++) {
-            if (tasks.has(graph.input(at), TaskTable.FAILED | TaskTable.BARRED)) {
+            if (truth.halt(graph.input(at)) != 0) {
                 return true;
             }
         }

@@ -282,12 +282,19 @@ final class GraphTruth implements GraphView {
 
     @Override
     public int halt(int vertex) {
-        return vertex < 0 ? haltedLate.getOrDefault(vertex, 0) : tasks.flags(vertex) & TaskTable.CANCELLED;
+        if (vertex < 0) {
+            return haltedLate.getOrDefault(vertex, 0);
+        }
+        return cleanUps.isCancelled(vertex) ? TaskTable.CANCELLED : tasks.flags(vertex) & TaskTable.CANCELLED;
     }
 
     @Override
     public boolean hasHalted() {
-        return counts.failed > 0 || failures.first != null || !failures.ofCalls.isEmpty() || !haltedLate.isEmpty();
+        return counts.failed > 0
+                || failures.first != null
+                || !failures.ofCalls.isEmpty()
+                || !haltedLate.isEmpty()
+                || cleanUps.hasCancelledTasks();
     }
 
     @Override

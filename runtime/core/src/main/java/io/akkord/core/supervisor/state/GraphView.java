@@ -125,6 +125,11 @@ public interface GraphView extends Vertices {
     /** Why a task, late or not, does not run: {@link TaskTable#FAILED}, {@link TaskTable#BARRED}, {@link TaskTable#CANCELLED}, or 0. */
     int halt(int vertex);
 
+    /** Whether the operation of a task has thrown for good. A cancelled body that has thrown in its clean-up counts too. */
+    default boolean hasThrown(int task) {
+        return (tasks().flags(task) & TaskTable.CANCELLED) == TaskTable.FAILED;
+    }
+
     /** Whether the failure of a task is one of the graph. That of a clean-up is, because nobody else would learn of it. */
     default boolean failsGraph(int task) {
         return !failures().isContained(task)

@@ -27,15 +27,20 @@ final class RevivalApplier {
             }
         }
         int first = truth.failures.firstTask;
-        if (first >= 0 && truth.halt(first) != TaskTable.FAILED) {
-            truth.failures.replaceFirst(IntStream.range(0, tasks.count)
-                    .filter(task -> truth.halt(task) == TaskTable.FAILED && truth.failsGraph(task)));
+        if (first >= 0 && !truth.hasThrown(first)) {
+            truth.failures.replaceFirst(
+                    IntStream.range(0, tasks.count).filter(task -> truth.hasThrown(task) && truth.failsGraph(task)));
         }
         lineage.rerunLost();
     }
 
     private void revive(int task) {
-        if (truth.halt(task) == TaskTable.FAILED) {
+        if (truth.cleanUps.isInterrupted(task)) {
+            truth.cleanUps.revive(task, truth.calls().by(task));
+            if (truth.halt(task) == 0) {
+                return;
+            }
+        } else if (truth.hasThrown(task)) {
             truth.calls().by(task).forEach(truth.marks::unlimit);
         }
         tasks.clear(task, TaskTable.CANCELLED);

@@ -38,7 +38,7 @@ public final class ResultLookup {
 
     static TaskResult of(GraphView state, int task) {
         TaskTable tasks = state.tasks();
-        if (tasks.has(task, TaskTable.FAILED | TaskTable.BARRED)) {
+        if (state.halt(task) != 0) {
             return halted(state, task).orElseThrow();
         }
         if (!tasks.isRecorded(task)) {

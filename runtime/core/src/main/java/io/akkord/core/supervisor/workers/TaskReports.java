@@ -168,7 +168,7 @@ public final class TaskReports {
         while (!stack.isEmpty()) {
             Completion next = stack.remove(stack.size() - 1);
             int task = next.task();
-            if (state.grows(task) && isRefused(next)) {
+            if (isGivenUp(next) || (state.grows(task) && isRefused(next))) {
                 continue;
             }
             boolean expected = isAttempting(next);
@@ -179,6 +179,19 @@ public final class TaskReports {
                 wakeDependents(task);
             }
         }
+    }
+
+    /** A body that was to clean up has returned instead. It stays cancelled, and the tasks that it has returned do not run. */
+    private boolean isGivenUp(Completion completion) {
+        int task = completion.task();
+        boolean givenUp = state.cleanUps().isInterrupted(task)
+                && (state.grows(task) || state.cleanUps().isCancelled(task));
+        if (givenUp) {
+            close();
+            recorder.record(new GraphEvent.TasksSkipped(new int[] {task}));
+            drop(completion);
+        }
+        return givenUp;
     }
 
     /** What a task returned does not fit its graph: that is the task's failure. */
