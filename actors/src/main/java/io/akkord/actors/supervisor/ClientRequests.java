@@ -182,18 +182,20 @@ final class ClientRequests {
             scheduler.seal(seal.sequence());
             afterRecord(() -> accept(seal.replyTo()));
         } else if (command instanceof GraphCommand.CancelGraph cancel) {
-            scheduler.cancel(cancel.reason(), System.currentTimeMillis());
+            scheduler.interventions().cancel(cancel.reason(), System.currentTimeMillis());
             afterRecord(() -> accept(cancel.replyTo()));
         } else if (command instanceof GraphCommand.RequestCancel cancel) {
-            scheduler.requestCancel(cancel.reason(), System.currentTimeMillis());
+            scheduler.interventions().requestCancel(cancel.reason(), System.currentTimeMillis());
             afterRecord(() -> accept(cancel.replyTo()));
         } else if (command instanceof GraphCommand.RetryGraph retry) {
             retry(retry);
         } else if (command instanceof GraphCommand.ReplaceCode replace) {
             answerOrHandOver(
-                    scheduler.replaceCode(replace.hash(), replace.by(), System.currentTimeMillis()), replace.replyTo());
+                    scheduler.interventions().replaceCode(replace.hash(), replace.by(), System.currentTimeMillis()),
+                    replace.replyTo());
         } else if (command instanceof GraphCommand.AcceptChanged accept) {
-            Optional<String> refusal = scheduler.acceptChangedCode(accept.by(), System.currentTimeMillis());
+            Optional<String> refusal =
+                    scheduler.interventions().acceptChangedCode(accept.by(), System.currentTimeMillis());
             answer(refusal, accept.replyTo());
         } else if (command instanceof GraphCommand.ResolveDivergence resolve) {
             answer(
@@ -210,13 +212,15 @@ final class ClientRequests {
     private void retry(GraphCommand.RetryGraph retry) {
         boolean isRepetition = !scheduler.isEnded() || scheduler.endedEpoch() > retry.epoch();
         answerOrHandOver(
-                isRepetition ? Optional.empty() : scheduler.retry(retry.by(), System.currentTimeMillis()),
+                isRepetition
+                        ? Optional.empty()
+                        : scheduler.interventions().retry(retry.by(), System.currentTimeMillis()),
                 retry.replyTo());
     }
 
     /** If a request ends this life, the next one acknowledges it, once the catalogue has the graph. */
     private void answerOrHandOver(Optional<String> refusal, ActorRef<ClientReply> client) {
-        boolean handsOver = scheduler.handsOver();
+        boolean handsOver = scheduler.interventions().handsOver();
         answer(SubmissionReply.of(refusal), client, () -> {
             if (handsOver) {
                 lines.send(client, status());

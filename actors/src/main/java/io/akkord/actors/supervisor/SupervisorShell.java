@@ -159,7 +159,7 @@ final class SupervisorShell {
         if (dormancy.hasPassivated() || hasHandedOver) {
             return Outcome.OUTLIVED;
         }
-        if (scheduler.handsOver() && !(command instanceof SupervisorMessage.Decide)) {
+        if (scheduler.interventions().handsOver() && !(command instanceof SupervisorMessage.Decide)) {
             // Nobody is told of the change before it is recorded. Senders repeat what they ask.
             return Outcome.NOTHING;
         }
@@ -309,7 +309,7 @@ final class SupervisorShell {
         }
         Duration lease = environment.settings().coordinator().clientLease();
         if (scheduler.isOpen() && requests.nanosSinceSeen() > lease.toNanos()) {
-            scheduler.cancel("the client's lease ran out", System.currentTimeMillis());
+            scheduler.interventions().cancel("the client's lease ran out", System.currentTimeMillis());
         }
         askDecide();
     }
@@ -395,7 +395,7 @@ final class SupervisorShell {
             errands.end(scheduler.status(id).state() == GraphStatus.State.FAILED && !id.isTransient());
         }
         requests.recorded(news);
-        hasHandedOver = scheduler.handsOver();
+        hasHandedOver = scheduler.interventions().handsOver();
         if (dormancy.hasPassivated() || hasHandedOver) {
             context.getSelf().tell(new SupervisorMessage.Expire());
         }

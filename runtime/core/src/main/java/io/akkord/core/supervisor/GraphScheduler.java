@@ -5,7 +5,6 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.admin.Condition;
 import io.akkord.core.admin.GraphSummary;
-import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
 import io.akkord.core.liveness.WorkerInfo;
@@ -49,7 +48,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The decisions of one graph's supervisor. What arrives is told by the methods below, in any number; {@link #decide}
@@ -57,8 +55,6 @@ import org.jspecify.annotations.Nullable;
  * is for display and timers, monotonic nanoseconds for patience, both given by the caller. One writer.
  */
 public final class GraphScheduler {
-
-    private record Cancellation(String reason, long wallMillis, boolean cleansUp) {}
 
     private final GraphState truth;
     private final GraphView state;
@@ -91,16 +87,13 @@ public final class GraphScheduler {
     private final WaitGate waits;
     private final ScheduleRuns runs;
     private final Passivation passivation;
+    private final Epochs epochs;
+    private final Interventions interventions;
     private final List<WorkerDeath> deaths = new ArrayList<>();
     private List<WorkerInfo> present = List.of();
-    private @Nullable Cancellation cancellation;
+
     private boolean presentChanged;
-    private String node = "";
-    private long startedMillis;
-    private boolean begun;
-    private boolean handsOver;
-    private long epochsSeen;
-    private Optional<GraphEvent.EventsLost> lost = Optional.empty();
+
     private String pause = "";
 
     public GraphScheduler(GraphState truth, SchedulerSettings settings) {
@@ -142,6 +135,9 @@ public final class GraphScheduler {
                 waits.retries());
         this.deploys = settings.deploys();
         this.submission = new Submission(state, recorder, deploys.values());
+        this.epochs = new Epochs(state, recorder, submission);
+        this.interventions = new Interventions(
+                state, recorder, epochs, submission, cleanUps, futures, calls.divergences(), changedCode, arrivals);
         this.missing = new MissingWorkers(state, arrivals, settings);
         this.ending = new GraphCompletion(state, truth.pending(), recorder, cleanUps);
         this.hindrances = new GraphBlockers(
@@ -165,10 +161,9 @@ public final class GraphScheduler {
     public void start(String node, long wallMillis, long nowNanos) {
         missing.started(nowNanos);
         truth.pending().clear();
-        this.node = node;
-        this.startedMillis = wallMillis;
+        epochs.started(node, wallMillis);
         if (state.isBegun() && !state.isEnded()) {
-            beginEpoch();
+            epochs.begin();
             truth.noteIrreplaceable();
         }
     }
@@ -180,18 +175,7 @@ public final class GraphScheduler {
      * @param events what is recorded of it
      */
     public void endLost(long epoch, GraphEvent.EventsLost events) {
-        epochsSeen = epoch;
-        lost = Optional.of(events);
-    }
-
-    private void beginEpoch() {
-        recorder.record(new GraphEvent.EpochStarted(Math.max(state.epoch(), epochsSeen) + 1, node, startedMillis));
-        lost.ifPresent(events -> {
-            recorder.record(events);
-            submission.endIfRenumbered(startedMillis);
-        });
-        lost = Optional.empty();
-        begun = true;
+        epochs.endLost(epoch, events);
     }
 
     /**
@@ -244,8 +228,8 @@ public final class GraphScheduler {
 
     /** A part of the graph or of an extension; returns the index of the part that is wanted next. */
     public int part(long sequence, int index, byte[] bytes) {
-        if (!begun && !state.isBegun()) {
-            beginEpoch();
+        if (!state.isBegun()) {
+            epochs.begin();
         }
         return submission.part(sequence, index, bytes);
     }
@@ -271,95 +255,16 @@ public final class GraphScheduler {
         return reply;
     }
 
-    /**
-     * Takes the code that the registered workers have for that of the graph, where it has changed; the refusal, if it
-     * cannot be taken.
-     *
-     * @param by who accepts it
-     */
-    public Optional<String> acceptChangedCode(String by, long wallMillis) {
-        return state.isSubmitted() && !state.isEnded()
-                ? changedCode.accept(by, wallMillis)
-                : Optional.of("the graph does not run: there is nothing to accept");
-    }
-
     public void seal(long sequence) {
         submission.seal(sequence);
     }
 
-    /** A client asks for the end at once; decided on by {@link #decide}. */
-    public void cancel(String reason, long wallMillis) {
-        cancellation = new Cancellation(reason, wallMillis, false);
-    }
-
-    /** As {@link #cancel}, but the graph cleans up first. */
-    public void requestCancel(String reason, long wallMillis) {
-        if (cancellation == null) {
-            cancellation = new Cancellation(reason, wallMillis, true);
-        }
-    }
-
-    /**
-     * Resumes the graph if it has failed; the refusal, if it cannot be resumed. Workers have forgotten it, so this life decides
-     * nothing more, and the next one goes on.
-     */
-    public Optional<String> retry(String by, long wallMillis) {
-        if (state.outcome() != GraphStatus.State.FAILED) {
-            return Optional.of("the graph has not failed, so there is nothing to retry");
-        }
-        if (recorder.version() < ClusterVersion.CHECKED_REPLAY) {
-            return Optional.of(ClusterVersion.lacking("the retry of a graph"));
-        }
-        return futures.retryGraph(() -> {
-            if (!begun) {
-                beginEpoch();
-            }
-            recorder.record(new GraphEvent.GraphResumed(by, wallMillis));
-            handsOver = true;
-        });
-    }
-
-    /**
-     * Has the graph run with other sent code; the refusal, if it cannot. Workers must drop its classes and its values, so this life
-     * decides nothing more, and the next one meets them anew.
-     */
-    public Optional<String> replaceCode(String hash, String by, long wallMillis) {
-        String present = state.graph().operationCount() == 0
-                ? ""
-                : state.graph().operationAt(0).program().hash();
-        if (present.equals(hash)) {
-            return Optional.empty();
-        }
-        boolean isOver = state.isEnded() && state.outcome() != GraphStatus.State.FAILED;
-        if (isOver || present.isEmpty()) {
-            return Optional.of(
-                    isOver
-                            ? "the graph has ended, so its code cannot be replaced"
-                            : "no code was sent with the graph; install the new code on its workers instead");
-        }
-        if (!begun) {
-            beginEpoch();
-        }
-        arrivals.loseAll();
-        recorder.record(new GraphEvent.CodeReplaced(hash, by, wallMillis));
-        handsOver = true;
-        return Optional.empty();
-    }
-
-    /** Whether this life has ended by a {@link #retry} or by {@link #replaceCode}. */
-    public boolean handsOver() {
-        return handsOver;
-    }
-
     /** Decides on everything that has arrived since the last call. */
     public Decision decide(long nowNanos, long wallMillis) {
-        if (handsOver) {
+        if (interventions.handsOver()) {
             return recorder.take();
         }
-        if (cancellation != null) {
-            cancel(cancellation);
-            cancellation = null;
-        }
+        interventions.advance();
         if (state.isSubmitted() && !state.isEnded()) {
             run(nowNanos, wallMillis);
         }
@@ -371,19 +276,6 @@ public final class GraphScheduler {
         return recorder.take();
     }
 
-    private void cancel(Cancellation request) {
-        boolean mayCleanUp = request.cleansUp()
-                && state.isSubmitted()
-                && !state.isEnded()
-                && recorder.version() >= ClusterVersion.CHECKED_REPLAY;
-        if (mayCleanUp
-                && cleanUps.cancelGraph(request.reason(), request.wallMillis(), calls.divergences()::isStopped)) {
-            submission.seal(state.submission().lastExtension() + 1);
-        } else {
-            submission.cancel(request.reason(), request.wallMillis());
-        }
-    }
-
     /**
      * Workers forget a graph that has ended. If the life that ended it did not come to tell them, the next one does, under
      * an epoch of its own; those after it leave the journal alone.
@@ -392,10 +284,10 @@ public final class GraphScheduler {
         truth.pending().clear();
         List<WorkerInfo> coming = presentChanged ? present : List.of();
         presentChanged = false;
-        if (!begun && state.epoch() == state.endedEpoch() && arrivals.knowsAny(coming)) {
-            beginEpoch();
+        if (!epochs.hasBegun() && state.epoch() == state.endedEpoch() && arrivals.knowsAny(coming)) {
+            epochs.begin();
         }
-        if (begun) {
+        if (epochs.hasBegun()) {
             arrivals.closeGraph(coming);
         }
     }
@@ -458,6 +350,11 @@ public final class GraphScheduler {
     /** From now on the facts and messages of this {@link io.akkord.core.graph.ClusterVersion} may be used. */
     public void raiseVersion(int version) {
         recorder.raiseVersion(version);
+    }
+
+    /** Cancels or resumes the whole graph, and changes its code. */
+    public Interventions interventions() {
+        return interventions;
     }
 
     /** Takes what operators decide about replays that have stopped. */

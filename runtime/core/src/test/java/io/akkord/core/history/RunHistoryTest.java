@@ -63,7 +63,7 @@ class RunHistoryTest {
                 bench.complete(worker, Completions.INLINE, bench.firstRunnable());
             }
         }
-        bench.scheduler.cancel("enough", 0);
+        bench.scheduler.interventions().cancel("enough", 0);
         bench.decide();
     }
 

@@ -162,6 +162,7 @@ public final class SimClient {
         if (supervisor != null) {
             supervisor.tell(() -> supervisor
                     .scheduler()
+                    .interventions()
                     .cancel("not needed any more", world.time().wallMillis()));
         }
         world.time().after(PATIENCE, this::cancel);

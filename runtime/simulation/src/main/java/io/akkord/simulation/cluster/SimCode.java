@@ -83,7 +83,10 @@ final class SimCode {
                 .status(new io.akkord.api.GraphId(World.GRAPH))
                 .message();
         if (message.filter(text -> text.contains(WORD)).isPresent()) {
-            supervisor.scheduler().acceptChangedCode("somebody", world.time().wallMillis());
+            supervisor
+                    .scheduler()
+                    .interventions()
+                    .acceptChangedCode("somebody", world.time().wallMillis());
         }
     }
 

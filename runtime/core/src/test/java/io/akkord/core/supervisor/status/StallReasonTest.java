@@ -86,7 +86,7 @@ class StallReasonTest {
     @Test
     void anEndedGraphSaysHowItEnded() {
         bench.submit(NONE);
-        bench.scheduler.cancel("enough", 0);
+        bench.scheduler.interventions().cancel("enough", 0);
         bench.decide();
         assertThat(message()).contains("enough");
     }

@@ -159,7 +159,7 @@ class TaskReportsTest {
         bench.scheduler.received(
                 bench.number(workerOf(0)),
                 new io.akkord.core.message.ToSupervisor.Completed(SchedulerBench.completions(HELD, new int[] {1}, 0)));
-        bench.scheduler.cancel("enough", 0);
+        bench.scheduler.interventions().cancel("enough", 0);
         assertThat(bench.state.toSnapshot()).isEqualTo(before);
     }
 }

@@ -397,7 +397,7 @@ class WorkerArrivalsTest {
 
     @Test
     void aGraphThatNobodySubmittedLeavesNoTrace() {
-        bench.scheduler.cancel("never heard of it", 0);
+        bench.scheduler.interventions().cancel("never heard of it", 0);
         bench.join("a");
         assertThat(bench.journal).isEmpty();
         assertThat(List.of(bench.scheduler.missingWorkers())).isNotEmpty();

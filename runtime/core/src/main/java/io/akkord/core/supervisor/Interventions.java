@@ -1,0 +1,145 @@
+package io.akkord.core.supervisor;
+
+import io.akkord.api.GraphStatus;
+import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.supervisor.calls.Divergences;
+import io.akkord.core.supervisor.decision.Recorder;
+import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.futures.CleanUps;
+import io.akkord.core.supervisor.futures.FutureChanges;
+import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.workers.ChangedCode;
+import io.akkord.core.supervisor.workers.WorkerArrivals;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** Decides on what an operator or a client asks of a graph as a whole: to end, to resume after a failure, or to run other code. */
+public final class Interventions {
+
+    private record Cancellation(String reason, long wallMillis, boolean cleansUp) {}
+
+    private final GraphView state;
+    private final Recorder recorder;
+    private final Epochs epochs;
+    private final Submission submission;
+    private final CleanUps cleanUps;
+    private final FutureChanges futures;
+    private final Divergences divergences;
+    private final ChangedCode changedCode;
+    private final WorkerArrivals arrivals;
+    private @Nullable Cancellation cancellation;
+    private boolean handsOver;
+
+    Interventions(
+            GraphView state,
+            Recorder recorder,
+            Epochs epochs,
+            Submission submission,
+            CleanUps cleanUps,
+            FutureChanges futures,
+            Divergences divergences,
+            ChangedCode changedCode,
+            WorkerArrivals arrivals) {
+        this.state = state;
+        this.recorder = recorder;
+        this.epochs = epochs;
+        this.submission = submission;
+        this.cleanUps = cleanUps;
+        this.futures = futures;
+        this.divergences = divergences;
+        this.changedCode = changedCode;
+        this.arrivals = arrivals;
+    }
+
+    /**
+     * Takes the code that the registered workers have for that of the graph, where it has changed; the refusal, if it
+     * cannot be taken.
+     *
+     * @param by who accepts it
+     */
+    public Optional<String> acceptChangedCode(String by, long wallMillis) {
+        return state.isSubmitted() && !state.isEnded()
+                ? changedCode.accept(by, wallMillis)
+                : Optional.of("the graph does not run: there is nothing to accept");
+    }
+
+    /** A client asks for the end at once; decided on by {@link GraphScheduler#decide}. */
+    public void cancel(String reason, long wallMillis) {
+        cancellation = new Cancellation(reason, wallMillis, false);
+    }
+
+    /** As {@link #cancel}, but the graph cleans up first. */
+    public void requestCancel(String reason, long wallMillis) {
+        if (cancellation == null) {
+            cancellation = new Cancellation(reason, wallMillis, true);
+        }
+    }
+
+    /**
+     * Resumes the graph if it has failed; the refusal, if it cannot be resumed. Workers have forgotten it, so this life decides
+     * nothing more, and the next one goes on.
+     */
+    public Optional<String> retry(String by, long wallMillis) {
+        if (state.outcome() != GraphStatus.State.FAILED) {
+            return Optional.of("the graph has not failed, so there is nothing to retry");
+        }
+        if (recorder.version() < ClusterVersion.CHECKED_REPLAY) {
+            return Optional.of(ClusterVersion.lacking("the retry of a graph"));
+        }
+        return futures.retryGraph(() -> {
+            epochs.begin();
+            recorder.record(new GraphEvent.GraphResumed(by, wallMillis));
+            handsOver = true;
+        });
+    }
+
+    /**
+     * Has the graph run with other sent code; the refusal, if it cannot. Workers must drop its classes and its values, so this life
+     * decides nothing more, and the next one meets them anew.
+     */
+    public Optional<String> replaceCode(String hash, String by, long wallMillis) {
+        String present = state.graph().operationCount() == 0
+                ? ""
+                : state.graph().operationAt(0).program().hash();
+        if (present.equals(hash)) {
+            return Optional.empty();
+        }
+        boolean isOver = state.isEnded() && state.outcome() != GraphStatus.State.FAILED;
+        if (isOver || present.isEmpty()) {
+            return Optional.of(
+                    isOver
+                            ? "the graph has ended, so its code cannot be replaced"
+                            : "no code was sent with the graph; install the new code on its workers instead");
+        }
+        epochs.begin();
+        arrivals.loseAll();
+        recorder.record(new GraphEvent.CodeReplaced(hash, by, wallMillis));
+        handsOver = true;
+        return Optional.empty();
+    }
+
+    /** Whether this life has ended by a {@link #retry} or by {@link #replaceCode}. */
+    public boolean handsOver() {
+        return handsOver;
+    }
+
+    /** Decides on the cancellation that was asked for, if there is one. */
+    void advance() {
+        if (cancellation != null) {
+            cancel(cancellation);
+            cancellation = null;
+        }
+    }
+
+    private void cancel(Cancellation request) {
+        boolean mayCleanUp = request.cleansUp()
+                && state.isSubmitted()
+                && !state.isEnded()
+                && recorder.version() >= ClusterVersion.CHECKED_REPLAY;
+        if (mayCleanUp && cleanUps.cancelGraph(request.reason(), request.wallMillis(), divergences::isStopped)) {
+            submission.seal(state.submission().lastExtension() + 1);
+        } else {
+            submission.cancel(request.reason(), request.wallMillis());
+        }
+    }
+}
