@@ -19,7 +19,6 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.OpenGraph;
-import io.akkord.api.Results;
 import io.akkord.api.Schedule;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
@@ -27,10 +26,8 @@ import io.akkord.core.await.OutsideValues;
 import io.akkord.core.await.ScheduleState;
 import io.akkord.core.explain.Explanation;
 import io.akkord.core.graph.ClusterVersion;
-import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.Provenance;
-import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.code.ProgramOrigin;
@@ -43,11 +40,9 @@ import io.akkord.execution.value.ValueCodec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -63,12 +58,6 @@ public final class GatewaySession implements ClusterSession {
     /** A long journal takes a while to read. */
     private static final Duration EXPLAIN_TRY = Duration.ofSeconds(30);
 
-    /** How often a call begins again that its cluster does not know any more. */
-    private static final int MOST_LOSSES = 3;
-
-    /** Outputs whose results are asked for with the submission. */
-    private static final int MOST_EARLY = 4;
-
     private final GatewayClient gateway;
 
     /** Asks for tasks: a workflow waits for a coordinator, however long that is away. */
@@ -82,12 +71,9 @@ public final class GatewaySession implements ClusterSession {
     private final ValueCodec codec;
 
     private volatile Supplier<ValueEncoder> encoders;
-    private final ResultFetcher fetcher;
-    private final Submitter submitter;
+    private final GraphStarter graphs;
     private final GraphRequests requests;
     private final BooleanSupplier isInTask;
-    private final GraphNames names = new GraphNames();
-    private final PendingCalls calls = new PendingCalls();
 
     /** The clients of a session; a node's own session shares them with those of its tasks. */
     private record Clients(
@@ -105,8 +91,9 @@ public final class GatewaySession implements ClusterSession {
         this.transfer = transfer;
         this.codec = codec;
         this.encoders = this::encoder;
-        this.fetcher = new ResultFetcher(gateway, transfer, codec);
-        this.submitter = new Submitter(gateway);
+        Submitter submitter = new Submitter(gateway);
+        this.graphs = new GraphStarter(
+                gateway, codec, () -> encoders.get(), new ResultFetcher(gateway, transfer, codec), submitter);
         this.requests = new GraphRequests(this, gateway, submitter);
         this.isInTask = isInTask;
     }
@@ -162,10 +149,6 @@ public final class GatewaySession implements ClusterSession {
         return session;
     }
 
-    private ProgramCode program() {
-        return encoders.get().program();
-    }
-
     private OperationEncoder encoder() {
         return encoder(ProgramCode.NONE);
     }
@@ -185,7 +168,7 @@ public final class GatewaySession implements ClusterSession {
     /** A task of this node would keep the slot that a graph of its own may need: it gets one only for what its graph refuses. */
     @Override
     public <T> T compute(Task<T> task) {
-        return inOwnGraph(own -> own.compute(task), () -> computeAsGraph(task));
+        return inOwnGraph(own -> own.compute(task), () -> graphs.compute(task));
     }
 
     private <T> T inOwnGraph(Function<Session, T> call, Supplier<T> otherwise) {
@@ -199,30 +182,10 @@ public final class GatewaySession implements ClusterSession {
         }
     }
 
-    private <T> T computeAsGraph(Task<T> task) {
-        return call(task, submitted -> calls.result(submitted.graph(), submitted.accepted()));
-    }
-
     @Override
     public <T> T compute(Task<T> task, Duration limit) {
         long began = System.nanoTime();
-        return inOwnGraph(
-                own -> own.compute(task, limit),
-                () -> call(task, submitted -> calls.result(submitted.graph(), submitted.accepted(), limit, began)));
-    }
-
-    private <T> T call(Task<T> task, Function<Submitted<T>, T> result) {
-        Submitted<T> submitted = startOne(task, GraphOptions.DEFAULT);
-        for (int losses = 0; losses < MOST_LOSSES; losses++) {
-            try {
-                return result.apply(submitted);
-            } catch (GraphNotFoundException lost) {
-                // Its caller waits, so nobody has deleted it: a failover of the journal's database has lost all of it.
-                submitted = startOne(
-                        task, GraphOptions.DEFAULT.withId(submitted.graph().id().value()));
-            }
-        }
-        return result.apply(submitted);
+        return inOwnGraph(own -> own.compute(task, limit), () -> graphs.compute(task, limit, began));
     }
 
     @Override
@@ -232,89 +195,22 @@ public final class GatewaySession implements ClusterSession {
 
     @Override
     public <T> GraphHandle<T> submit(Task<T> task, GraphOptions options) {
-        return accepted(startOne(task, options));
+        return graphs.submit(task, options);
     }
 
     @Override
     public GraphHandle<Map<String, Object>> submit(Graph graph, GraphOptions options) {
-        return accepted(start(graph, options, outputs -> outputs));
-    }
-
-    /** A graph that is on its way. */
-    private record Submitted<T>(GraphHandle<T> graph, CompletionStage<?> accepted) {}
-
-    private static <T> GraphHandle<T> accepted(Submitted<T> submitted) {
-        Results.await(submitted.accepted());
-        return submitted.graph();
-    }
-
-    private <T> Submitted<T> startOne(Task<T> task, GraphOptions options) {
-        return start(Graph.of(task), options, outputs -> {
-            @SuppressWarnings("unchecked") // the task says what it returns
-            T only = (T) outputs.values().iterator().next();
-            return only;
-        });
-    }
-
-    private <T> Submitted<T> start(Graph graph, GraphOptions options, Function<Map<String, Object>, T> shape) {
-        GraphId id = asked(names.of(options, "g-"));
-        if (options.id().isPresent()) {
-            wake(id);
-        }
-        GraphSegment segment = new GraphCompiler(encoders.get(), options).extend(graph.outputs());
-        Submitter.Encoded encoded = Submitter.Encoded.of(segment);
-        GraphOptions journaled = options.withoutId();
-        long life = names.life(id);
-        CompletionStage<?> accepted = submitter.send(
-                id.value(),
-                0,
-                encoded,
-                (last, client) -> new GraphCommand.SubmitGraph(
-                        encoded.parts().size(), encoded.digest(), journaled, false, life, last, client));
-        Map<String, CompletionStage<ClientReply>> early =
-                askEarly(id, encoded, graph.outputs().keySet());
-        GraphHandle<T> handle = new ClusterGraphHandle<>(
-                gateway,
-                fetcher,
-                id,
-                shape,
-                Optional.of(List.copyOf(graph.outputs().keySet())),
-                early,
-                this::program);
-        return new Submitted<>(handle, accepted);
-    }
-
-    /** The graph runs also while the application starts or stops, as the caller may wait for it. */
-    private GraphId asked(GraphId id) {
-        codec.instances().gate().askedFor(id.value());
-        return id;
-    }
-
-    /** The graph's supervisor begins, and reads its journal, while the graph is compiled here. */
-    private void wake(GraphId id) {
-        gateway.tell(id.value(), new GraphCommand.GetStatus(gateway.system().ignoreRef()));
-    }
-
-    private Map<String, CompletionStage<ClientReply>> askEarly(
-            GraphId id, Submitter.Encoded encoded, Set<String> outputs) {
-        if (encoded.parts().size() > 1 || outputs.size() > MOST_EARLY) {
-            return Map.of();
-        }
-        Map<String, CompletionStage<ClientReply>> early = new HashMap<>();
-        outputs.forEach(name -> early.put(name, fetcher.askEarly(id, name)));
-        return early;
+        return graphs.submit(graph, options);
     }
 
     @Override
     public GraphHandle<Map<String, Object>> attach(GraphId id) {
-        return new ClusterGraphHandle<>(
-                gateway, fetcher, asked(id), outputs -> outputs, Optional.empty(), Map.of(), this::program);
+        return graphs.attach(id);
     }
 
     @Override
     public OpenGraph open(GraphOptions options) {
-        GraphId id = asked(names.of(options, "open-"));
-        return new ClusterOpenGraph(gateway, fetcher, submitter, calls, encoders.get(), id, names.life(id), options);
+        return graphs.open(options);
     }
 
     @Override
@@ -411,7 +307,7 @@ public final class GatewaySession implements ClusterSession {
 
     @Override
     public CompletionStage<Void> endCalls() {
-        return calls.end();
+        return graphs.endCalls();
     }
 
     @Override

@@ -1,0 +1,172 @@
+package io.akkord.actors.client;
+
+import io.akkord.actors.protocol.ClientReply;
+import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.api.Graph;
+import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphNotFoundException;
+import io.akkord.api.GraphOptions;
+import io.akkord.api.OpenGraph;
+import io.akkord.api.Results;
+import io.akkord.api.Task;
+import io.akkord.core.graph.GraphSegment;
+import io.akkord.core.graph.ProgramCode;
+import io.akkord.core.graph.compiler.GraphCompiler;
+import io.akkord.core.graph.compiler.ValueEncoder;
+import io.akkord.execution.value.ValueCodec;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Compiles and submits the graphs of a session, and makes their handles. Safe for use by several threads. */
+final class GraphStarter {
+
+    /** How often a call begins again that its cluster does not know any more. */
+    private static final int MOST_LOSSES = 3;
+
+    /** Outputs whose results are asked for with the submission. */
+    private static final int MOST_EARLY = 4;
+
+    private final GatewayClient gateway;
+    private final ValueCodec codec;
+    private final Supplier<ValueEncoder> encoders;
+    private final ResultFetcher fetcher;
+    private final Submitter submitter;
+    private final GraphNames names = new GraphNames();
+    private final PendingCalls calls = new PendingCalls();
+
+    GraphStarter(
+            GatewayClient gateway,
+            ValueCodec codec,
+            Supplier<ValueEncoder> encoders,
+            ResultFetcher fetcher,
+            Submitter submitter) {
+        this.gateway = gateway;
+        this.codec = codec;
+        this.encoders = encoders;
+        this.fetcher = fetcher;
+        this.submitter = submitter;
+    }
+
+    <T> T compute(Task<T> task) {
+        return call(task, submitted -> calls.result(submitted.graph(), submitted.accepted()));
+    }
+
+    /** @param began when the limit began, by {@link System#nanoTime} */
+    <T> T compute(Task<T> task, Duration limit, long began) {
+        return call(task, submitted -> calls.result(submitted.graph(), submitted.accepted(), limit, began));
+    }
+
+    private <T> T call(Task<T> task, Function<Submitted<T>, T> result) {
+        Submitted<T> submitted = startOne(task, GraphOptions.DEFAULT);
+        for (int losses = 0; losses < MOST_LOSSES; losses++) {
+            try {
+                return result.apply(submitted);
+            } catch (GraphNotFoundException lost) {
+                // Its caller waits, so nobody has deleted it: a failover of the journal's database has lost all of it.
+                submitted = startOne(
+                        task, GraphOptions.DEFAULT.withId(submitted.graph().id().value()));
+            }
+        }
+        return result.apply(submitted);
+    }
+
+    <T> GraphHandle<T> submit(Task<T> task, GraphOptions options) {
+        return accepted(startOne(task, options));
+    }
+
+    GraphHandle<Map<String, Object>> submit(Graph graph, GraphOptions options) {
+        return accepted(start(graph, options, outputs -> outputs));
+    }
+
+    /** A graph that is on its way. */
+    private record Submitted<T>(GraphHandle<T> graph, CompletionStage<?> accepted) {}
+
+    private static <T> GraphHandle<T> accepted(Submitted<T> submitted) {
+        Results.await(submitted.accepted());
+        return submitted.graph();
+    }
+
+    private <T> Submitted<T> startOne(Task<T> task, GraphOptions options) {
+        return start(Graph.of(task), options, outputs -> {
+            @SuppressWarnings("unchecked") // the task says what it returns
+            T only = (T) outputs.values().iterator().next();
+            return only;
+        });
+    }
+
+    private <T> Submitted<T> start(Graph graph, GraphOptions options, Function<Map<String, Object>, T> shape) {
+        GraphId id = asked(names.of(options, "g-"));
+        if (options.id().isPresent()) {
+            wake(id);
+        }
+        GraphSegment segment = new GraphCompiler(encoders.get(), options).extend(graph.outputs());
+        Submitter.Encoded encoded = Submitter.Encoded.of(segment);
+        GraphOptions journaled = options.withoutId();
+        long life = names.life(id);
+        CompletionStage<?> accepted = submitter.send(
+                id.value(),
+                0,
+                encoded,
+                (last, client) -> new GraphCommand.SubmitGraph(
+                        encoded.parts().size(), encoded.digest(), journaled, false, life, last, client));
+        Map<String, CompletionStage<ClientReply>> early =
+                askEarly(id, encoded, graph.outputs().keySet());
+        GraphHandle<T> handle = new ClusterGraphHandle<>(
+                gateway,
+                fetcher,
+                id,
+                shape,
+                Optional.of(List.copyOf(graph.outputs().keySet())),
+                early,
+                this::program);
+        return new Submitted<>(handle, accepted);
+    }
+
+    /** The graph runs also while the application starts or stops, as the caller may wait for it. */
+    private GraphId asked(GraphId id) {
+        codec.instances().gate().askedFor(id.value());
+        return id;
+    }
+
+    /** The graph's supervisor begins, and reads its journal, while the graph is compiled here. */
+    private void wake(GraphId id) {
+        gateway.tell(id.value(), new GraphCommand.GetStatus(gateway.system().ignoreRef()));
+    }
+
+    private Map<String, CompletionStage<ClientReply>> askEarly(
+            GraphId id, Submitter.Encoded encoded, Set<String> outputs) {
+        if (encoded.parts().size() > 1 || outputs.size() > MOST_EARLY) {
+            return Map.of();
+        }
+        Map<String, CompletionStage<ClientReply>> early = new HashMap<>();
+        outputs.forEach(name -> early.put(name, fetcher.askEarly(id, name)));
+        return early;
+    }
+
+    GraphHandle<Map<String, Object>> attach(GraphId id) {
+        return new ClusterGraphHandle<>(
+                gateway, fetcher, asked(id), outputs -> outputs, Optional.empty(), Map.of(), this::program);
+    }
+
+    OpenGraph open(GraphOptions options) {
+        GraphId id = asked(names.of(options, "open-"));
+        return new ClusterOpenGraph(gateway, fetcher, submitter, calls, encoders.get(), id, names.life(id), options);
+    }
+
+    private ProgramCode program() {
+        return encoders.get().program();
+    }
+
+    /** See {@link ClusterSession#endCalls}. */
+    CompletionStage<Void> endCalls() {
+        return calls.end();
+    }
+}
