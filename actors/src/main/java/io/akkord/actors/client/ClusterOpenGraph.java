@@ -8,12 +8,15 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.OpenGraph;
+import io.akkord.api.Operation0;
 import io.akkord.api.Results;
+import io.akkord.api.Stateful;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFuture;
 import io.akkord.core.graph.TaskNames;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.graph.compiler.ValueEncoder;
+import io.akkord.execution.log.Notice;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -91,6 +94,29 @@ final class ClusterOpenGraph implements OpenGraph {
         last = sent;
         calls.sending(sent);
         return new ClusterFuture<>(tasks, name, task, sent.thenApply(accepted -> number));
+    }
+
+    @Override
+    public <S> Stateful<S> stateful(String name, Operation0<S> constructor) {
+        warnIfCalledBefore(name);
+        return OpenGraph.super.stateful(name, constructor);
+    }
+
+    @Override
+    public <S> Stateful<S> statefulOf(String name, S first) {
+        warnIfCalledBefore(name);
+        return OpenGraph.super.statefulOf(name, first);
+    }
+
+    /** Nothing tells a program that repeats its calls after a crash from one that means new calls, so both are told what will happen. */
+    private void warnIfCalledBefore(String name) {
+        if (options.id().isPresent()
+                && Results.await(tasks.status(name + "@1").handle((firstCall, unknown) -> unknown == null))) {
+            Notice.give(
+                    "The stateful object " + name + " of graph " + id
+                            + " has been called before. Calls are known by their position, so the next"
+                            + " calls get the recorded answers of those calls and do not run. To call an object as it is now, use Session.entity.");
+        }
     }
 
     /** At once, if it is small and not too many are under way; again, behind the one before, if it came before that. */

@@ -137,7 +137,7 @@ class ArchitectureTest {
                 .resideOutsideOfPackages(COMMAND_LINE)
                 .and()
                 .haveNameNotMatching(
-                        "io\\.akkord\\.cluster\\.(internal\\.message\\.Notice|node\\.(WorkerMain|WorkerProcesses))")
+                        "io\\.akkord\\.(execution\\.log\\.Notice|cluster\\.node\\.(WorkerMain|WorkerProcesses))")
                 .and()
                 .doNotHaveSimpleName("TableActions") // show() is called in order to print.
                 .should(ACCESS_STANDARD_STREAMS));

@@ -11,7 +11,7 @@ import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
 import io.akkord.api.SettingsException;
 import io.akkord.api.internal.Redaction;
-import io.akkord.cluster.internal.message.Notice;
+import io.akkord.execution.log.Notice;
 import java.io.File;
 import java.io.IOException;
 import java.net.MalformedURLException;

@@ -9,8 +9,10 @@ import ch.qos.logback.core.read.ListAppender;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
+import io.akkord.api.Stateful;
 import io.akkord.api.Task;
 import java.nio.file.Path;
 import java.util.List;
@@ -90,6 +92,21 @@ class UnfinishedGraphsTest {
 
     private static GraphStatus status(Session session) throws Exception {
         return session.attach("report").status().toCompletableFuture().get(1, TimeUnit.MINUTES);
+    }
+
+    @Test
+    void aProgramIsWarnedThatAStatefulObjectWillRepeatItsAnswers() {
+        for (int start = 0; start < 2; start++) {
+            try (AkkordNode node = program("on")) {
+                Stateful<Tickets> tickets =
+                        node.akkord().open(GraphOptions.DEFAULT.withId("desk")).stateful("tickets", Tickets::new);
+                assertThat(notices.list)
+                        .filteredOn(notice ->
+                                notice.getFormattedMessage().matches(".*tickets of graph desk.*Session.entity."))
+                        .hasSize(start);
+                assertThat(tickets.call(Tickets::next).await()).isEqualTo(1);
+            }
+        }
     }
 
     @Test

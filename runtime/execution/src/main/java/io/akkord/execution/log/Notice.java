@@ -1,4 +1,4 @@
-package io.akkord.cluster.internal.message;
+package io.akkord.execution.log;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
