@@ -193,7 +193,8 @@ test("a click on the timeline leads to the task that ran there, and zooming stan
   await page.waitForURL(/from=\d+&to=\d+/);
   await page.goto(`${server.address}#graph=yesterday&page=timeline&from=${bar.from + 5000}&to=${bar.from + 6000}`);
   const y = new Gantt(timeline, [], [], bar, 1).top(bar.lane) + 10;
-  await page.getByRole("img", { name: /over 1.0 ms/ }).click({ position: { x: 600, y } });
+  const chart = page.getByRole("img", { name: /over 1.0 ms/ }).and(page.locator('[aria-busy="false"]'));
+  await chart.click({ position: { x: 600, y } });
   await shows("number", String(bar.task));
 });
 

@@ -21,6 +21,7 @@ export function Timeline({ address, run, moment }: View) {
     return () => clearTimeout(timer);
   }, [from, to]);
   const asked = useAnswer("timeline", { graph: run.graph, ...(isReport ? {} : settled) }, { version: run.last });
+  const isBusy = asked.isStale || settled?.from !== chosen?.from || settled?.to !== chosen?.to;
   return (
     <Await asked={asked}>
       {(timeline) =>
@@ -30,6 +31,7 @@ export function Timeline({ address, run, moment }: View) {
           <Chart
             timeline={timeline}
             moment={moment}
+            isBusy={isBusy}
             span={chosen ?? { from: 0, to: Math.max(1, timeline.lengthMicros) }}
           />
         )
@@ -48,7 +50,15 @@ function useWidth(element: { current: HTMLElement | null }): number {
   return width;
 }
 
-function Chart({ timeline, moment, span }: { timeline: Answer; moment: Moment; span: Span }) {
+interface ChartProps {
+  timeline: Answer;
+  moment: Moment;
+  span: Span;
+  /** Whether the picture is still that of another span. */
+  isBusy: boolean;
+}
+
+function Chart({ timeline, moment, span, isBusy }: ChartProps) {
   const canvas = useRef<HTMLCanvasElement>(null);
   const dragged = useRef<{ x: number; span: Span } | undefined>(undefined);
   const [pointed, setPointed] = useState<Bar | Transfer | undefined>(undefined);
@@ -126,6 +136,7 @@ function Chart({ timeline, moment, span }: { timeline: Answer; moment: Moment; s
       <canvas
         ref={canvas}
         role="img"
+        aria-busy={isBusy}
         aria-label={`Runs of tasks in ${timeline.lanes.length} lanes, over ${duration(length)}`}
         style={{ height: `${gantt.height}px` }}
         onWheel={onWheel}
