@@ -8,6 +8,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.Results;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
@@ -53,6 +54,7 @@ class RandomWorkflowsTest {
         RACE,
         LIMIT,
         GUARD,
+        ABANDONED,
         METHOD
     }
 
@@ -87,6 +89,7 @@ class RandomWorkflowsTest {
                 case RACE -> Task.first(never(name), left());
                 case LIMIT -> left().within(Duration.ofDays(1));
                 case GUARD -> left().onCancel(() -> step(self.name)).impure();
+                case ABANDONED -> Task.call(Part::abandon, this).impure();
                 case METHOD -> Task.call(Part::method, this).impure();
             };
         }
@@ -103,6 +106,26 @@ class RandomWorkflowsTest {
             return parts.get(1).task();
         }
 
+        /** Cancels a method that has reserved something, whose clean-up then waits for a signal. */
+        public String abandon() {
+            Session own = Session.current();
+            GraphHandle<String> holder = own.submit(Task.call(Part::hold, this).impure());
+            own.compute(signal(name + "-held"));
+            Results.await(holder.cancel("not wanted"));
+            return own.compute(left());
+        }
+
+        public String hold() {
+            Session own = Session.current();
+            own.compute(step(name + "-hold"));
+            try {
+                own.signal(name.replaceAll("[lr]+$", ""), name + "-held", "yes");
+                return own.compute(signal("never"));
+            } finally {
+                own.compute(signal(name).flatMap(LedgerSteps::step));
+            }
+        }
+
         public String method() {
             try {
                 return Session.current().compute(left());
@@ -115,6 +138,9 @@ class RandomWorkflowsTest {
         String expected(List<String> steps) {
             if (shape == Shape.STEP || shape == Shape.EXPIRY || shape == Shape.RACE) {
                 steps.add(name);
+            }
+            if (shape == Shape.ABANDONED) {
+                steps.addAll(List.of(name, name + "-hold"));
             }
             String first = parts.isEmpty() ? name : parts.get(0).expected(steps);
             return switch (shape) {
@@ -132,7 +158,9 @@ class RandomWorkflowsTest {
         }
 
         Stream<String> signals() {
-            return shape == Shape.SIGNAL ? Stream.of(name) : parts.stream().flatMap(Part::signals);
+            return Stream.concat(
+                    Stream.of(name).filter(own -> shape == Shape.SIGNAL || shape == Shape.ABANDONED),
+                    parts.stream().flatMap(Part::signals));
         }
     }
 
