@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.OpenGraph;
@@ -133,6 +134,21 @@ class SignalDeliveryTest extends OnOneSlot {
                     .isInstanceOf(GraphRejectedException.class);
             assertThatThrownBy(() -> session.signal(graph.id(), "mail", "no key", ""))
                     .isInstanceOf(IllegalArgumentException.class);
+        });
+    }
+
+    @Test
+    void aKeyThatAWorkflowHasNotComeToIsSaidToBeNotThereYet() {
+        everywhere(session -> {
+            GraphHandle<String> graph = session.submit(Task.awaiting("go", String.class)
+                    .flatMap(go -> Task.call(String::trim, go).withKey("price")));
+            assertThatThrownBy(() -> Results.await(graph.result("price")))
+                    .isInstanceOf(GraphNotFoundException.class)
+                    .hasMessageContaining("may not be there yet");
+            session.signal(graph.id(), "go", "7");
+            Statuses.awaitEnd(graph);
+            assertThat(Results.await(graph.result("price"))).isEqualTo("7");
+            assertThatThrownBy(() -> Results.await(graph.result("prize"))).hasMessageNotContaining("yet");
         });
     }
 }

@@ -7,6 +7,7 @@ import io.akkord.actors.inline.InlineResults;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;
+import io.akkord.core.graph.growth.NamedTask;
 import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.status.TaskResult;
 import io.akkord.persistence.schema.SchemaException;
@@ -89,7 +90,8 @@ final class ResultReplies {
                     + scheduler.status(id).message().map(why -> ": " + why).orElse(""));
         }
         return new ClientReply.ResultMissing("graph " + id + " has no task or output \"" + key + "\"; its outputs are "
-                + scheduler.results().outputNames().stream().limit(20).toList());
+                + scheduler.results().outputNames().stream().limit(20).toList()
+                + (scheduler.isEnded() ? "" : NamedTask.NOT_YET));
     }
 
     private void read(int task, long event, ActorRef<ClientReply> client) {

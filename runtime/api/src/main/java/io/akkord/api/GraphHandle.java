@@ -45,7 +45,7 @@ public interface GraphHandle<T> {
     /**
      * The result of one task that has a key, or is an output; waits until it is recorded. Outputs stay. A large result of any
      * other task goes when no task of the graph needs it any more, and this fails with {@link GraphNotFoundException}: make
-     * the task an output, or {@link Task#checkpointed()}.
+     * the task an output, or {@link Task#checkpointed()}. It fails in the same way for a key that a {@code flatMap} has yet to add.
      */
     CompletionStage<Object> result(String key);
 

@@ -284,8 +284,8 @@ final class InlineGraph {
                     ? Optional.of(tasks.result(late.failed().getAsInt()))
                     : unfinished(name);
         }
-        return failed(
-                new GraphNotFoundException("graph " + id + " has no output and no task with the key \"" + name + "\""));
+        return failed(new GraphNotFoundException("graph " + id + " has no output and no task with the key \"" + name
+                + "\"" + (hasEnded() ? "" : NamedTask.NOT_YET)));
     }
 
     List<String> outputNames() {

@@ -106,7 +106,9 @@ public final class GrowingGraph implements Vertices {
     private void requireNewKeys(List<String> keys) {
         for (String key : keys) {
             if (graph.isKey(key) || numbering.isLate(key)) {
-                throw new IllegalArgumentException("the graph has a task with the key \"" + key + "\" already");
+                throw new IllegalArgumentException(
+                        "the graph has a task with the key \"" + key
+                                + "\" already. Give each task its own key, and show a state that changes with Session.current().expose");
             }
         }
     }

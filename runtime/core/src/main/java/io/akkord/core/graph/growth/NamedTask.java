@@ -24,4 +24,8 @@ public sealed interface NamedTask {
 
     /** The graph has no such task. */
     record Unknown() implements NamedTask {}
+
+    /** What a client is told in addition if a graph that is still running does not know a name. */
+    String NOT_YET =
+            "; the graph has not ended, so the task may not be there yet: a flatMap or a method can add it later";
 }
