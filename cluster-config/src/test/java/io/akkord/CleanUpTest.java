@@ -6,12 +6,14 @@ import static io.akkord.LedgerSteps.step;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.api.Entity;
 import io.akkord.api.GraphCancelledException;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.GraphStatus.State;
 import io.akkord.api.OpenGraph;
 import io.akkord.api.Results;
+import io.akkord.api.RetryPolicy;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskCancelledException;
@@ -19,9 +21,12 @@ import io.akkord.api.TaskFuture;
 import io.akkord.api.TaskStatus;
 import io.akkord.api.WaitTimeoutException;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -290,6 +295,175 @@ class CleanUpTest extends OnOneSlot {
                     .isEqualTo(State.CANCELLED);
             assertThat(LEDGER).containsExactly("seat");
         });
+    }
+
+    private static Task<String> charge(Duration pause) {
+        return step("charge").withRetry(new RetryPolicy(100_000, pause, 1, pause));
+    }
+
+    public static String chargeInTime(Duration pause) {
+        try {
+            return Session.current().compute(charge(pause), Duration.ofMillis(300));
+        } catch (WaitTimeoutException late) {
+            return Session.current().compute(step("fallback"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 3_600_000})
+    void anEffectWhoseTimeIsOverBeginsNoFurtherTry(long pauseMillis) {
+        Duration pause = Duration.ofMillis(pauseMillis);
+        fresh(session -> {
+            LedgerSteps.BROKEN.add("charge");
+            for (Task<String> payment : List.of(
+                    Task.call(CleanUpTest::chargeInTime, pause).impure(),
+                    charge(pause)
+                            .within(Duration.ofMillis(300))
+                            .recover(WaitTimeoutException.class, late -> step("fallback")))) {
+                GraphHandle<String> graph = session.submit(payment);
+                assertThat(graph.await()).isEqualTo("fallback");
+                assertThat(Statuses.awaitEnd(graph).state()).isEqualTo(State.COMPLETED);
+            }
+        });
+    }
+
+    public static String slowFailure() throws InterruptedException, IOException {
+        RUNS.incrementAndGet();
+        BLOCKED.release();
+        LedgerSteps.GO_ON.acquire();
+        throw new IOException("the bank is away");
+    }
+
+    private static Task<String> failingSlowly() {
+        return Task.call(CleanUpTest::slowFailure).effect().withRetry(RetryPolicy.tries(5));
+    }
+
+    public static String failInMethod() {
+        try {
+            return Session.current().compute(failingSlowly());
+        } finally {
+            Session.current().compute(step("release"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theTryThatIsUnderWayAtACancellationIsTheLastOne(boolean inMethod) throws InterruptedException {
+        LedgerSteps.reset();
+        GraphHandle<String> graph = node.akkord()
+                .submit(
+                        inMethod
+                                ? Task.call(CleanUpTest::failInMethod).impure()
+                                : failingSlowly().onCancel(() -> step("release")));
+        BLOCKED.acquire();
+        graph.cancel("changed their mind");
+        Statuses.awaitMessage(graph, "cleaning up");
+        LedgerSteps.GO_ON.release();
+        assertThat(Statuses.awaitEnd(graph).state()).isEqualTo(State.CANCELLED);
+        assertThat(RUNS).hasValue(1);
+        assertThat(LEDGER).containsExactly("release");
+    }
+
+    static final class Account {
+        long cents;
+
+        long book(long amount) throws InterruptedException {
+            if (amount > 0) {
+                slowReservation();
+            }
+            return cents += amount;
+        }
+    }
+
+    public static String borrow() {
+        Entity<Account> account = Session.current().entity("account", Account::new);
+        account.call(Account::book, 10L);
+        try {
+            return Session.current().compute(signal("paid"));
+        } finally {
+            account.call(Account::book, -10L);
+        }
+    }
+
+    @Test
+    void aCallThatAnEntityWasSentGivesItsAnswerAlthoughTheCallerIsCancelled() throws InterruptedException {
+        LedgerSteps.reset();
+        GraphHandle<String> graph =
+                node.akkord().submit(Task.call(CleanUpTest::borrow).impure());
+        BLOCKED.acquire();
+        graph.cancel("changed their mind");
+        Statuses.awaitMessage(graph, "cleaning up");
+        LedgerSteps.GO_ON.release();
+        assertThat(Statuses.awaitEnd(graph).state()).isEqualTo(State.CANCELLED);
+        assertThat(node.akkord().entity("account", Account::new).call(Account::book, 0L))
+                .isZero();
+    }
+
+    public static String parent() {
+        try {
+            return Session.current().compute("seating", seating(true));
+        } finally {
+            Session.current().compute(step("close order"));
+        }
+    }
+
+    @Test
+    void aParentCleansUpAfterItsNamedChildHas() {
+        fresh(session -> {
+            GraphHandle<String> graph =
+                    session.submit(Task.call(CleanUpTest::parent).impure());
+            Statuses.awaitMessage(graph, "of graph seating");
+            Statuses.awaitMessage(session.attach("seating"), "paid");
+            assertThat(cancelAt("of graph seating", graph).message()).contains("changed their mind");
+            assertThat(LEDGER).containsExactly("seat", "release seat", "close order");
+        });
+    }
+
+    @Test
+    void aClientsCallWhoseVirtualTimeIsOverCleansUp() {
+        try (TestSession session = TestSession.start()) {
+            LedgerSteps.reset();
+            assertThatThrownBy(() -> session.compute(seating(true), Duration.ofDays(1)))
+                    .isInstanceOf(WaitTimeoutException.class);
+            session.advance(Duration.ofSeconds(1));
+            assertThat(LEDGER).containsExactly("seat", "release seat");
+        }
+    }
+
+    private static volatile boolean hasNewStep;
+
+    public static String deployed() {
+        Session own = Session.current();
+        own.compute(step("seat"));
+        if (hasNewStep) {
+            own.compute(step("notify"));
+        }
+        try {
+            return own.compute(signal("paid"));
+        } finally {
+            own.compute(step("release seat"));
+        }
+    }
+
+    @Test
+    void aStepThatADeployHasInsertedDoesNotTakeTheCancellationFromTheOpenCall(@TempDir Path directory) {
+        LedgerSteps.reset();
+        try (Session before = Akkord.local(directory)) {
+            Statuses.awaitMessage(
+                    before.submit("order", Task.call(CleanUpTest::deployed).impure()), "paid");
+        }
+        hasNewStep = true;
+        try (Session after = Akkord.local(directory)) {
+            GraphHandle<?> graph = after.attach("order");
+            graph.cancel("changed their mind");
+            assertThat(Statuses.awaitMessage(graph, "has diverged")).contains("--force");
+            assertThat(LEDGER).containsExactly("seat");
+        }
+        hasNewStep = false;
+        try (Session rolledBack = Akkord.local(directory)) {
+            assertThatThrownBy(rolledBack.attach("order")::await).isInstanceOf(GraphCancelledException.class);
+            assertThat(LEDGER).containsExactly("seat", "release seat");
+        }
     }
 
     @Test

@@ -364,7 +364,7 @@ public final class Task<T> {
 
     /**
      * The result or the failure of whichever task ends first. The choice is recorded. The other tasks are cancelled unless something
-     * else needs them, and the signals that they have taken go to the next waits. An effect that has started runs to its end.
+     * else needs them, and the signals that they have taken go to the next waits. A try of an effect that has started runs to its end.
      *
      * @throws IllegalArgumentException if there is no task
      */

@@ -23,6 +23,7 @@ public final class CleanUpTable {
 
     private static final int HAS_REASON = 1;
     private static final int HAS_CANCELLED_TASKS = 2;
+    private static final int HAS_UNWANTED_EFFECTS = 4;
 
     private final TreeSet<Integer> due = new TreeSet<>();
     private final BitSet interruptedTasks = new BitSet();
@@ -31,6 +32,9 @@ public final class CleanUpTable {
 
     /** Interrupted tasks that were cancelled themselves. To everybody else they have ended, while they may still clean up. */
     private final BitSet cancelledTasks = new BitSet();
+
+    /** Effects that were given up while a try was under way. That try is their last one. */
+    private final BitSet unwantedEffects = new BitSet();
 
     private Optional<String> cancellation = Optional.empty();
 
@@ -69,6 +73,19 @@ public final class CleanUpTable {
         return cancelledTasks.get(task);
     }
 
+    public boolean isUnwanted(int vertex) {
+        return vertex >= 0 && unwantedEffects.get(vertex);
+    }
+
+    public int[] unwantedEffects() {
+        return unwantedEffects.stream().toArray();
+    }
+
+    /** The present try of an effect is its last one. */
+    public void giveUp(int effect) {
+        unwantedEffects.set(effect);
+    }
+
     public boolean hasCancelledTasks() {
         return !cancelledTasks.isEmpty();
     }
@@ -78,9 +95,9 @@ public final class CleanUpTable {
         cancelledTasks.set(task);
     }
 
-    /** Takes back the interruption of a task, whose calls are given. */
+    /** Takes back that a task was interrupted or given up; its calls are given. */
     public void revive(int task, IntStream calls) {
-        Stream.of(interruptedTasks, untold, cancelledTasks).forEach(set -> set.clear(task));
+        Stream.of(interruptedTasks, untold, cancelledTasks, unwantedEffects).forEach(set -> set.clear(task));
         calls.forEach(interruptedCalls::clear);
     }
 
@@ -109,17 +126,20 @@ public final class CleanUpTable {
 
     public void ended(int task) {
         untold.clear(task);
+        unwantedEffects.clear(task);
     }
 
     public void writeTo(PackedWriter out) {
         out.ints(due.stream().mapToInt(vertex -> ~vertex).toArray());
         Stream.of(interruptedTasks, untold, interruptedCalls)
                 .forEach(set -> out.ints(set.stream().toArray()));
-        out.oneByte((cancellation.isPresent() ? HAS_REASON : 0) | (hasCancelledTasks() ? HAS_CANCELLED_TASKS : 0));
+        out.oneByte((cancellation.isPresent() ? HAS_REASON : 0)
+                | (hasCancelledTasks() ? HAS_CANCELLED_TASKS : 0)
+                | (unwantedEffects.isEmpty() ? 0 : HAS_UNWANTED_EFFECTS));
         cancellation.ifPresent(out::text);
-        if (hasCancelledTasks()) {
-            out.ints(cancelledTasks.stream().toArray());
-        }
+        Stream.of(cancelledTasks, unwantedEffects)
+                .filter(set -> !set.isEmpty())
+                .forEach(set -> out.ints(set.stream().toArray()));
     }
 
     /** Makes an empty table the one that was written. */
@@ -131,6 +151,9 @@ public final class CleanUpTable {
         cancellation = (parts & HAS_REASON) != 0 ? Optional.of(in.text()) : Optional.empty();
         if ((parts & HAS_CANCELLED_TASKS) != 0) {
             Arrays.stream(in.ints()).forEach(cancelledTasks::set);
+        }
+        if ((parts & HAS_UNWANTED_EFFECTS) != 0) {
+            Arrays.stream(in.ints()).forEach(unwantedEffects::set);
         }
     }
 }

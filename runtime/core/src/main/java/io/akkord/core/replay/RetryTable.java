@@ -4,6 +4,7 @@ import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /** The recorded retries of the tasks that have not ended. Only events change it. */
@@ -11,7 +12,7 @@ public final class RetryTable {
 
     /**
      * @param failures how many tries have failed
-     * @param dueMillis the wall time before which the next one does not begin
+     * @param dueMillis the wall time before which the next one does not begin; 0 once it has begun
      * @param cause the class of what the last one threw
      */
     public record Retry(int failures, long dueMillis, String cause) {}
@@ -30,6 +31,17 @@ public final class RetryTable {
     /** So many more tries of a task have failed. */
     public void add(int task, int tries, long dueMillis, String cause) {
         byTask.put(task, new Retry(failures(task) + tries, dueMillis, cause));
+    }
+
+    /** Whether the last try of a task has failed, and the next one has not been dispatched. */
+    public boolean isBetweenTries(int task) {
+        return failures(task) > 0 && Objects.requireNonNull(byTask.get(task)).dueMillis() != 0;
+    }
+
+    public void dispatched(int task) {
+        if (!byTask.isEmpty()) {
+            byTask.computeIfPresent(task, (same, retry) -> new Retry(retry.failures(), 0, retry.cause()));
+        }
     }
 
     /** The task has completed, or has failed for good. If it runs again it has all its tries. */

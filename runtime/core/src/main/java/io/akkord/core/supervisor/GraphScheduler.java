@@ -5,6 +5,7 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.admin.Condition;
 import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
 import io.akkord.core.liveness.WorkerInfo;
@@ -45,6 +46,7 @@ import io.akkord.core.supervisor.workers.TaskReports;
 import io.akkord.core.supervisor.workers.WorkerArrivals;
 import io.akkord.core.supervisor.workers.WorkerDrain;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -335,6 +337,10 @@ public final class GraphScheduler {
     private void follow(long wallMillis) {
         boolean hasChosen;
         do {
+            Arrays.stream(futures.cancelUnwanted())
+                    .map(state.calls()::of)
+                    .filter(call -> call != CallTable.NONE)
+                    .forEach(calls::advance);
             hasChosen = choices.advance();
             for (int call : truth.pending().drainAdvanced()) {
                 calls.advance(call);

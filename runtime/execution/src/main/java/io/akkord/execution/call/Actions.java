@@ -9,6 +9,7 @@ import io.akkord.api.OperationRefusedException;
 import io.akkord.api.Results;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
+import io.akkord.api.TaskFailedException;
 import io.akkord.core.await.OutsideValues;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
@@ -46,12 +47,12 @@ record Actions(Caller caller, OwnGraph graph) {
     }
 
     /** Starts a child graph, which is cancelled if the body is. */
-    void submit(GraphId child, Runnable submission, Supplier<GraphHandle<?>> handle) {
+    void submit(GraphId child, List<String> outputs, Runnable submission, Supplier<GraphHandle<?>> handle) {
         on(child, "submit", submission);
         if (isRecorded(child)
                 && !StandingGraphs.isEntity(child.value())
                 && caller.replay().isPresent()) {
-            caller.onCancel(() -> on(child, "cancel", () -> cancelChild(handle.get())));
+            caller.onCancel(() -> on(child, "cancel", () -> cancelChild(handle.get())), () -> awaitEnd(child, outputs));
         }
     }
 
@@ -60,6 +61,16 @@ record Actions(Caller caller, OwnGraph graph) {
             Results.await(child.cancel("its parent " + graph.id() + " was cancelled"));
         } catch (GraphNotFoundException deleted) {
             // There is nothing left to cancel.
+        }
+    }
+
+    /** A graph that is cleaning up gives neither its open outputs nor a failure until it has ended. */
+    private void awaitEnd(GraphId child, List<String> outputs) {
+        try {
+            caller.compute(Task.gather(
+                    outputs.stream().map(name -> Task.of(child, name)).toList()));
+        } catch (TaskFailedException ended) {
+            // That is how a cancelled graph answers.
         }
     }
 

@@ -120,13 +120,9 @@ public final class BodySession implements Session {
         if (options.id().isPresent()) {
             GraphId id = options.id().get();
             GraphId child = options.durability() == Durability.NONE && !id.isTransient() ? new GraphId("~" + id) : id;
-            actions.submit(child, () -> outer().submit(graph, options), () -> outer().attach(child));
-            return new OtherGraphHandle<>(
-                    actions,
-                    child,
-                    this::outer,
-                    () -> List.copyOf(graph.outputs().keySet()),
-                    shape);
+            List<String> outputs = List.copyOf(graph.outputs().keySet());
+            actions.submit(child, outputs, () -> outer().submit(graph, options), () -> outer().attach(child));
+            return new OtherGraphHandle<>(actions, child, this::outer, () -> outputs, shape);
         }
         if (!options.equals(GraphOptions.DEFAULT)) {
             throw new GraphRejectedException("what a task submits without a name joins its own graph, and cannot have "

@@ -24,13 +24,12 @@ import io.akkord.execution.code.GraphCode;
 import io.akkord.execution.operation.OperationEncoder;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -38,6 +37,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Makes and names the calls of one run of a body, from its first line to its last; for the thread that made it. */
 final class Caller {
+
+    /** A named graph that the body has submitted. */
+    private record Child(Runnable cancel, Runnable awaitEnd) {}
 
     private final Thread owner = Thread.currentThread();
     private final int task;
@@ -49,7 +51,7 @@ final class Caller {
 
     private final @Nullable Replay replay;
     private final Map<CallId, Integer> asked = new HashMap<>();
-    private final Queue<Runnable> children = new ArrayDeque<>();
+    private final List<Child> children = new ArrayList<>();
     private @Nullable TaskFailedException lastFailure;
     private boolean ended;
 
@@ -94,16 +96,17 @@ final class Caller {
             lastFailure = failure;
             throw failure;
         } catch (GraphCancelledException interrupted) {
-            while (!children.isEmpty()) {
-                children.remove().run();
-            }
+            List<Child> started = List.copyOf(children);
+            children.clear();
+            started.forEach(child -> child.cancel().run());
+            started.forEach(child -> child.awaitEnd().run());
             throw interrupted;
         }
     }
 
-    /** Has something done before the body learns that it was cancelled. */
-    void onCancel(Runnable cancelChild) {
-        children.add(cancelChild);
+    /** Has a child cancelled, and waits for its clean-up, before the body learns that it was cancelled. */
+    void onCancel(Runnable cancelChild, Runnable awaitEnd) {
+        children.add(new Child(cancelChild, awaitEnd));
     }
 
     /** A replay does not expose the values that an earlier try has replaced since. */

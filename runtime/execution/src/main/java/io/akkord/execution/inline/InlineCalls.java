@@ -68,6 +68,9 @@ final class InlineCalls implements OwnGraph {
 
     private int depth;
 
+    /** The callers on the stack that are effects, and so cannot be unwound. */
+    private int effectCallers;
+
     InlineCalls(GraphId id, InlineGraphs world, InlineTasks tasks, InlineWaits waits, InlineRunner runner) {
         this.id = id;
         this.world = world;
@@ -175,10 +178,13 @@ final class InlineCalls implements OwnGraph {
             throw new GraphRejectedException("an inline session has one stack, for calls that are " + DEEPEST
                     + " deep at most; return the tasks by flatMap instead of waiting for them, or use Akkord.local()");
         }
+        int effect = tasks.graph.options(calls.id(call).task()).effect() ? 1 : 0;
         depth++;
+        effectCallers += effect;
         runner.runFrom(
                 firstTasks.get(call), task -> calls.of(task) == call, () -> tasks.isAnswered(call) || isOverdue());
         depth--;
+        effectCallers -= effect;
     }
 
     private boolean runsWithin(Duration limit, int call) {
@@ -294,6 +300,11 @@ final class InlineCalls implements OwnGraph {
 
     boolean isUnwound(int task) {
         return unwound.containsKey(task);
+    }
+
+    /** Whether a task that is laid aside now may be given up by a choice or a time limit. */
+    boolean mayGiveUpWaits() {
+        return effectCallers == 0 && (tasks.growth.hasChoices() || !limits.isEmpty() || !alarms.isEmpty());
     }
 
     boolean isInCall() {

@@ -297,6 +297,9 @@ final class InlineGraph {
     /** The values of all outputs by name, or the first failure. */
     CompletionStage<Map<String, Object>> outputs() {
         return promise(() -> {
+            if (tasks.hasAllOutputs(outputNames().size())) {
+                return tasks.outputs(outputNames().size());
+            }
             if (cancelled.isPresent()) {
                 return unfinished("its result");
             }

@@ -4,6 +4,7 @@ import io.akkord.api.AkkordException;
 import io.akkord.api.EffectToken;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphRejectedException;
+import io.akkord.api.RetryPolicy;
 import io.akkord.api.TaskCancelledException;
 import io.akkord.api.TaskFailedException;
 import io.akkord.core.await.ExposedValues;
@@ -58,6 +59,9 @@ final class InlineRunner {
 
     /** Bodies that end as cancelled when they have cleaned up. */
     private final BitSet cancelledBodies = new BitSet();
+
+    /** Of the effects that are laid aside between two tries. */
+    private final Map<Integer, Integer> failedTries = new HashMap<>();
 
     private BooleanSupplier givenUp = () -> false;
     private boolean failFast;
@@ -241,9 +245,10 @@ final class InlineRunner {
     }
 
     private void attempt(int task) {
+        boolean isLaidAside = graph.options(task).effect() && calls.mayGiveUpWaits();
         TaskRunner.Outcome outcome = TaskRunner.run(
                 () -> run(task),
-                graph.options(task).retry(),
+                isLaidAside ? RetryPolicy.NONE : graph.options(task).retry(),
                 () -> calls.isUnwound(task) || calls.isOverdue() || givenUp.getAsBoolean(),
                 world.clock);
         Throwable thrown = outcome.thrown() == null ? null : Failures.asFromWorker(outcome.thrown(), world.codec);
@@ -255,6 +260,10 @@ final class InlineRunner {
             attempt(task);
             return;
         }
+        if (isLaidAside && outcome.thrown() != null && pause(task, outcome.thrown())) {
+            return;
+        }
+        int earlierTries = Objects.requireNonNullElse(failedTries.remove(task), 0);
         if (cancelledBodies.get(task) && (thrown == null || choices.contains(task, thrown))) {
             endAsCancelled(task);
             return;
@@ -267,7 +276,7 @@ final class InlineRunner {
         if (thrown == null) {
             succeed(task, outcome.value());
         } else {
-            int tries = tasks.restarts(task) + outcome.tries();
+            int tries = tasks.restarts(task) + earlierTries + outcome.tries();
             if (choices.contains(task, thrown)) {
                 tasks.contain(task);
             }
@@ -277,6 +286,19 @@ final class InlineRunner {
                     true);
         }
         ended(task);
+    }
+
+    /** Lays an effect aside until its next try, so that a time limit or a race can end it meanwhile; false if it has no further try. */
+    private boolean pause(int task, Throwable thrown) {
+        RetryPolicy policy = graph.options(task).retry();
+        int tries = failedTries.getOrDefault(task, 0) + 1;
+        if (tries >= policy.maxTries() || !policy.covers(thrown.getClass()) || thrown instanceof InterruptedException) {
+            return false;
+        }
+        failedTries.put(task, tries);
+        long dueMillis = world.clock.millis() + policy.backoffAfter(tries).toMillis();
+        world.clock.alarm(dueMillis, false, () -> world.find(id).ifPresent(own -> own.post(() -> wake(task))));
+        return true;
     }
 
     private void succeed(int task, @Nullable ResultSnapshot value) {

@@ -102,7 +102,11 @@ public class InlineSession implements Session {
                 throw WaitTimeoutException.ofCall(graph.id(), limit);
             }
         } catch (AkkordException givenUp) {
-            delete(graph.id());
+            graph.giveUpWhen(() -> false);
+            graph.cancel(CALL_ENDED);
+            if (graph.hasEnded()) {
+                delete(graph.id());
+            }
             throw givenUp;
         }
         return new InlineHandle<>(

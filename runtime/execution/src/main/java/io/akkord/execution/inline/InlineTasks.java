@@ -304,6 +304,13 @@ final class InlineTasks implements CallEffects.Progress {
                 : CompletableFuture.failedStage(failures[task]);
     }
 
+    /** Whether so many outputs have their values. */
+    boolean hasAllOutputs(int wanted) {
+        int[] numbers = graph.outputs();
+        return numbers.length >= wanted
+                && Arrays.stream(numbers).allMatch(task -> ended.get(task) && failures[task] == null);
+    }
+
     /** The values of all outputs by name; empty until so many have ended. */
     @SuppressWarnings("NullAway") // as above
     Optional<CompletionStage<Map<String, Object>>> outputs(int wanted) {

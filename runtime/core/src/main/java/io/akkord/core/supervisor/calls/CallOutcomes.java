@@ -69,7 +69,7 @@ final class CallOutcomes {
     /** Cancels what is open of a call. */
     void cancel(int call) {
         if (isOpen(call)) {
-            futures.cancel(state.answerOf(call));
+            futures.cancelAnswer(call);
         } else if (hasFailed(call)) {
             futures.cancelRest(call);
         }

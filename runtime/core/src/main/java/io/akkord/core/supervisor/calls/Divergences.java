@@ -80,8 +80,11 @@ public final class Divergences {
         recorder.instruct(new Instruction.Warn(text));
     }
 
+    /** A cancellation is due at the call that was open. Thrown by another one, it might miss the {@code try} that cleans up. */
     private boolean isBinding(int call) {
-        return !state.marks().isAbandoned(call) && effects.isBinding(call);
+        int task = state.calls().id(call).task();
+        boolean isToThrow = state.cleanUps().isUntold(task) && state.calls().lastBy(task) == call;
+        return !state.marks().isAbandoned(call) && (isToThrow || effects.isBinding(call));
     }
 
     public boolean isStopped(int task) {
@@ -107,7 +110,9 @@ public final class Divergences {
     public Optional<String> message() {
         return first().map(Map.Entry::getValue)
                 .map(stop -> stop.text()
-                        + ". Nothing new has run. Start a worker with the former code, cancel the graph, or decide with: akkord resume GRAPH "
+                        + ". Nothing new has run. Start a worker with the former code, cancel the graph"
+                        + (state.cleanUps().cancellation().isPresent() ? " with --force" : "")
+                        + ", or decide with: akkord resume GRAPH "
                         + (stop.shape() == 0 ? "--abandon-call" : "--same-call, or --abandon-call"));
     }
 

@@ -237,7 +237,7 @@ public sealed interface GraphEvent {
     /** Tasks do not run, because a choice or a cancellation has left nothing that needs them; named as in {@link TaskCancelled}. */
     record TasksSkipped(int[] tasks) implements GraphEvent {}
 
-    /** These cancelled {@code onCancel} tasks, and these bodies, are to clean up; named as in {@link TaskCancelled}. */
+    /** These cancelled {@code onCancel} tasks and bodies are to clean up, and these effects begin no further try; named as in {@link TaskCancelled}. */
     record CleanUpsRequested(int[] tasks) implements GraphEvent {}
 
     /** This call tells its body of the cancellation, in every try. */

@@ -69,8 +69,15 @@ public final class CleanUps {
         recorder.record(new GraphEvent.CancelRequested(reason, wallMillis));
         skip(new Skipping.GivenUp(
                 Arrays.stream(open).filter(isBody.negate()).toArray(),
-                Arrays.stream(open).filter(isBody).toArray()));
+                Arrays.stream(open).filter(isBody).toArray(),
+                IntStream.range(0, state.tasks().count())
+                        .filter(task -> isUnderWay(task) && !cleaning.contains(task))
+                        .toArray()));
         return true;
+    }
+
+    private boolean isUnderWay(int task) {
+        return !state.tasks().isFinal(task) && Skipping.isCommitted(state, task);
     }
 
     private boolean isOpen(int vertex) {
@@ -120,6 +127,7 @@ public final class CleanUps {
     /** Whether a task is a body that has had effects, so that it is told of its cancellation and not just stopped. */
     boolean mayCleanUp(int task) {
         return recorder.version() >= ClusterVersion.CHECKED_REPLAY
+                && !state.graph().options(task).effect()
                 && state.calls().lastBy(task) != CallTable.NONE
                 && state.calls().by(task).anyMatch(effects::isBinding);
     }
@@ -140,8 +148,21 @@ public final class CleanUps {
 
     private void skip(Skipping.GivenUp tasks) {
         bar(tasks.skipped());
+        endRetries(tasks.effects());
         waits.returnSignalsOf(Arrays.stream(tasks.skipped()));
         request(IntStream.concat(Arrays.stream(tasks.skipped()).filter(this::isGuard), Arrays.stream(tasks.bodies())));
+    }
+
+    /** Makes the present try the last one, for those of these tasks that are effects with tries to spare. */
+    void endRetries(int... tasks) {
+        if (recorder.version() >= ClusterVersion.CHECKED_REPLAY) {
+            request(Arrays.stream(tasks)
+                    .filter(task -> task >= 0
+                            && isUnderWay(task)
+                            && !state.cleanUps().isUnwanted(task)
+                            && state.graph().options(task).effect()
+                            && state.graph().options(task).retry().maxTries() > 1));
+        }
     }
 
     /** Skips vertices, and nothing else. */

@@ -57,6 +57,21 @@ public final class FutureChanges {
         }
     }
 
+    /** Cancels the answer of a call. If that is an effect under way, it is cancelled when that try has failed. */
+    public void cancelAnswer(int call) {
+        cleanUps.endRetries(state.answerOf(call));
+        cancel(state.answerOf(call));
+    }
+
+    /** Cancels the effects that were given up and whose last try has failed; gives them. */
+    public int[] cancelUnwanted() {
+        int[] effects = Arrays.stream(state.cleanUps().unwantedEffects())
+                .filter(this::mayBeCancelled)
+                .toArray();
+        Arrays.stream(effects).forEach(this::cancel);
+        return effects;
+    }
+
     /** As {@link #cancel(int)}, but without clean-up, because the task may be {@linkplain #resume resumed}. */
     public void suspend(int vertex) {
         if (mayBeCancelled(vertex)) {
@@ -67,6 +82,7 @@ public final class FutureChanges {
     private void cancel(int vertex, Skipping.GivenUp rest) {
         boolean wasOpen = state.halt(vertex) == 0;
         cleanUps.request(Arrays.stream(rest.bodies()));
+        cleanUps.endRetries(rest.effects());
         halt(vertex, rest.skipped());
         cleanUps.cancelled(
                 IntStream.concat(IntStream.of(vertex).filter(any -> wasOpen), Arrays.stream(rest.skipped())));
@@ -89,6 +105,7 @@ public final class FutureChanges {
             return;
         }
         Skipping.GivenUp rest = Skipping.restOf(state, call, cleanUps::mayCleanUp);
+        cleanUps.endRetries(rest.effects());
         IntStream.concat(Arrays.stream(rest.skipped()), Arrays.stream(rest.bodies()))
                 .filter(each -> each >= 0
                         && each != state.answerOf(call)
@@ -197,9 +214,11 @@ public final class FutureChanges {
         return halted.length > 0;
     }
 
-    /** Whether a vertex is halted, or is a body that will be once it has cleaned up. */
+    /** Whether a vertex is halted, or may be once it has cleaned up or its try has ended. */
     private boolean isHeldUp(int vertex) {
-        return state.halt(vertex) != 0 || (state.cleanUps().isInterrupted(vertex) && !isRecorded(vertex));
+        return state.halt(vertex) != 0
+                || state.cleanUps().isUnwanted(vertex)
+                || (state.cleanUps().isInterrupted(vertex) && !isRecorded(vertex));
     }
 
     /** An attempt may have been told of its cancellation, so the body begins again. */

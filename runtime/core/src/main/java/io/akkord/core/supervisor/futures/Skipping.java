@@ -1,8 +1,11 @@
 package io.akkord.core.supervisor.futures;
 
+import io.akkord.api.Awaited;
+import io.akkord.api.EntityGraph;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.growth.CallTable;
 import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.state.TaskTable;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,12 +34,13 @@ final class Skipping {
     private boolean isForGood;
 
     private final IntList bodies = new IntList();
+    private final IntList effects = new IntList();
 
-    /** The vertices that are skipped, and the bodies that go on to clean up. */
-    record GivenUp(int[] skipped, int[] bodies) {
+    /** The vertices that are skipped, the bodies that go on to clean up, and the effects whose present try is their last one. */
+    record GivenUp(int[] skipped, int[] bodies, int[] effects) {
         GivenUp without(int vertex) {
             return new GivenUp(
-                    Arrays.stream(skipped).filter(each -> each != vertex).toArray(), bodies);
+                    Arrays.stream(skipped).filter(each -> each != vertex).toArray(), bodies, effects);
         }
     }
 
@@ -95,7 +99,7 @@ final class Skipping {
                 state.inputs(halted.removeLast()).forEach(input -> readLess(input, 0));
             }
         }
-        return new GivenUp(Arrays.stream(found.toArray()).sorted().toArray(), bodies.toArray());
+        return new GivenUp(Arrays.stream(found.toArray()).sorted().toArray(), bodies.toArray(), effects.toArray());
     }
 
     private void readLess(int input, int reads) {
@@ -115,15 +119,28 @@ final class Skipping {
     }
 
     private void add(int vertex) {
-        boolean open =
-                vertex < 0 ? state.halt(vertex) == 0 : !state.tasks().isFinal(vertex) && !isCommitted(state, vertex);
-        if (open && !state.cleanUps().isInterrupted(vertex) && seen.add(vertex)) {
+        boolean open = vertex < 0 ? state.halt(vertex) == 0 : !state.tasks().isFinal(vertex);
+        if (!open || state.cleanUps().isInterrupted(vertex) || !seen.add(vertex)) {
+            return;
+        }
+        if (vertex >= 0 && isCommitted(state, vertex)) {
+            effects.add(vertex);
+        } else {
             (vertex >= 0 && cleansUp.test(vertex) ? bodies : found).add(vertex);
         }
     }
 
-    /** An effect that a worker was given runs to its end: it may have happened, and its worker may begin it until it hears. */
+    /**
+     * A try of an effect that a worker was given runs to its end: it may have happened, and its worker may begin it until it hears.
+     * The same holds for a call that an entity was sent, so its answer is waited for.
+     */
     static boolean isCommitted(GraphView state, int task) {
-        return state.graph().options(task).effect() && state.tasks().attempt(task) > 0;
+        if (state.waits().awaits(task)) {
+            return state.waits().awaited(task) instanceof Awaited.Result result && EntityGraph.isAnswer(result.key());
+        }
+        return state.graph().options(task).effect()
+                && state.tasks().attempt(task) > 0
+                && (state.tasks().has(task, TaskTable.DISPATCHED)
+                        || !state.retries().isBetweenTries(task));
     }
 }

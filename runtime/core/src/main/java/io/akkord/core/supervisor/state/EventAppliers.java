@@ -69,7 +69,7 @@ final class EventAppliers {
         onChecked(GraphEvent.ChoiceMade.class, made -> segments.decide(made.decision()));
         onChecked(GraphEvent.TasksSkipped.class, skipped -> failures.skip(skipped.tasks(), lineage));
         onChecked(GraphEvent.CleanUpsRequested.class, wanted -> Arrays.stream(wanted.tasks())
-                .forEach(truth.cleanUps::request));
+                .forEach(this::requestCleanUp));
         onChecked(
                 GraphEvent.CallInterrupted.class,
                 told -> truth.cleanUps.interrupt(
@@ -103,6 +103,14 @@ final class EventAppliers {
     /** As {@link #on}, for an event of {@link ClusterVersion#CHECKED_REPLAY}. */
     private <E extends GraphEvent> void onChecked(Class<E> kind, Consumer<E> applier) {
         on(kind, applier.andThen(applied -> truth.version = ClusterVersion.CHECKED_REPLAY));
+    }
+
+    private void requestCleanUp(int vertex) {
+        if (vertex >= 0 && truth.graph.options(vertex).effect()) {
+            truth.cleanUps.giveUp(vertex);
+        } else {
+            truth.cleanUps.request(vertex);
+        }
     }
 
     private void receive(GraphEvent.SignalReceived signal, List<String> types) {

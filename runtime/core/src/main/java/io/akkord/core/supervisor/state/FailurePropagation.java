@@ -98,6 +98,7 @@ final class FailurePropagation {
             barWithDependents(vertex, lineage);
         }
         tasks.set(vertex, how);
+        truth.cleanUps.ended(vertex);
     }
 
     /** What was halted while it was late stays so under its number. */

@@ -35,7 +35,7 @@ final class RevivalApplier {
     }
 
     private void revive(int task) {
-        if (truth.cleanUps.isInterrupted(task)) {
+        if (truth.cleanUps.isInterrupted(task) || truth.cleanUps.isUnwanted(task)) {
             truth.cleanUps.revive(task, truth.calls().by(task));
             if (truth.halt(task) == 0) {
                 return;
