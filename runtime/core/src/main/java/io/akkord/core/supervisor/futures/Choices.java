@@ -32,7 +32,7 @@ public final class Choices {
     private final CleanUps cleanUps;
     private final LosingWaits losers;
 
-    /** Waits that are over. They win at once, so that the choice does not depend on when a worker is free. */
+    /** Inputs to look at. A wait that is over wins at once, so that the choice does not depend on when a worker is free. */
     private final IntList released = new IntList();
 
     private int nextUnseen;
@@ -49,6 +49,12 @@ public final class Choices {
                 task -> state.tasks().has(task, TaskTable.OUTPUT),
                 vertex -> state.halt(vertex) != 0);
         this.nextUnseen = state.lateTasks().nextId();
+        // A retry revives choices in one life and leaves them to the next, so their inputs may have ended already.
+        Arrays.stream(state.hasChoices() ? state.lateTasks().all() : new int[0])
+                .filter(this::isOpen)
+                .flatMap(state::inputs)
+                .filter(input -> input >= 0)
+                .forEach(released::add);
         waits.onRelease(task -> {
             if (state.hasChoices()) {
                 released.add(task);
