@@ -78,7 +78,10 @@ public final class WorkerCore {
         settle();
         WorkerGraph graph = graphs.get(graphId);
         if (message instanceof ToWorker.OpenGraph open) {
-            open(graphOf(graphId, open.anew()), open);
+            // A worker gets another number when the graph's code is replaced. The message that said "anew" may have
+            // been lost.
+            boolean isRenumbered = graph != null && graph.number != open.yourNumber();
+            open(graphOf(graphId, open.anew() || isRenumbered), open);
         } else if (graph != null) {
             graph.dirty = true;
             received(graph, message);

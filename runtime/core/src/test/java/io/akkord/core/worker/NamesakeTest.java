@@ -67,9 +67,24 @@ class NamesakeTest {
     void aLinkThatIsMadeAgainIsAnsweredWithTheInventoryAsEver() {
         openAnew();
         one.dispatch(0);
-        one.link();
+        one.received(new ToWorker.OpenGraph(3, Ordering.FIFO, 1, false, 0));
         assertThat(one.said(ToSupervisor.Inventory.class))
                 .singleElement()
                 .satisfies(inventory -> assertThat(inventory.active()).containsExactly(0));
+    }
+
+    @Test
+    void aWorkerThatGetsAnotherNumberReportsNothingThatItDidUnderTheFormerOne() {
+        one.open(TaskOptions.DEFAULT);
+        one.dispatch(0, 1);
+        one.finish(0);
+        one.said.clear();
+
+        one.received(new ToWorker.OpenGraph(3, Ordering.FIFO, 1, false, 0));
+
+        assertThat(completed()).isEmpty();
+        assertThat(one.said(ToSupervisor.Inventory.class))
+                .singleElement()
+                .satisfies(inventory -> assertThat(inventory.active()).isEmpty());
     }
 }

@@ -110,6 +110,11 @@ public final class WorkerTable {
         return numbers.getOrDefault(id, -1);
     }
 
+    /** As {@link #find}, but a worker that the graph has met only before its code was replaced has its former number. */
+    public int findAny(String id) {
+        return numbers.getOrDefault(id, ids.subList(0, firstKnown).lastIndexOf(id));
+    }
+
     public String id(int worker) {
         return ids.get(worker);
     }

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
@@ -52,9 +53,14 @@ public final class WorkerArrivals {
         }
         for (WorkerInfo info : present) {
             boolean known = state.workers().find(info.workerId()) >= 0;
+            boolean hasFormerCode = !known && state.workers().findAny(info.workerId()) >= 0;
             int worker = numberOf(info);
             if (sessions.get(worker) == null) {
                 begin(worker, info, known);
+            }
+            if (hasFormerCode) {
+                // It drops its attempts now, whether or not it is given new ones.
+                recorder.open(Objects.requireNonNull(sessions.get(worker)));
             }
         }
     }
@@ -93,13 +99,13 @@ public final class WorkerArrivals {
     }
 
     public boolean knowsAny(List<WorkerInfo> workers) {
-        return workers.stream().anyMatch(info -> state.workers().find(info.workerId()) >= 0);
+        return workers.stream().anyMatch(info -> state.workers().findAny(info.workerId()) >= 0);
     }
 
     /** The graph has ended: whoever has something of it is told so once, and those who come back later too. */
     public void closeGraph(List<WorkerInfo> present) {
         for (WorkerInfo info : present) {
-            int worker = state.workers().find(info.workerId());
+            int worker = state.workers().findAny(info.workerId());
             WorkerSession session = worker < 0 ? null : sessions.get(worker);
             if (worker >= 0 && (session == null || session.info.registration() != info.registration())) {
                 session = new WorkerSession(worker, info, false);
