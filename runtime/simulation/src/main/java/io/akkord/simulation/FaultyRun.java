@@ -84,6 +84,7 @@ final class FaultyRun {
             FinalChecks.checkEnd(world, supervisor.state());
         }
         settle();
+        world.outside().retire();
     }
 
     private void runUntilEnd() {
@@ -98,7 +99,7 @@ final class FaultyRun {
     /** The end is recorded, and the supervisor that recorded it has said so. */
     private boolean hasEnded() {
         SimCoordinator coordinator = world.coordinator();
-        if (world.journal().rules().outcome() == null || coordinator == null) {
+        if (!world.hasEnded() || coordinator == null) {
             return false;
         }
         SimSupervisor supervisor = coordinator.supervisor();

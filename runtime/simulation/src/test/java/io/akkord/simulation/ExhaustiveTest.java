@@ -36,8 +36,7 @@ class ExhaustiveTest {
         Set<Class<?>> all = new HashSet<>();
         Stream.of(ToWorker.class, ToSupervisor.class, ToPeer.class)
                 .forEach(protocol -> all.addAll(List.of(protocol.getPermittedSubclasses())));
-        // Simulated bodies expose no values.
-        all.remove(ToSupervisor.Exposed.class);
+
         assertThat(occurred).isEqualTo(all);
     }
 }

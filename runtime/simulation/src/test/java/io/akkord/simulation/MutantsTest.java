@@ -24,8 +24,8 @@ class MutantsTest {
             new Kill("torn-tail", 1, Invariant.REPLAY_EQUALS_LIVE),
             new Kill("hasty-impure", 2, Invariant.IMPURE_IS_ONCE),
             new Kill("trusted-lease", 8380, Invariant.IMPURE_IS_ONCE),
-            new Kill("blind-to-code", 17, Invariant.CODE_IS_ACCEPTED),
-            new Kill("old-epoch-at-worker", 724, Invariant.GRAPH_ENDS),
+            new Kill("blind-to-code", 20, Invariant.CODE_IS_ACCEPTED),
+            new Kill("old-epoch-at-worker", 41, Invariant.GRAPH_ENDS),
             new Kill("crowded-suspect", 26, Invariant.GRAPH_ENDS),
             new Kill("unwritten-death", 9, Invariant.REPLAY_EQUALS_LIVE),
             new Kill("silent-parting", 273, Invariant.GRAPH_ENDS),
@@ -33,18 +33,32 @@ class MutantsTest {
             new Kill("lost-submission", 47, Invariant.SUBMITTED_BEFORE_END),
             new Kill("wrong-push", 2, Invariant.RESULT_IS_RIGHT),
             new Kill("hasty-acknowledgement", 3, Invariant.NO_SIGNAL_IS_LOST),
-            new Kill("impatient-worker", 8, Invariant.NO_SIGNAL_IS_LOST),
+            new Kill("impatient-worker", 32, Invariant.NO_SIGNAL_IS_LOST),
             new Kill("ignored-key", 6, Invariant.SIGNAL_IS_ONCE),
-            new Kill("untyped-signal", 17, Invariant.SIGNAL_IS_ONCE),
+            new Kill("untyped-signal", 20, Invariant.SIGNAL_IS_ONCE),
             new Kill("early-timer", 3, Invariant.TIME_IS_KEPT),
-            new Kill("skipped-run", 44, Invariant.RUN_IS_ONCE),
-            new Kill("forgotten-calls", 6, Invariant.ONE_TOKEN),
-            new Kill("unchecked-replay", 211, Invariant.ONE_TOKEN),
-            new Kill("forgotten-failures", 6, Invariant.TRIES_ARE_KEPT),
-            new Kill("forgotten-decision", 211, Invariant.GRAPH_ENDS),
-            new Kill("lost-limit", 6, Invariant.GRAPH_ENDS),
-            new Kill("unwritten-return", 6, Invariant.REPLAY_EQUALS_LIVE),
-            new Kill("unwritten-result", 3, Invariant.REPLAY_EQUALS_LIVE));
+            new Kill("skipped-run", 25, Invariant.RUN_IS_ONCE),
+            new Kill("forgotten-calls", 17, Invariant.ONE_TOKEN),
+            new Kill("unchecked-replay", 66, Invariant.ONE_TOKEN),
+            new Kill("forgotten-failures", 14, Invariant.TRIES_ARE_KEPT),
+            new Kill("forgotten-decision", 60, Invariant.GRAPH_ENDS),
+            new Kill("lost-limit", 20, Invariant.GRAPH_ENDS),
+            new Kill("unwritten-return", 8, Invariant.REPLAY_EQUALS_LIVE),
+            new Kill("unwritten-result", 8, Invariant.REPLAY_EQUALS_LIVE),
+            new Kill("wrong-winner", 8, Invariant.CHOICE_IS_RIGHT),
+            new Kill("unwritten-skip", 6, Invariant.REPLAY_EQUALS_LIVE),
+            new Kill("hasty-clean-up", 44, Invariant.CLEAN_UP_IS_LAST),
+            new Kill("terminating-cancel", 8, Invariant.CLEAN_UP_IS_DONE),
+            new Kill("told-once", 499, Invariant.ANSWER_IS_KEPT),
+            new Kill("unwritten-interruption", 8, Invariant.REPLAY_EQUALS_LIVE),
+            new Kill("new-tokens", 25, Invariant.ONE_TOKEN),
+            new Kill("unwritten-revival", 25, Invariant.REPLAY_EQUALS_LIVE),
+            new Kill("forgotten-values", 27, Invariant.ANSWER_IS_KEPT),
+            new Kill("forgotten-action", 20, Invariant.ACTION_IS_ONCE),
+            new Kill("lost-exposure", 6, Invariant.EXPOSED_IS_LATEST),
+            new Kill("kept-code", 65, Invariant.CODE_IS_ACCEPTED),
+            new Kill("forgotten-name", 3, Invariant.NAME_PROTECTS),
+            new Kill("pruned-failure", 22, Invariant.NAME_PROTECTS));
 
     @TestFactory
     Stream<DynamicTest> aBugIsFoundByItsSeed() {
@@ -76,7 +90,7 @@ class MutantsTest {
     void eachBugHasANameOfItsOwn() {
         assertThat(MutantCatalogue.all())
                 .extracting(Mutant::name)
-                .hasSizeGreaterThan(60)
+                .hasSizeGreaterThan(75)
                 .doesNotHaveDuplicates();
     }
 }

@@ -25,21 +25,6 @@ class SoakTest {
     /** A worker is seldom lost just while a body of it has run for long, so a few seeds more may be needed for that. */
     private static final int MOST_SEEDS = 5000;
 
-    /** Simulated journals are deleted by nobody, and keep their end. Signals are sent only at a cluster version that records their types.
-     * The simulator has no choices, clean-ups, resumed graphs, replaced code or exposed values; tests with real nodes cover them. */
-    private static final Set<Class<?>> NOT_SIMULATED = Set.of(
-            GraphEvent.ChoiceMade.class,
-            GraphEvent.TasksSkipped.class,
-            GraphEvent.CleanUpsRequested.class,
-            GraphEvent.CallInterrupted.class,
-            GraphEvent.CancelRequested.class,
-            GraphEvent.GraphResumed.class,
-            GraphEvent.CodeReplaced.class,
-            GraphEvent.ValueExposed.class,
-            GraphEvent.GraphPruned.class,
-            GraphEvent.EventsLost.class,
-            GraphEvent.SignalReceived.class);
-
     @Test
     void randomGraphsSurviveRandomFaultsAndNothingThatMustHoldIsEverBroken() {
         Soak soak = new Soak(FaultSet.ALL);
@@ -62,7 +47,8 @@ class SoakTest {
         assertThat(happened)
                 .as("facts that some seed led to; if one is missing the simulation is too tame")
                 .containsExactlyInAnyOrderElementsOf(Arrays.stream(GraphEvent.class.getPermittedSubclasses())
-                        .filter(type -> !NOT_SIMULATED.contains(type))
+                        // A journal that loses its end breaks most invariants by design; LostEndTest covers it.
+                        .filter(type -> type != GraphEvent.EventsLost.class)
                         .toList());
     }
 

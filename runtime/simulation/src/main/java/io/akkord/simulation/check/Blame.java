@@ -64,7 +64,7 @@ public final class Blame {
         require(
                 Invariant.STARTED_STAYS,
                 tasks.kind(task) == Kind.FLAKY
-                        || !tasks.script(task, false).isEmpty()
+                        || tasks.makesCalls(task)
                         || !begun.contains(new Attempt(id, task, attempt)),
                 () -> "attempt " + attempt + " of task " + task + " is taken back from " + id + ", where it has begun");
     }

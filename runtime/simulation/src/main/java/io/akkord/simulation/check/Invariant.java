@@ -54,6 +54,20 @@ public enum Invariant {
     /** Each time of a schedule is due at most once, and its run is submitted before the next one is due. */
     RUN_IS_ONCE,
 
+    /** A choice takes an input that has ended, or recovers from one that has failed, and does so at once. */
+    CHOICE_IS_RIGHT,
+    /** A clean-up begins only when the effects of its part have ended, and none of them begins after it. */
+    CLEAN_UP_IS_LAST,
+    /** A cancelled part is cleaned up before its graph ends, and a cancelled method that has had an effect is told so, once. */
+    CLEAN_UP_IS_DONE,
+    /** Every try of a method gets the same answer to a call, and the same times and random numbers. */
+    ANSWER_IS_KEPT,
+    /** What a method does to another graph is carried out, and under one idempotency key. */
+    ACTION_IS_ONCE,
+    /** An exposed value never goes back to an earlier one, and the last one is recorded before its task's end. */
+    EXPOSED_IS_LATEST,
+    /** A name stays taken when its history is pruned, and the history of a failed graph is kept for a retry. */
+    NAME_PROTECTS,
     /** Only what must fail fails, and what it does not reach is done. */
     NO_TASK_IS_LOST,
     /** That workers leave when they may costs no result and no second run. */

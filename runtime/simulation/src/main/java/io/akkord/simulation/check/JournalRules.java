@@ -36,6 +36,9 @@ public final class JournalRules {
     /** Recorded tasks whose results the journal or the checkpoint store has. */
     private final BitSet durable = new BitSet();
 
+    /** Recorded tasks that have failed a try while they were being made again. */
+    private final BitSet retriedReruns = new BitSet();
+
     private int recordedCount;
     private int attemptsLost;
     private long dispatches;
@@ -73,7 +76,7 @@ public final class JournalRules {
             return;
         }
         require(Invariant.RECORDED_ONCE, epoch > 0, () -> event + " before the first epoch");
-        require(Invariant.OUTCOME_IS_RIGHT, outcome == null, () -> event + " after the end");
+        require(Invariant.OUTCOME_IS_RIGHT, outcome == null || mayFollowEnd(event), () -> event + " after the end");
         if (event instanceof GraphEvent.TasksDispatched columns) {
             for (int i = 0; i < columns.tasks().length; i++) {
                 int worker = columns.workers()[i];
@@ -93,10 +96,12 @@ public final class JournalRules {
             Arrays.stream(missing.results()).forEach(durable::clear);
         } else if (event instanceof GraphEvent.TasksCalled called) {
             calls.called(called.call());
+        } else if (event instanceof GraphEvent.RetryScheduled retry) {
+            retriedReruns.set(retry.task(), recorded.get(retry.task()));
         } else if (event instanceof GraphEvent.TaskFailed failure) {
             fail(failure);
         } else if (event instanceof GraphEvent.TasksRevived revived) {
-            Arrays.stream(revived.tasks()).forEach(failed::clear);
+            Arrays.stream(revived.tasks()).filter(task -> task >= 0).forEach(failed::clear);
         } else if (event instanceof GraphEvent.WorkerSeen seen) {
             workerIds.put(seen.worker(), seen.workerId());
         } else if (event instanceof GraphEvent.WorkerLost lost) {
@@ -107,7 +112,17 @@ public final class JournalRules {
             leaving.clear(adopted.worker());
         } else if (event instanceof GraphEvent.GraphCompleted completed) {
             outcome = completed.outcome();
+        } else if (event instanceof GraphEvent.GraphResumed) {
+            outcome = null;
         }
+    }
+
+    /** A graph that has failed may be resumed, and may be given other code before, which it takes from its workers. */
+    private boolean mayFollowEnd(GraphEvent event) {
+        boolean preparesRetry = event instanceof GraphEvent.GraphResumed
+                || event instanceof GraphEvent.CodeReplaced
+                || event instanceof GraphEvent.WorkerLost;
+        return event instanceof GraphEvent.GraphPruned || (preparesRetry && outcome == GraphStatus.State.FAILED);
     }
 
     private void dispatch(int task, int attempt, byte reason) {
@@ -132,7 +147,9 @@ public final class JournalRules {
                 () -> "recorded impure task " + task + " is dispatched again");
         require(
                 Invariant.NO_TASK_IS_LOST,
-                isRecorded == (reason == GraphEvent.TasksDispatched.REASON_LINEAGE),
+                isRecorded
+                        == (reason == GraphEvent.TasksDispatched.REASON_LINEAGE
+                                || (reason == GraphEvent.TasksDispatched.REASON_RETRY && retriedReruns.get(task))),
                 () -> "task " + task + " is dispatched for reason " + reason);
         for (int i = 0; i < tasks.inputCount(task); i++) {
             int input = tasks.input(task, i);
@@ -179,6 +196,7 @@ public final class JournalRules {
                     Invariant.IMPURE_IS_ONCE,
                     !tasks.kind(task).isImpure(),
                     () -> "impure task " + task + " is recomputed");
+            retriedReruns.clear(task);
             checkDigest(columns, row);
         }
     }
@@ -196,7 +214,7 @@ public final class JournalRules {
         Kind kind = tasks.kind(failure.task());
         require(
                 Invariant.NO_TASK_IS_LOST,
-                tasks.alwaysFails(failure.task())
+                tasks.mayFail(failure.task())
                         || kind == Kind.BRITTLE
                         || kind == Kind.DEADLY
                         || (!tasks.calls(failure.task()).isEmpty() && failed.nextSetBit(failure.task()) >= 0)
@@ -213,6 +231,10 @@ public final class JournalRules {
 
     public boolean isRecorded(int task) {
         return recorded.get(task);
+    }
+
+    public boolean hasFailed(int task) {
+        return failed.get(task);
     }
 
     public int recordedCount() {

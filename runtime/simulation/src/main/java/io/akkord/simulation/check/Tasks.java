@@ -28,17 +28,7 @@ public interface Tasks {
         /** Computed within a time that may be too short. */
         LIMITED,
         /** Computed by the first attempt alone. */
-        ABANDONED,
-
-        /** Computed by a workflow, which goes on if the call fails. */
-        CAUGHT,
-
-        /** The same, within a time limit. */
-        CAUGHT_WITHIN;
-
-        public boolean catches() {
-            return this == CAUGHT || this == CAUGHT_WITHIN;
-        }
+        ABANDONED;
 
         public boolean isSubmission() {
             return this == JOINED || this == SUBMITTED;
@@ -99,9 +89,8 @@ public interface Tasks {
         return List.of();
     }
 
-    /** What the body of a task calls for in a process that has the old code, or the new one. */
-    default List<Call> script(int task, boolean upgraded) {
-        return calls(task);
+    default boolean makesCalls(int task) {
+        return !calls(task).isEmpty();
     }
 
     /** Equal for encoded calls that differ at most in their options. */
@@ -119,13 +108,8 @@ public interface Tasks {
         return true;
     }
 
-    /** Whether the first try of the task fails. */
-    default boolean failsAtFirst(int task) {
-        return kind(task) == Kind.FLAKY;
-    }
-
-    /** Whether every try of the task fails. */
-    default boolean alwaysFails(int task) {
+    /** Whether the task may fail for good by its own code. */
+    default boolean mayFail(int task) {
         return kind(task) == Kind.FAILING;
     }
 

@@ -69,19 +69,16 @@ public final class FinalChecks {
                         + " attempts lost, although workers only left");
     }
 
-    /** Bodies catch all failures, so a workflow completes unless it is cancelled. */
     private static void checkWorkflow(World world, GraphState state, WorkflowRules workflow) {
-        State outcome = world.journal().rules().outcome();
         require(
                 Invariant.OUTCOME_IS_RIGHT,
-                outcome == State.COMPLETED
-                        || (outcome == State.CANCELLED && world.plan().cancelled()),
-                () -> "the workflow ended as " + outcome);
+                state.view().outcome() != State.CANCELLED
+                        || world.plan().cancelled()
+                        || world.outside().hasCancelled(),
+                () -> "cancelled by nobody");
         StateChecks.checkCounts(state);
         StateChecks.checkReplay(world, state);
-        if (outcome == State.COMPLETED) {
-            workflow.checkEnd(state.view());
-        }
+        workflow.checkEnd(state.view(), world.plan().cancelled());
     }
 
     private static void checkOutcome(World world, JournalRules rules) {

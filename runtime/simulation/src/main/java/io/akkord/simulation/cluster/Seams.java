@@ -6,6 +6,7 @@ import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.ToPeer;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
+import io.akkord.core.space.RetentionPolicy;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.status.StateInspector;
 import io.akkord.core.worker.state.TaskRow;
@@ -107,6 +108,21 @@ public class Seams {
 
     /** Whether the run of a schedule is submitted before the scheduler is told that it was. */
     public boolean submitsRuns() {
+        return true;
+    }
+
+    /** The policy by which histories are pruned. */
+    public RetentionPolicy retention(RetentionPolicy configured) {
+        return configured;
+    }
+
+    /** Whether the policy is told that a graph has failed, so that it may be resumed. */
+    public boolean mayResume(boolean hasFailed) {
+        return hasFailed;
+    }
+
+    /** Whether a client's cancellation lets the graph clean up. */
+    public boolean cleansUp() {
         return true;
     }
 

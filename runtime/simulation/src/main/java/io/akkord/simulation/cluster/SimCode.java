@@ -3,24 +3,31 @@ package io.akkord.simulation.cluster;
 import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.message.Completions;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.worker.state.TaskRow;
 import io.akkord.simulation.check.Invariant;
 import io.akkord.simulation.engine.SimRandom;
 import io.akkord.simulation.scenario.FaultKind;
+import io.akkord.simulation.workflow.Workflow;
+import io.akkord.simulation.workflow.WorkflowRules;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What code processes have. In some runs there is an upgrade: an operation's code changes, those who start from then on
- * have the new one, and workers are restarted one after the other. The bodies of a workflow make other calls from then on. If the graph then waits, somebody accepts the change.
+ * have the new one, and workers are restarted one after the other. Code that was sent with the graph is replaced instead. The methods of a workflow make other calls from then on. If the graph then waits, somebody accepts the change.
  * By dice of its own, so that everything else of a seed stays as it was.
  */
 final class SimCode {
 
     private static final long NEW_CODE = 0xC0DE;
     private static final long ACCEPTED_EACH = 3 * SimRandom.SECOND;
+    private static final String REPLACEMENT = "replacement";
     private static final String WORD = "--accept-changed";
 
     /** An operation with the code that was accepted for it. */
@@ -31,6 +38,9 @@ final class SimCode {
     private final boolean upgrades;
     private final Set<Accepted> accepted = new HashSet<>();
     private boolean upgraded;
+
+    /** By task, the last attempt that was dispatched before the sent code was replaced; null until then. */
+    private int @Nullable [] formerAttempts;
 
     SimCode(World world) {
         this.world = world;
@@ -45,8 +55,13 @@ final class SimCode {
             world.time().after(dice.nanos(world.plan().faultsUntil() / 4), () -> {
                 SimTrace.log(world, () -> "upgrade");
                 upgraded = true;
-                restartWorkers.run();
-                accept();
+                Optional.ofNullable(world.workflow()).ifPresent(WorkflowRules::deployed);
+                if (isSent()) {
+                    replace();
+                } else {
+                    restartWorkers.run();
+                    accept();
+                }
             });
         }
     }
@@ -54,6 +69,26 @@ final class SimCode {
     /** Whether a process that starts now has the new code. */
     boolean isUpgraded() {
         return upgraded;
+    }
+
+    private boolean isSent() {
+        return world.tasks() instanceof Workflow workflow && workflow.sendsCode();
+    }
+
+    /** Whether a worker runs the graph with the new code, given what it has installed and the operations that it was told. */
+    boolean isUpgraded(boolean hasInstalledIt, List<OperationSpec> told) {
+        return isSent() ? !told.isEmpty() && told.get(0).program().hash().equals(REPLACEMENT) : hasInstalledIt;
+    }
+
+    /** The corrected program asks until the replacement is recorded. */
+    private void replace() {
+        if (formerAttempts == null && !world.hasEnded()) {
+            world.outside().wakeAnd(supervisor -> supervisor
+                    .scheduler()
+                    .interventions()
+                    .replaceCode(REPLACEMENT, "somebody", world.time().wallMillis()));
+            world.time().after(SimRandom.SECOND, this::replace);
+        }
     }
 
     /** The fingerprint of an operation's code in a process; operations without one have none anywhere. */
@@ -67,7 +102,7 @@ final class SimCode {
         world.time().after(ACCEPTED_EACH, () -> {
             SimCoordinator coordinator = world.coordinator();
             @Nullable SimSupervisor supervisor = coordinator == null ? null : coordinator.supervisor();
-            if (world.journal().rules().outcome() != null) {
+            if (world.hasEnded()) {
                 return;
             }
             if (supervisor != null && !supervisor.isCommitting()) {
@@ -97,7 +132,25 @@ final class SimCode {
             for (int i = 0; i < change.operations().length; i++) {
                 accepted.add(new Accepted(change.operations()[i], change.fingerprints()[i]));
             }
+        } else if (event instanceof GraphEvent.CodeReplaced) {
+            formerAttempts = IntStream.range(0, world.tasks().size())
+                    .map(world.journal().rules()::attempt)
+                    .toArray();
+        } else if (event instanceof GraphEvent.TasksCompleted completed) {
+            Completions columns = completed.completions();
+            for (int row = 0; formerAttempts != null && row < columns.count(); row++) {
+                int task = columns.tasks()[row];
+                require(
+                        Invariant.CODE_IS_ACCEPTED,
+                        columns.attempts()[row] > formerAttempts[task],
+                        () -> "task " + task + " is recorded with a result of the code that was replaced");
+            }
         }
+    }
+
+    /** Whether an attempt was dispatched before the sent code was replaced. It goes on until its worker hears of that. */
+    boolean isReplaced(TaskRow row) {
+        return formerAttempts != null && row.attempt() <= formerAttempts[row.task()];
     }
 
     /** Whether a worker was told the code that the graph was submitted with, or one that was accepted. */
@@ -107,7 +160,13 @@ final class SimCode {
     }
 
     /** A body begins in a process: with the code that the graph was submitted with, or that was accepted. */
-    void check(String worker, int task, int operation, boolean workerUpgraded) {
+    void check(String worker, TaskRow row, boolean workerUpgraded) {
+        int task = row.task();
+        int operation = row.operation();
+        require(
+                Invariant.CODE_IS_ACCEPTED,
+                workerUpgraded || formerAttempts == null || isReplaced(row),
+                () -> worker + " runs task " + task + " with the code that was replaced");
         OperationSpec submitted = world.tasks().operation(task);
         long code = present(submitted, workerUpgraded);
         require(

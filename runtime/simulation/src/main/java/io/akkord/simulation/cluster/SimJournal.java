@@ -50,6 +50,8 @@ public final class SimJournal {
     private void cut(GraphEvent event) {
         if (event instanceof GraphEvent.ResultsCarried carried && carried.cutBefore() > 0) {
             deleted = (int) carried.cutBefore() - 1;
+        } else if (event instanceof GraphEvent.GraphPruned) {
+            deleted = events.size() - 1;
         }
     }
 

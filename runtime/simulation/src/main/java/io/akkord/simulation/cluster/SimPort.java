@@ -48,6 +48,10 @@ public final class SimPort implements WorkerPort {
         return results;
     }
 
+    List<OperationSpec> operations() {
+        return operations;
+    }
+
     OperationSpec operation(int row) {
         require(
                 Invariant.TASK_IS_WHOLE,

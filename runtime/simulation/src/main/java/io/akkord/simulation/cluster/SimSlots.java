@@ -4,6 +4,7 @@ import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.core.graph.PartColumn;
 import io.akkord.core.message.Completions;
+import io.akkord.core.message.Failure;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.worker.slots.Bundle;
 import io.akkord.core.worker.state.BodyWait;
@@ -12,9 +13,9 @@ import io.akkord.core.worker.state.RunningBody;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.simulation.check.Invariant;
 import io.akkord.simulation.check.SimTask.Kind;
-import io.akkord.simulation.check.Tasks;
 import io.akkord.simulation.check.Value;
 import io.akkord.simulation.engine.SimRandom;
+import io.akkord.simulation.workflow.Ending;
 import io.akkord.simulation.workflow.WorkflowRules;
 import java.util.ArrayList;
 import java.util.List;
@@ -140,13 +141,16 @@ final class SimSlots {
         BodyWait waited = row.waited;
         if (waited != null) {
             ToWorker.Answer answer = Objects.requireNonNull(waited.answer);
-            SimWait body = (SimWait) waited.body;
-            if (body.needsAnswer() && answer.failure().isPresent()) {
-                finish(() -> worker.core().failed(row, port.failure(row, "its call failed"), false));
-                return;
+            boolean reads = answer.failure().isEmpty();
+            if (waited.body instanceof SimWait body) {
+                if (body.needsAnswer() && !reads) {
+                    finish(() -> worker.core().failed(row, port.failure(row, "its call failed"), false));
+                    return;
+                }
+                number = body.number();
+                reads = body.needsAnswer();
             }
-            number = body.number();
-            read = body.readsAnswer() && answer.failure().isEmpty() ? new int[] {answer.result()} : new int[0];
+            read = reads ? new int[] {answer.result()} : new int[0];
         }
         for (int i = 0; i < read.length; i++) {
             int input = read[i];
@@ -157,13 +161,11 @@ final class SimSlots {
                 inputGone(row, input);
                 return;
             }
-            number = workflow != null
-                    ? Math.max(number, found.number())
-                    : Value.mix(number, checked(task, input, part, found));
+            number = workflow != null ? 0 : Value.mix(number, checked(task, input, part, found));
         }
         checks.begins(row, this::running);
         if (workflow != null) {
-            number = workflow.run(row, number, world.time().wallMillis());
+            number = workflow.begin(row, world.time().wallMillis());
         }
         Body body = new Body(row, share, number, duration(task));
         bodies.add(body);
@@ -231,13 +233,15 @@ final class SimSlots {
         }
         TaskRow row = body.row;
         Kind kind = world.tasks().kind(row.task());
-        BodyWait wait = SimWait.next(world, worker, row, body.number);
+        Ending ending = ending(body, kind);
+        BodyWait wait = ending.waits();
+        Failure failure = ending.failure();
         if (body.stopped && world.dice().chance(0.5)) {
             finish(() -> worker.core().failed(row, port.failure(row, "interrupted"), true));
         } else if (wait != null) {
             finish(() -> worker.core().waits(row, wait));
-        } else if (mustFail(row, kind)) {
-            finish(() -> worker.core().failed(row, port.failure(row, "failed"), kind != Kind.BRITTLE));
+        } else if (failure != null) {
+            finish(() -> worker.core().failed(row, failure, ending.isRetriable()));
         } else {
             Value value = value(body, kind);
             Outcome outcome = outcome(body, value);
@@ -267,11 +271,21 @@ final class SimSlots {
         }
     }
 
-    private boolean mustFail(TaskRow row, Kind kind) {
-        Tasks tasks = world.tasks();
-        return tasks.alwaysFails(row.task())
+    private Ending ending(Body body, Kind kind) {
+        TaskRow row = body.row;
+        WorkflowRules workflow = world.workflow();
+        if (workflow != null) {
+            return workflow.end(
+                    row, worker.isUpgraded(), message -> worker.core().tells(row, message));
+        }
+        BodyWait wait = SimWait.next(world, worker, row, body.number);
+        if (wait != null) {
+            return Ending.waiting(wait);
+        }
+        boolean fails = kind == Kind.FAILING
                 || (kind == Kind.BRITTLE && row.attempt() > 1)
-                || (tasks.failsAtFirst(row.task()) && row.failures() == 0);
+                || (kind == Kind.FLAKY && row.failures() == 0);
+        return fails ? Ending.failing(port.failure(row, "failed"), kind != Kind.BRITTLE) : Ending.RETURNS;
     }
 
     private Value value(Body body, Kind kind) {

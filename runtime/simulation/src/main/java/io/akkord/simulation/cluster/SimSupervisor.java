@@ -83,7 +83,7 @@ public final class SimSupervisor {
 
     /** A message for the actor: waits while facts are being made durable; then it is time to decide. */
     public void tell(Runnable message) {
-        if (over) {
+        if (over || scheduler.interventions().handsOver()) {
             return;
         }
         if (committing) {
@@ -217,6 +217,10 @@ public final class SimSupervisor {
                 committing = false;
                 StateChecks.afterCommit(world, state, scheduler);
                 carryOut(decision);
+                if (scheduler.interventions().handsOver()) {
+                    home.killSupervisor();
+                    return;
+                }
                 scheduler.passivation().wakeMillis().ifPresent(home::passivate);
                 while (!stash.isEmpty() && !committing) {
                     tell(stash.remove());

@@ -21,7 +21,7 @@ record SimWait(long number, int calls, Tasks.@Nullable Manner manner, SimReplay 
 
     /** Goes on with a row's body, which has come to this number, up to its next wait; null if there is none. */
     static @Nullable BodyWait next(World world, SimWorker worker, TaskRow row, long number) {
-        List<Tasks.Call> calls = world.tasks().script(row.task(), worker.isUpgraded());
+        List<Tasks.Call> calls = world.tasks().calls(row.task());
         if (calls.isEmpty()) {
             return null;
         }
@@ -39,7 +39,7 @@ record SimWait(long number, int calls, Tasks.@Nullable Manner manner, SimReplay 
             ToSupervisor.Called called = (ToSupervisor.Called) message;
             if (manner.isSubmission()) {
                 worker.core().tells(row, new ToSupervisor.Submitted(called));
-            } else if (manner == Tasks.Manner.LIMITED || manner == Tasks.Manner.CAUGHT_WITHIN) {
+            } else if (manner == Tasks.Manner.LIMITED) {
                 limit(world, worker, row, called);
             }
             if (manner != Tasks.Manner.SUBMITTED) {
@@ -66,11 +66,6 @@ record SimWait(long number, int calls, Tasks.@Nullable Manner manner, SimReplay 
     /** Whether it fails without an answer. */
     boolean needsAnswer() {
         return manner != null && manner.isRead();
-    }
-
-    /** Whether it reads an answer if there is one. */
-    boolean readsAnswer() {
-        return manner != null && (manner.isRead() || manner.catches());
     }
 
     /** It has no thread. */

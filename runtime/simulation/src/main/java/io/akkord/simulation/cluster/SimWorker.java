@@ -34,6 +34,9 @@ public final class SimWorker extends SimProcess {
     private long highestEpoch;
     private SimPeers peers;
     private @Nullable Link link;
+    /** Whether the first message of the link has arrived. Only with that does a real worker take the link for its own. */
+    private boolean hasHeard;
+
     private boolean flushAsked;
     private @Nullable Runnable whenLeft;
     private long ticks;
@@ -59,9 +62,9 @@ public final class SimWorker extends SimProcess {
         super.die();
     }
 
-    /** Whether it was started after the upgrade. */
+    /** Whether it runs the graph with the new code. */
     boolean isUpgraded() {
-        return upgraded;
+        return world.code().isUpgraded(upgraded, port.operations());
     }
 
     void start() {
@@ -131,7 +134,7 @@ public final class SimWorker extends SimProcess {
 
     /** Whether its lease has certainly not ended. */
     boolean isCounted() {
-        boolean linked = link != null && link.registration() == lease.registration();
+        boolean linked = link != null && hasHeard && link.registration() == lease.registration();
         return world.plan().isExact() || (linked && lease.isCertain());
     }
 
@@ -224,6 +227,7 @@ public final class SimWorker extends SimProcess {
                 || (present.epoch() == epoch && present.registration() < frameRegistration)) {
             present = new Link(epoch, frameRegistration, end(epoch, frameRegistration));
             link = present;
+            hasHeard = false;
             highestEpoch = epoch;
         }
         if (seams.passes(Fence.REGISTRATION_AT_WORKER, present.registration() == frameRegistration)) {
@@ -237,6 +241,7 @@ public final class SimWorker extends SimProcess {
     private void received(ToWorker message) {
         SimTrace.log(world, () -> id + " takes " + SimTrace.show(message));
         world.noteMessage(message);
+        hasHeard = true;
         ToWorker taken = world.seams().taken(id, message);
         if (taken == null) {
             return;

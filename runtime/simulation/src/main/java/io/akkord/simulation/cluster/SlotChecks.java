@@ -41,7 +41,7 @@ final class SlotChecks {
                 Invariant.SLOTS_ARE_KEPT,
                 !row.isLimited() || (row.permit != null && row.permit.begin()),
                 () -> "task " + row.task() + " begins without a place of its limit");
-        world.code().check(worker.id(), row.task(), row.operation(), worker.isUpgraded());
+        world.code().check(worker.id(), row, worker.isUpgraded());
     }
 
     /** An effect that was given to another worker does not begin here any more. */
@@ -50,7 +50,10 @@ final class SlotChecks {
         int last = world.journal().rules().attempt(row.task());
         require(
                 Invariant.IMPURE_IS_ONCE,
-                !leasesAreOver || world.tasks().kind(row.task()) != Kind.EFFECT || row.attempt() >= last,
+                !leasesAreOver
+                        || world.tasks().kind(row.task()) != Kind.EFFECT
+                        || row.attempt() >= last
+                        || world.code().isReplaced(row),
                 () -> worker.id() + " begins attempt " + row.attempt() + " of effect " + row.task() + " after attempt "
                         + last + " was dispatched");
     }

@@ -8,6 +8,7 @@ import io.akkord.core.supervisor.status.StateInspector;
 import io.akkord.core.worker.CoreInspector;
 import io.akkord.simulation.check.Invariant;
 import io.akkord.simulation.check.JournalRules;
+import io.akkord.simulation.workflow.WorkflowRules;
 import java.util.Arrays;
 import java.util.List;
 
@@ -29,8 +30,12 @@ final class StateChecks {
                 Invariant.COUNTS_ARE_RIGHT,
                 inspector.recorded() == rules.recordedCount(),
                 () -> inspector.recorded() + " tasks recorded, in the journal " + rules.recordedCount());
-        if (!world.plan().checksAll() || world.tasks().size() > MOST_TASKS) {
+        WorkflowRules workflow = world.workflow();
+        if (!world.plan().checksAll() || (workflow == null && world.tasks().size() > MOST_TASKS)) {
             return;
+        }
+        if (workflow != null && !scheduler.interventions().handsOver()) {
+            workflow.checkDecided(state.view());
         }
         checkCounts(state);
         List<String> errors = scheduler.errors();

@@ -1,5 +1,7 @@
 package io.akkord.simulation.cluster;
 
+import io.akkord.api.GraphStatus;
+import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.simulation.check.Blame;
 import io.akkord.simulation.check.Fingerprint;
@@ -12,6 +14,7 @@ import io.akkord.simulation.engine.TaskStatistics;
 import io.akkord.simulation.engine.VirtualTime;
 import io.akkord.simulation.scenario.FaultKind;
 import io.akkord.simulation.scenario.Plan;
+import io.akkord.simulation.workflow.NamedGraphs;
 import io.akkord.simulation.workflow.Workflow;
 import io.akkord.simulation.workflow.WorkflowRules;
 import java.util.ArrayList;
@@ -63,14 +66,11 @@ public final class World {
         this.oracle = new Oracle(tasks);
         this.network = new Network(time, dice.split(), plan, options.fate());
         this.transfers = new FairNetwork(time, plan.cluster().bytesPerSecond());
-        this.workflow = tasks instanceof Workflow flows ? new WorkflowRules(flows) : null;
-        this.outside = new SimOutside(this);
-        this.journal = new SimJournal(
-                new JournalRules(tasks, oracle),
-                workflow == null ? event -> {} : workflow::accept,
-                time,
-                seams,
-                plan.checksAll());
+        JournalRules rules = new JournalRules(tasks, oracle);
+        NamedGraphs graphs = new NamedGraphs(seams.retention(NamedGraphs.RETENTION));
+        this.workflow = tasks instanceof Workflow flows ? new WorkflowRules(flows, rules, graphs, dice.split()) : null;
+        this.outside = new SimOutside(this, graphs);
+        this.journal = new SimJournal(rules, this::watch, time, seams, plan.checksAll());
         this.listener = options.listener();
         this.code = new SimCode(this);
         this.blame = new Blame(tasks);
@@ -102,6 +102,20 @@ public final class World {
         public Options withListener(@Nullable Consumer<String> value) {
             return new Options(seams, fate, traced, value);
         }
+    }
+
+    private void watch(GraphEvent event) {
+        if (workflow != null) {
+            workflow.accept(event, time.wallMillis());
+            outside.accept(event);
+            livesSinceEnd = event instanceof GraphEvent.GraphResumed ? 0 : livesSinceEnd;
+        }
+    }
+
+    /** Whether the graph has ended, and nobody is going to resume it. */
+    public boolean hasEnded() {
+        GraphStatus.State outcome = journal.rules().outcome();
+        return outcome != null && (outcome != GraphStatus.State.FAILED || !outside.wantsRetry());
     }
 
     public Plan plan() {

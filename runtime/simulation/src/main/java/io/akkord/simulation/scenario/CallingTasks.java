@@ -40,7 +40,7 @@ public final class CallingTasks {
     /** Only the last stretch may be left out. */
     private static Tasks.Manner manner(SimRandom dice, boolean last) {
         return last
-                ? dice.oneOf(Arrays.copyOf(Tasks.Manner.values(), Tasks.Manner.CAUGHT.ordinal()))
+                ? dice.oneOf(Tasks.Manner.values())
                 : dice.oneOf(Tasks.Manner.COMPUTED, Tasks.Manner.JOINED, Tasks.Manner.SUBMITTED);
     }
 

@@ -8,9 +8,12 @@ import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.simulation.check.Tasks;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -21,7 +24,8 @@ public final class SimReplay {
 
     private final Tasks tasks;
     private final TaskRow row;
-    private final List<EarlierCall> earlier;
+    private final List<EarlierCall> earlier = new ArrayList<>();
+    private final Map<String, Long> drawn = new HashMap<>();
     private final ReplayCheck check;
     private final BitSet unmatched = new BitSet();
     private final BitSet unreported = new BitSet();
@@ -33,7 +37,11 @@ public final class SimReplay {
         ToWorker.EarlierTries tries = row.earlier;
         this.tasks = tasks;
         this.row = row;
-        this.earlier = tries == null ? List.of() : tries.calls();
+        for (EarlierCall call : tries == null ? List.<EarlierCall>of() : tries.calls()) {
+            Steps.drawnIn(call.tasks())
+                    .ifPresentOrElse(
+                            value -> drawn.putIfAbsent(value.getKey(), value.getValue()), () -> earlier.add(call));
+        }
         this.check = tries == null ? ReplayCheck.ONCE : tries.check();
         unmatched.set(0, earlier.size());
         unreported.set(0, earlier.size());
@@ -68,6 +76,28 @@ public final class SimReplay {
     /** The report that the body has to make before it ends; empty if it may end. */
     public Optional<ToSupervisor.Diverged> end() {
         return mustAsk() ? Optional.of(question("returns", 0)) : Optional.empty();
+    }
+
+    /** The time or random number that an earlier try has recorded for a step. */
+    Optional<Long> drawn(String path) {
+        return Optional.ofNullable(drawn.get(path));
+    }
+
+    /** Names a new call that nobody waits for. */
+    ToSupervisor.Submitted submit(byte[] call) {
+        return new ToSupervisor.Submitted(new ToSupervisor.Called(nextId(), row.attempt(), call));
+    }
+
+    /** Whether an earlier try has made further calls from this point on. */
+    boolean isBehind() {
+        return unreported.nextSetBit(reached + 1) >= 0;
+    }
+
+    /** Whether an earlier try has gone on from the action of a marker to a later call, or has completed the task. */
+    boolean hasCarriedOut(CallId marker) {
+        return check == ReplayCheck.NEVER
+                || earlier.stream().limit(Math.max(0, earlier.size() - 1)).anyMatch(call -> call.id()
+                        .equals(marker));
     }
 
     private int placeOf(byte[] call) {

@@ -1,102 +1,107 @@
 package io.akkord.simulation.workflow;
 
 import io.akkord.api.Awaited;
-import io.akkord.api.RetryPolicy;
-import io.akkord.api.Task;
 import io.akkord.api.TaskOptions;
+import io.akkord.api.WaitTimeoutException;
 import io.akkord.core.graph.AwaitedCodec;
+import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.GraphSegment;
-import io.akkord.core.graph.LiteralBlock;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.PartColumn;
-import io.akkord.core.packed.PackedReader;
+import io.akkord.core.graph.ProgramCode;
+import io.akkord.core.graph.growth.GrowingGraph;
+import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.simulation.check.SimTask.Kind;
 import io.akkord.simulation.check.Tasks;
 import io.akkord.simulation.engine.SimRandom;
-import java.time.Duration;
-import java.util.ArrayList;
+import io.akkord.simulation.workflow.Steps.Verb;
+import java.io.UncheckedIOException;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 
 /**
- * A random graph of workflows. The client submits bodies, and stages that wait without a body. Which tasks the bodies add depends on
- * timing and on deploys, so they are learnt from the journal.
+ * A random graph of workflows. Which tasks its methods and choices add depends on timing and on deploys, so they are learnt from the
+ * journal, as by every reader of a history.
  */
 public final class Workflow implements Tasks {
     /** The names of the signals that are sent. */
     public static final List<String> SIGNALS = List.of("a", "b");
 
-    private static final int MOST_TASKS = 150;
-    private static final RetryPolicy RETRIED = new RetryPolicy(3, Duration.ofMillis(20), 2, Duration.ofSeconds(1));
-
-    /** @param first the number of the first task of its call; 0 if the client has submitted it */
-    private record Known(OperationSpec operation, TaskOptions options, int[] inputs, byte[] literals, int first) {}
+    private static final int MOST_TASKS = 2_000;
+    private static final int LARGE_BYTES = 1_500;
 
     private final Programs programs;
     private final GraphSegment submitted;
-    private final List<Programs.Script> scripts = new ArrayList<>();
-    private final List<Known> known = new ArrayList<>();
+    private final CompiledGraph graph = new CompiledGraph();
+    private final GrowingGraph growth = new GrowingGraph(graph);
     private final long runNanos;
 
     public Workflow(long seed, long runNanos) {
         SimRandom dice = new SimRandom(seed + 0x510E527FL);
         this.programs = new Programs(dice);
         this.runNanos = runNanos;
-        Map<String, Task<?>> outputs = new LinkedHashMap<>();
-        String operation = dice.oneOf(Steps.BODY, Steps.CHANGED_BODY);
-        for (int left = dice.oneOf(0, 1, 1, 2, 3); left > 0; left--) {
-            Task<?> body = Steps.call(operation, scripts.size());
-            Task<?> retried = dice.chance(0.3) ? body.withRetry(RETRIED) : body;
-            outputs.put("body" + left, dice.chance(0.6) ? retried.impure() : retried);
-            scripts.add(programs.script());
+        this.submitted = Steps.compile(
+                programs.outputs(), dice.chance(0.3) ? new ProgramCode("submitted", "", List.of()) : ProgramCode.NONE);
+        growth.append(submitted);
+    }
+
+    /** Whether the code is sent with the graph, so that a deploy replaces it instead of the workers. */
+    public boolean sendsCode() {
+        return !submitted.operationTable().get(0).program().hash().isEmpty();
+    }
+
+    /** Adds the tasks that a durable fact brings. */
+    void accept(GraphEvent event) {
+        if (event instanceof GraphEvent.TasksCalled called) {
+            graph.append(growth.called(called.call(), called.tasks()).segment());
+        } else if (event instanceof GraphEvent.ChoiceMade made) {
+            graph.append(growth.decided(made.decision()).segment());
+        } else if (event instanceof GraphEvent.TasksCompleted completed) {
+            growth.completed(completed.completions());
         }
-        for (int left = dice.between(outputs.isEmpty() ? 1 : 0, 3); left > 0; left--) {
-            outputs.put("stage" + left, programs.stage());
-        }
-        this.submitted = Steps.compile(outputs);
-        append(submitted);
     }
 
-    /** Adds the tasks of the submission or of a call, and returns the number of the first. */
-    int append(GraphSegment segment) {
-        int first = known.size();
-        for (int task = 0; task < segment.taskCount(); task++) {
-            known.add(new Known(
-                    segment.operationTable().get(segment.operations()[task]),
-                    segment.optionsTable().get(segment.options()[task]),
-                    Arrays.stream(segment.inputs(), segment.inputOffsets()[task], segment.inputOffsets()[task + 1])
-                            .map(input -> first + input)
-                            .toArray(),
-                    segment.literalsOf(task),
-                    first));
-        }
-        return first;
+    GrowingGraph vertices() {
+        return growth;
     }
 
-    /** The first task of the call that a task belongs to; empty if the client has submitted it. */
-    OptionalInt callOf(int task) {
-        int first = known.get(task).first();
-        return first == 0 ? OptionalInt.empty() : OptionalInt.of(first);
+    /** How many tasks have numbers so far. */
+    int count() {
+        return graph.taskCount();
     }
 
-    boolean does(int task, String verb) {
-        return operation(task).methodName().startsWith(verb);
+    Programs.Script script(int task) {
+        return programs.script(path(task));
     }
 
-    boolean waits(int task) {
-        return operation(task).kind() == OperationSpec.Kind.AWAIT;
+    boolean does(int task, Verb verb) {
+        return operation(task).methodName().startsWith(verb.name());
+    }
+
+    /** The path of a task that has a verb. */
+    String path(int task) {
+        String name = operation(task).methodName();
+        return name.substring(name.indexOf('(') + 1, name.indexOf(')'));
+    }
+
+    boolean is(int task, OperationSpec.Kind kind) {
+        return operation(task).kind() == kind;
     }
 
     Awaited awaited(int task) {
-        return AwaitedCodec.decode(known.get(task).literals());
+        return AwaitedCodec.decode(graph.literalBlock(task));
     }
 
-    private boolean isBody(int task) {
-        return does(task, Steps.BODY) || does(task, Steps.CHANGED_BODY);
+    /** The exception that a task other than a method throws; empty if it succeeds. */
+    Optional<Class<?>> thrownBy(int task, boolean wasResumed) {
+        if (is(task, OperationSpec.Kind.WITHIN) && graph.literalBlock(task).length > 0) {
+            return Optional.of(WaitTimeoutException.class);
+        }
+        if (does(task, Verb.OUTAGE) && !wasResumed) {
+            return Optional.of(UncheckedIOException.class);
+        }
+        return does(task, Verb.DECLINE) ? Optional.of(IllegalStateException.class) : Optional.empty();
     }
 
     /** The most that there can be. */
@@ -118,12 +123,12 @@ public final class Workflow implements Tasks {
 
     @Override
     public int inputCount(int task) {
-        return known.get(task).inputs().length;
+        return graph.inputCount(task);
     }
 
     @Override
     public int input(int task, int position) {
-        return known.get(task).inputs()[position];
+        return graph.inputAt(task, position);
     }
 
     @Override
@@ -138,20 +143,20 @@ public final class Workflow implements Tasks {
 
     @Override
     public OperationSpec operation(int task) {
-        return known.get(task).operation();
+        return graph.operation(task);
     }
 
     @Override
     public TaskOptions options(int task) {
-        return known.get(task).options();
+        return graph.options(task);
     }
 
     /** A wait is dispatched with what has arrived. */
     @Override
     public boolean hasLiterals(int task, byte[] literals) {
-        return waits(task)
+        return is(task, OperationSpec.Kind.AWAIT)
                 ? AwaitedCodec.decode(literals).equals(awaited(task))
-                : Arrays.equals(known.get(task).literals(), literals);
+                : Arrays.equals(graph.literalBlock(task), literals);
     }
 
     @Override
@@ -161,7 +166,7 @@ public final class Workflow implements Tasks {
 
     @Override
     public long bytes(int task) {
-        return Long.BYTES;
+        return does(task, Verb.PASS) ? LARGE_BYTES : Long.BYTES;
     }
 
     @Override
@@ -174,14 +179,20 @@ public final class Workflow implements Tasks {
         return 0;
     }
 
+    /** A choice that has its input lets that stand for its result. */
     @Override
-    public List<Call> script(int task, boolean upgraded) {
-        if (!isBody(task)) {
-            return List.of();
+    public byte[] growth(int task) {
+        if (!growth.grows(task)) {
+            return new byte[0];
         }
-        byte[] argument = LiteralBlock.decode(known.get(task).literals()).get(0).value();
-        Programs.Script script = scripts.get((int) new PackedReader(argument).signed());
-        return upgraded ? script.after() : script.before();
+        boolean standsAside = operation(task).kind().chooses() && inputCount(task) > 0;
+        return Steps.growth(
+                standsAside ? Optional.empty() : Optional.of(programs.returnedBy(path(task))), inputCount(task));
+    }
+
+    @Override
+    public boolean makesCalls(int task) {
+        return does(task, Verb.METHOD);
     }
 
     @Override
@@ -200,17 +211,7 @@ public final class Workflow implements Tasks {
     }
 
     @Override
-    public boolean alwaysFails(int task) {
-        return does(task, Steps.DECLINE);
-    }
-
-    @Override
-    public boolean failsAtFirst(int task) {
-        return isBody(task) && options(task).retry().maxTries() > 1;
-    }
-
-    @Override
-    public Optional<Manner> manner(int task) {
-        return callOf(task).isPresent() ? Optional.of(Manner.CAUGHT) : Optional.empty();
+    public boolean mayFail(int task) {
+        return makesCalls(task) || thrownBy(task, false).isPresent();
     }
 }

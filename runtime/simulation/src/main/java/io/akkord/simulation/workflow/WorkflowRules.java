@@ -4,124 +4,131 @@ import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.api.Awaited;
 import io.akkord.api.EffectToken;
+import io.akkord.api.GraphStatus;
 import io.akkord.core.await.Arrival;
 import io.akkord.core.await.Given;
-import io.akkord.core.graph.CallId;
 import io.akkord.core.graph.LiteralBlock;
 import io.akkord.core.graph.OperationSpec;
-import io.akkord.core.graph.SegmentCodec;
-import io.akkord.core.graph.growth.CallTable;
-import io.akkord.core.message.Completions;
+import io.akkord.core.graph.growth.NamedTask;
+import io.akkord.core.message.Failure;
+import io.akkord.core.message.ToSupervisor;
+import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.simulation.check.Invariant;
+import io.akkord.simulation.check.JournalRules;
 import io.akkord.simulation.check.Value;
+import io.akkord.simulation.engine.SimRandom;
+import io.akkord.simulation.workflow.Steps.Verb;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.function.Consumer;
 
-/**
- * Runs the tasks of a {@link Workflow}, and checks what the outside sees of them. A wait returns the signal or shared result that has
- * arrived, a handler or a list passes that on, and all else returns 0.
- */
+/** Runs the tasks of a {@link Workflow}, and checks what the outside sees of them. A wait returns what has arrived, and all else returns 0. */
 public final class WorkflowRules {
     private final Workflow tasks;
-    private final SignalLedger signals = new SignalLedger();
+    private final JournalRules journal;
+    private final SimRandom dice;
+    private final SignalLedger signals;
+    private final MethodRules methods;
+    private final ChoiceRules choices;
+    private final TimeRules times = new TimeRules();
     private final Map<String, EffectToken> tokens = new HashMap<>();
-    private final Map<CallId, Integer> firstTasks = new HashMap<>();
-    private final Map<Integer, Long> timers = new HashMap<>();
     private final Map<Integer, Long> sharedResults = new HashMap<>();
-    private final BitSet limitedCalls = new BitSet();
-    private final Set<Long> runs = new HashSet<>();
-    private long lastDue;
 
-    public WorkflowRules(Workflow tasks) {
+    /** The waits that have taken a signal or a result, or have given up on it. */
+    private final BitSet served = new BitSet();
+
+    private int resumptions;
+    private boolean hasNewFailure;
+    private boolean isTerminated;
+
+    public WorkflowRules(Workflow tasks, JournalRules journal, NamedGraphs graphs, SimRandom dice) {
         this.tasks = tasks;
+        this.journal = journal;
+        this.dice = dice;
+        this.signals = new SignalLedger(tasks);
+        this.methods = new MethodRules(tasks, journal, graphs);
+        this.choices = new ChoiceRules(tasks, journal);
     }
 
     public SignalLedger signals() {
         return signals;
     }
 
+    public TimeRules times() {
+        return times;
+    }
+
+    /** How often the graph has been resumed after a failure. */
+    public int resumptions() {
+        return resumptions;
+    }
+
+    /** From now on a method may run with the new code. */
+    public void deployed() {
+        methods.deployed();
+    }
+
     /** A fact is durable. */
-    public void accept(GraphEvent event) {
-        if (event instanceof GraphEvent.TasksCalled called) {
-            firstTasks.put(called.call(), tasks.append(SegmentCodec.decode(called.tasks())));
-        } else if (event instanceof GraphEvent.TypedSignalReceived typed) {
-            signals.recorded((int) Value.number(typed.signal().value().inline()));
-        } else if (event instanceof GraphEvent.TasksCompleted completed) {
-            completed(completed.completions());
-        } else if (event instanceof GraphEvent.TimersSet set) {
-            for (int i = 0; i < set.tasks().length; i++) {
-                int task = set.tasks()[i];
-                require(
-                        Invariant.TIME_IS_KEPT,
-                        timers.put(task, set.dueMillis()[i]) == null,
-                        () -> "the timer of task " + task + " is set twice");
-            }
-        } else if (event instanceof GraphEvent.CallLimited limited) {
-            require(
-                    Invariant.TIME_IS_KEPT,
-                    !limitedCalls.get(limited.call()),
-                    () -> "call " + limited.call() + " is given a second limit");
-            limitedCalls.set(limited.call());
-        } else if (event instanceof GraphEvent.RunDue due) {
-            require(
-                    Invariant.RUN_IS_ONCE,
-                    due.dueMillis() > lastDue && (lastDue == 0 || runs.contains(lastDue)),
-                    () -> "a run is due at " + due.dueMillis() + " after the one at " + lastDue + "; submitted are "
-                            + runs);
-            lastDue = due.dueMillis();
+    public void accept(GraphEvent event, long wallMillis) {
+        if (event instanceof GraphEvent.ChoiceMade made) {
+            choices.check(made.decision(), task -> served.get(task) || times.isDue(task, wallMillis));
         }
+        int firstNew = tasks.count();
+        tasks.accept(event);
+        choices.accept(event, firstNew);
+        methods.accept(event);
+        signals.accept(event);
+        times.accept(event);
+        note(event);
     }
 
-    /** The digest of a small number is that number. */
-    private void completed(Completions completions) {
-        for (int row = 0; row < completions.count(); row++) {
-            int task = completions.tasks()[row];
-            if (tasks.does(task, Steps.HANDLE)
-                    || (tasks.waits(task) && tasks.callOf(task).isEmpty())) {
-                signals.delivered(completions.digests()[row], tasks.callOf(task).orElse(task));
-            }
+    private void note(GraphEvent event) {
+        if (event instanceof GraphEvent.SignalTaken taken) {
+            served.set(taken.task());
+        } else if (event instanceof GraphEvent.ResultTaken taken) {
+            served.set(taken.task());
+        } else if (event instanceof GraphEvent.SignalReturned returned) {
+            served.clear(returned.task());
+        } else if (event instanceof GraphEvent.GraphResumed) {
+            resumptions++;
+            hasNewFailure = false;
+        } else if (event instanceof GraphEvent.GraphCompleted end && end.outcome() == GraphStatus.State.FAILED) {
+            require(
+                    Invariant.OUTCOME_IS_RIGHT,
+                    hasNewFailure,
+                    () -> "the graph fails, and no task has failed since it began or was resumed");
         }
+        hasNewFailure |= event instanceof GraphEvent.TaskFailed;
+        isTerminated |= event instanceof GraphEvent.GraphCancelled;
     }
 
-    /** A run of the schedule is submitted. Its name makes it one graph, however often that happens. */
-    public void runSubmitted(long dueMillis) {
-        require(
-                Invariant.RUN_IS_ONCE,
-                dueMillis <= lastDue,
-                () -> "the run at " + dueMillis + " is submitted before it is recorded");
-        runs.add(dueMillis);
-    }
-
-    /**
-     * A task begins, or a body goes on.
-     *
-     * @param read the largest of its inputs, or the answer to its call
-     * @return its result
-     */
-    public long run(TaskRow row, long read, long wallMillis) {
+    /** A task begins, or a method goes on; gives its result. */
+    public long begin(TaskRow row, long wallMillis) {
         int task = row.task();
         if (row.waited != null) {
-            signals.delivered(read, firstTasks.getOrDefault(row.waited.call, -1));
-            return 0;
-        }
-        if (row.options().effect()) {
+            ToWorker.Answer answer = Objects.requireNonNull(row.waited.answer);
+            if (answer.failure().isEmpty()) {
+                signals.delivered(answer.result());
+            }
+            ((SimMethod) row.waited.body).answered(answer, wallMillis);
+        } else if (row.options().effect()) {
             String step = tasks.operation(task).methodName();
             EffectToken first = tokens.computeIfAbsent(step, isNew -> row.effectToken());
             require(
                     Invariant.ONE_TOKEN,
                     first.equals(row.effectToken()),
                     () -> step + " runs under the tokens " + first + " and " + row.effectToken());
+            Arrays.stream(row.inputs()).forEach(signals::delivered);
         }
-        if (tasks.waits(task)) {
-            return arrival(row, wallMillis);
-        }
-        return tasks.does(task, Steps.HANDLE) || tasks.operation(task).kind() == OperationSpec.Kind.GATHER ? read : 0;
+        return tasks.is(task, OperationSpec.Kind.AWAIT) ? arrival(row, wallMillis) : 0;
     }
 
     private long arrival(TaskRow row, long wallMillis) {
@@ -131,7 +138,7 @@ public final class WorkflowRules {
         if (!given.hasValue()) {
             require(
                     Invariant.TIME_IS_KEPT,
-                    wallMillis >= timers.getOrDefault(task, Long.MAX_VALUE),
+                    times.isDue(task, wallMillis),
                     () -> "task " + task + " stops waiting before its time, and nothing has arrived");
             return 0;
         }
@@ -147,20 +154,67 @@ public final class WorkflowRules {
         return value;
     }
 
-    /** The graph has completed. A signal that an abandoned call holds was given up by the operator, and counts as delivered. */
-    public void checkEnd(GraphView state) {
-        for (int task = 0; task < state.tasks().count(); task++) {
-            int call = state.calls().of(task);
-            if (call != CallTable.NONE
-                    && state.marks().isAbandoned(call)
-                    && state.waits().holdsSignal(task)) {
-                Given held = Arrival.in(LiteralBlock.decode(state.waits().literals(task)))
-                        .orElseThrow()
-                        .given();
-                signals.delivered(
-                        Value.number(held.inline()), tasks.callOf(task).orElseThrow());
-            }
+    /**
+     * What has begun comes to its end, or to its next wait.
+     *
+     * @param upgraded whether it runs with the new code
+     */
+    public Ending end(TaskRow row, boolean upgraded, Consumer<ToSupervisor> tell) {
+        if (tasks.does(row.task(), Verb.METHOD)) {
+            return (row.waited == null
+                            ? new SimMethod(tasks, row, upgraded, methods, dice)
+                            : (SimMethod) row.waited.body)
+                    .proceed(tell);
         }
-        signals.checkEnd(state.waits().untakenSignals());
+        return tasks.thrownBy(row.task(), resumptions > 0)
+                .map(type -> Ending.failing(Failure.of(type.getName(), "task " + row.task()), true))
+                .orElse(Ending.RETURNS);
+    }
+
+    /** All facts of a decision are durable. */
+    public void checkDecided(GraphView state) {
+        if (!state.isEnded()) {
+            choices.checkDecided(state);
+        }
+    }
+
+    /**
+     * The graph has ended for good.
+     *
+     * @param mayBeTerminated whether a client asks for its end without clean-up
+     */
+    public void checkEnd(GraphView state, boolean mayBeTerminated) {
+        if ((isTerminated && mayBeTerminated)
+                || (state.outcome() == GraphStatus.State.FAILED
+                        && state.options().failFast())) {
+            return;
+        }
+        // A replay that has stopped cannot clean up when its graph is cancelled.
+        boolean mayHaveStopped = methods.isDeployed() && state.outcome() == GraphStatus.State.CANCELLED;
+        choices.checkEnd(
+                state, task -> !mayHaveStopped && state.calls().by(task).anyMatch(methods::hasRunEffect));
+        List<OptionalInt> outputs = tasks.segments().get(0).outputNames().stream()
+                .map(this::valueOf)
+                .toList();
+        boolean hasAll = outputs.stream().allMatch(OptionalInt::isPresent);
+        if (state.outcome() == GraphStatus.State.COMPLETED) {
+            require(Invariant.OUTCOME_IS_RIGHT, hasAll, () -> "the graph has completed with the outputs " + outputs);
+            outputs.forEach(output -> signals.delivered(output.orElseThrow()));
+            state.lateTasks().cleanUps().forEach(signals::delivered);
+            signals.checkEnd(state);
+        } else if (state.outcome() == GraphStatus.State.FAILED) {
+
+            require(
+                    Invariant.OUTCOME_IS_RIGHT,
+                    !hasAll || state.lateTasks().cleanUps().anyMatch(choices::hasFailed),
+                    () -> "the graph has failed with all of its outputs, and no clean-up has failed");
+        }
+    }
+
+    private OptionalInt valueOf(String output) {
+        return tasks.vertices().find(output, task -> false) instanceof NamedTask.Known known
+                        && journal.isRecorded(known.task())
+                ? OptionalInt.of(known.task())
+                : OptionalInt.empty();
     }
 }

@@ -18,7 +18,8 @@ public final class AkkordMutants implements MutantCatalogue {
                         ReportMutants.all(),
                         PeerMutants.all(),
                         EffectMutants.all(),
-                        WorkflowMutants.all())
+                        WorkflowMutants.all(),
+                        CleanUpMutants.all())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -55,7 +55,7 @@ final class JournalMutants {
         });
     }
 
-    private static UnaryOperator<List<GraphEvent>> each(UnaryOperator<GraphEvent> change) {
+    static UnaryOperator<List<GraphEvent>> each(UnaryOperator<GraphEvent> change) {
         return events -> events.stream().map(change).toList();
     }
 

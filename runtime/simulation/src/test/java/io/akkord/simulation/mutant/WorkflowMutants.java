@@ -1,21 +1,27 @@
 package io.akkord.simulation.mutant;
 
 import io.akkord.core.graph.CallId;
+import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.ProgramCode;
+import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.message.CallFailure;
 import io.akkord.core.message.EarlierCall;
 import io.akkord.core.message.ReplayCheck;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.message.ToWorker.EarlierTries;
+import io.akkord.core.replay.Markers;
+import io.akkord.core.space.RetentionPolicy;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.simulation.Mutant;
 import io.akkord.simulation.cluster.Seams;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** Bugs in signals, timers, retries, replays and schedules. */
+/** Bugs in signals, timers, retries, replays, schedules, exposed values, replaced code and names. */
 final class WorkflowMutants {
     private WorkflowMutants() {}
 
@@ -73,6 +79,41 @@ final class WorkflowMutants {
                         "forgotten-decision",
                         "a replay is not told which calls an operator has declared the same",
                         WorkflowMutants::withoutDecisions),
+                tells(
+                        "forgotten-values",
+                        "a replay draws its times and random numbers anew",
+                        tries -> without(tries, Markers::isValues)),
+                tells(
+                        "forgotten-action",
+                        "a replay does not know what an earlier try did to other graphs",
+                        tries -> without(tries, Markers::isAction)),
+                ReportMutants.reports(
+                        "lost-exposure",
+                        "exposed values are not reported",
+                        ReportMutants.without(ToSupervisor.Exposed.class)),
+                new Mutant(
+                        "kept-code",
+                        "workers are told the former code of a graph after it was replaced",
+                        () -> new Seams() {
+                            @Override
+                            public ToWorker taken(String workerId, ToWorker message) {
+                                return message instanceof ToWorker.DefineOperations rows && rows.first() == 0
+                                        ? withFormerCode(rows)
+                                        : message;
+                            }
+                        }),
+                new Mutant("forgotten-name", "a name is freed together with its history", () -> new Seams() {
+                    @Override
+                    public RetentionPolicy retention(RetentionPolicy configured) {
+                        return configured.withoutNames();
+                    }
+                }),
+                new Mutant("pruned-failure", "a failed graph is pruned like any other", () -> new Seams() {
+                    @Override
+                    public boolean mayResume(boolean hasFailed) {
+                        return false;
+                    }
+                }),
                 ReportMutants.reports(
                         "lost-limit",
                         "the time limit of a call is not reported",
@@ -94,6 +135,22 @@ final class WorkflowMutants {
                 return message instanceof EarlierTries tries ? change.apply(tries) : message;
             }
         });
+    }
+
+    private static EarlierTries without(EarlierTries tries, Predicate<OperationSpec> isMarker) {
+        List<EarlierCall> calls = tries.calls().stream()
+                .filter(call -> !isMarker.test(
+                        SegmentCodec.decode(call.tasks()).operationTable().get(0)))
+                .toList();
+        return new EarlierTries(tries.task(), tries.failures(), calls, tries.check());
+    }
+
+    private static ToWorker withFormerCode(ToWorker.DefineOperations rows) {
+        return new ToWorker.DefineOperations(
+                0,
+                rows.operations().stream()
+                        .map(row -> row.withProgram(ProgramCode.NONE))
+                        .toList());
     }
 
     private static EarlierTries withoutDecisions(EarlierTries tries) {
