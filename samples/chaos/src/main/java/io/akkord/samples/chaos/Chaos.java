@@ -22,7 +22,10 @@ import io.akkord.samples.chaos.stage.Stage;
 import io.akkord.samples.chaos.trial.Trial;
 import io.akkord.samples.chaos.trial.Trials;
 import io.akkord.samples.chaos.work.RandomGraphs;
+import io.akkord.samples.orders.OrderStream;
+import io.akkord.samples.orders.Releases;
 import io.akkord.samples.support.Place;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -57,6 +60,9 @@ final class Chaos {
     /** Processes are killed from outside here: no task is to be quarantined for that. */
     private static final String NOBODYS_FAULT = "akkord.coordinator.executing-deaths=1000";
 
+    /** Clocks jump by ten years, and a name must still be taken afterwards. */
+    private static final String NAMES_STAY = "akkord.journal.keep-named-for=36500d";
+
     private static final int WORKERS = 2;
     private static final int SLOTS = 2;
     private static final int GRAPHS_AT_A_TIME = 3;
@@ -75,24 +81,37 @@ final class Chaos {
         this.log = new FaultLog(terminal, directory.resolve("happenings"));
     }
 
-    Outcome run() throws InterruptedException {
+    Outcome run() throws IOException, InterruptedException {
         requireTools();
         RandomGraphs source = new RandomGraphs(orders.seed(), directory.resolve("tried"));
         List<Clocks> clocks = needs(Need.CLOCKS) ? List.of(new Clocks(directory.resolve("clocks"))) : List.of();
         try (PostgresServer server = PostgresServer.start();
                 Terrain terrain = terrain(server);
                 Disks disks = new Disks(needs(Need.DISK), directory);
-                ProcessCluster cluster = ProcessCluster.start(plan(server, disks, clocks), terrain);
-                ClusterAccess access = cluster.access();
-                Trials trials = new Trials(directory);
-                GraphStream graphs = new GraphStream(access.session(), source, this::ended)) {
-            log.begin();
-            log.say("started " + COORDINATORS + " coordinators and " + WORKERS + " workers");
-            Stage stage = new Stage(
-                    new Nodes(cluster), new Stage.Database(server), graphs, terrain, disks.list(), clocks, trials);
-            strike(stage);
-            settle(stage);
-            judge(stage);
+                ProcessCluster cluster = ProcessCluster.start(plan(server, disks, clocks), terrain)) {
+            Releases releases = new Releases(cluster, directory);
+            cluster.addWorkers(WORKERS);
+            try (ClusterAccess access = cluster.access();
+                    Trials trials = new Trials(directory);
+                    GraphStream graphs = new GraphStream(access.session(), source, this::ended);
+                    OrderStream workflows = new OrderStream(access, releases, directory, !clocks.isEmpty())) {
+                log.begin();
+                log.say("started " + COORDINATORS + " coordinators and " + WORKERS + " workers");
+                Stage stage = new Stage(
+                        new Nodes(cluster),
+                        new Stage.Database(server),
+                        graphs,
+                        terrain,
+                        disks.list(),
+                        clocks,
+                        trials,
+                        releases);
+                strike(stage, workflows);
+                settle(stage, workflows);
+                log.say("judging");
+                verdict.workflows(workflows.judge());
+                judge(stage);
+            }
         }
         if (orders.seconds().isEmpty()) {
             orders.kinds().stream()
@@ -126,10 +145,11 @@ final class Chaos {
     }
 
     private Plan plan(PostgresServer server, Disks disks, List<Clocks> clocks) {
-        Plan plan = Plan.of(directory, WORKERS)
+        Plan plan = Plan.of(directory, 0)
                 .withCoordinators(COORDINATORS, server.writeSettings(directory.resolve("journal.conf")))
                 .withSlots(SLOTS)
                 .withSetting(NOBODYS_FAULT)
+                .withSetting(NAMES_STAY)
                 .withAllow(Place.ALLOWED);
         for (String setting : disks.settings()) {
             plan = plan.withSetting(setting);
@@ -137,14 +157,15 @@ final class Chaos {
         for (Clocks shifted : clocks) {
             plan = plan.withFlags(plan.flags().with(shifted.flag()));
         }
-        return orders.fast() ? plan.withProfile("fast") : plan;
+        return Releases.prepare(orders.fast() ? plan.withProfile("fast") : plan);
     }
 
-    private void strike(Stage stage) throws InterruptedException {
+    private void strike(Stage stage, OrderStream workflows) throws InterruptedException {
         Faults faults = faults(stage);
         while (orders.seconds().isPresent() ? log.seconds() < orders.seconds().getAsInt() : !faults.areOver()) {
             faults.look();
             stage.graphs().keep(GRAPHS_AT_A_TIME);
+            workflows.keep();
             tend(stage);
             TimeUnit.MILLISECONDS.sleep(TICK_MILLIS);
         }
@@ -169,13 +190,16 @@ final class Chaos {
         }
     }
 
-    private void settle(Stage stage) throws InterruptedException {
+    private void settle(Stage stage, OrderStream workflows) throws InterruptedException {
         double from = log.seconds();
         boolean settled = false;
         while (!settled && log.seconds() - from < orders.settleSeconds()) {
             tend(stage);
             boolean ended = stage.graphs().collect();
-            settled = ended && stage.nodes().areWhole() && stage.trials().areOver();
+            settled = workflows.collect()
+                    && ended
+                    && stage.nodes().areWhole()
+                    && stage.trials().areOver();
             TimeUnit.MILLISECONDS.sleep(TICK_MILLIS);
         }
         stage.graphs()

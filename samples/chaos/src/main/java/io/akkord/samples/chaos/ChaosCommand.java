@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "chaos",
         description = {
-            "Run graphs on three coordinators and two workers, real processes over a PostgreSQL server of their own, under"
+            "Run graphs and workflows on three coordinators and two workers, real processes over a PostgreSQL server of their own, under"
                     + " faults that a seed draws; then heal everything, compare all results with a sequential run, and"
                     + " audit every journal.",
             "Exit code 0 only if nothing was lost, wrong, recorded twice or left hanging."
@@ -111,17 +111,20 @@ public final class ChaosCommand implements Callable<Integer> {
         outcome.verdict().violations().forEach(terminal::error);
         terminal.say(String.format(
                 Locale.ROOT,
-                "%d faults of %d kinds over %d graphs (%d growing, %d effects) in %.0f s: %d lost, %d wrong, %d recorded twice, %d hung",
+                "%d faults of %d kinds over %d graphs (%d growing, %d effects) and %d orders in %.0f s: %d lost, %d wrong, %d recorded twice, %d hung, %d charged twice, %d lost signals",
                 faults(outcome),
                 outcome.kinds().size(),
                 verdict.graphs(),
                 verdict.growing(),
                 verdict.effects(),
+                verdict.workflows().orders(),
                 outcome.seconds(),
                 verdict.lostAcknowledged(),
                 verdict.wrong(),
                 verdict.duplicateCompletions(),
-                verdict.hung()));
+                verdict.hung(),
+                verdict.workflows().chargedTwice(),
+                verdict.workflows().lostSignals()));
         if (!verdict.isClean()) {
             String duration = eachKind ? "--each-kind" : "--minutes " + minutes;
             String named = kinds.isEmpty() ? "" : " --kinds " + String.join(",", kinds);
@@ -145,6 +148,10 @@ public final class ChaosCommand implements Callable<Integer> {
                 .put("graphs", verdict.graphs())
                 .put("growing", verdict.growing())
                 .put("effects", verdict.effects())
+                .put("orders", verdict.workflows().orders())
+                .put("scheduledRuns", verdict.workflows().scheduledRuns())
+                .put("chargedTwice", verdict.workflows().chargedTwice())
+                .put("lostSignals", verdict.workflows().lostSignals())
                 .put("lostAcknowledged", verdict.lostAcknowledged())
                 .put("wrong", verdict.wrong())
                 .put("duplicateCompletions", verdict.duplicateCompletions())

@@ -2,6 +2,7 @@ package io.akkord.samples.chaos;
 
 import io.akkord.persistence.audit.AuditFinding;
 import io.akkord.persistence.audit.AuditRule;
+import io.akkord.samples.orders.OrderStream;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,6 +15,7 @@ final class Verdict {
     private final List<String> endedByThemselves = new ArrayList<>();
     private final List<String> neverStruck = new ArrayList<>();
     private final List<AuditFinding> findings = new ArrayList<>();
+    private OrderStream.Findings workflows = new OrderStream.Findings(0, 0, 0, 0, List.of());
     private int graphs;
     private int growing;
     private int effects;
@@ -55,6 +57,14 @@ final class Verdict {
 
     void findings(List<AuditFinding> found) {
         findings.addAll(found);
+    }
+
+    void workflows(OrderStream.Findings found) {
+        workflows = found;
+    }
+
+    OrderStream.Findings workflows() {
+        return workflows;
     }
 
     int graphs() {
@@ -116,6 +126,7 @@ final class Verdict {
         endedByThemselves.forEach(each -> all.add("a node ended by itself: " + each));
         neverStruck.forEach(each -> all.add("never struck: " + each));
         findings.forEach(each -> all.add("journal: " + each));
+        workflows.violations().forEach(each -> all.add("workflow: " + each));
         return all;
     }
 }

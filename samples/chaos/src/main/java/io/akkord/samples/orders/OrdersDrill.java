@@ -32,33 +32,32 @@ final class OrdersDrill implements AutoCloseable {
     /** If no order has ended for so long, the rest count as stranded. */
     private static final Duration STANDSTILL = Duration.ofMinutes(3);
 
-    private final Path directory;
     private final Path ledger;
     private final Deadline deadline;
     private final Terminal terminal;
     private final ProcessCluster cluster;
     private final Session session;
+    private final Releases releases;
     private final ExecutorService clients = Executors.newFixedThreadPool(CLIENT_THREADS);
-    private Release release;
 
     /** @param journal the settings that lead to the database */
     OrdersDrill(Path directory, Path journal, Deadline deadline, Terminal terminal) throws Exception {
-        this.directory = directory;
+
         this.deadline = deadline;
         this.terminal = terminal;
         this.ledger = Files.createFile(directory.resolve("ledger.txt")).toAbsolutePath();
-        this.release = Release.compile(0, directory);
-        this.cluster = ProcessCluster.start(ProcessCluster.Plan.of(directory, 0)
+
+        this.cluster = ProcessCluster.start(Releases.prepare(ProcessCluster.Plan.of(directory, 0)
                 .withCoordinators(1, journal)
                 .withSlots(4)
-                .withAllow("shop.**")
-                .withSetting("akkord.code.changed=accept"));
+                .withAllow()));
+        this.releases = new Releases(cluster, directory);
         this.session = cluster.connect();
     }
 
     Verdict run(int count, int kills, int deploys) throws Exception {
-        cluster.install(release.jar());
-        IntStream.range(0, WORKERS).forEach(worker -> cluster.addWorker());
+
+        cluster.addWorkers(WORKERS);
         int waves = kills + deploys + 1;
         List<Order> before = List.of();
         for (int wave = 0, deployed = 0; wave < waves; wave++) {
@@ -70,7 +69,8 @@ final class OrdersDrill implements AutoCloseable {
             if (wave > 0) {
                 awaitAll(requests.subList(0, requests.size() / 2));
                 if (wave * deploys / (waves - 1) > deployed) {
-                    deploy(++deployed);
+                    deployed++;
+                    deploy();
                 } else {
                     kill(wave - deployed - 1);
                 }
@@ -83,7 +83,7 @@ final class OrdersDrill implements AutoCloseable {
     }
 
     private List<CompletableFuture<Void>> send(List<Order> placed, List<Order> settled) {
-        Release present = release;
+        Release present = releases.present();
         List<CompletableFuture<Void>> requests = new ArrayList<>();
         for (int i = 0; i < Math.max(placed.size(), settled.size()); i++) {
             placed.stream()
@@ -112,7 +112,7 @@ final class OrdersDrill implements AutoCloseable {
     /** Approves, rejects or cancels an order, if that is its fate. */
     static void settle(Session session, Order order) {
         if (order.isSignalled()) {
-            session.signal(order.name(), "approved", order.fate() == Order.Fate.APPROVED);
+            session.signal(order.name(), "approved", order.fate() == Order.Fate.APPROVED, "the answer");
         } else if (order.fate() == Order.Fate.CANCELLED) {
             Results.await(session.attach(order.name()).cancel("the customer has changed their mind"));
         }
@@ -132,16 +132,13 @@ final class OrdersDrill implements AutoCloseable {
     }
 
     /** One worker after the other, so that both versions run side by side for a while. */
-    private void deploy(int number) throws Exception {
-        Release next = Release.compile(number, directory);
-        say("deploying " + next.change());
-        cluster.install(next.jar());
+    private void deploy() throws Exception {
+        say("deploying " + releases.installNext());
         for (int worker = 0; worker < WORKERS; worker++) {
             cluster.workers().get(worker).stop();
             cluster.relaunchWorker(worker);
             cluster.workers().get(worker).awaitReady();
         }
-        release = next;
     }
 
     private Map<Order, String> results(int count) throws Exception {

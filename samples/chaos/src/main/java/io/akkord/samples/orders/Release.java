@@ -3,15 +3,16 @@ package io.akkord.samples.orders;
 import io.akkord.api.Task;
 import io.akkord.samples.drill.CompiledProgram;
 import java.io.IOException;
-import java.lang.reflect.Method;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** One version of the shop, compiled from its source with the edits of all deploys so far. */
-record Release(int number, Path jar, Method workflow) {
+record Release(int number, Path jar, Class<?> shop) {
 
     private static final String SHOP = "shop.Shop";
 
@@ -27,10 +28,7 @@ record Release(int number, Path jar, Method workflow) {
         Path jar = CompiledProgram.jar(directory.resolve("release-" + number), SHOP, source);
         Class<?> shop =
                 new URLClassLoader(new URL[] {jar.toUri().toURL()}, Release.class.getClassLoader()).loadClass(SHOP);
-        return new Release(
-                number,
-                jar,
-                shop.getMethod("of", String.class, String.class, boolean.class, Duration.class, boolean.class));
+        return new Release(number, jar, shop);
     }
 
     private static String edit(String source, int deploy) {
@@ -52,18 +50,30 @@ record Release(int number, Path jar, Method workflow) {
         return EDITS.get((number - 1) % EDITS.size());
     }
 
+    /** An order that is not to expire waits longer than any clock is set ahead. */
     Task<?> workflowOf(Order order, Path ledger) {
-        Duration patience = order.fate() == Order.Fate.EXPIRED ? Duration.ofSeconds(2) : Duration.ofDays(1);
+        Duration patience =
+                order.fate() == Order.Fate.EXPIRED ? Duration.ofSeconds(2) : ChronoUnit.CENTURIES.getDuration();
+        return task(
+                "of",
+                order.name(),
+                ledger.toString(),
+                order.fate() != Order.Fate.DECLINED,
+                patience,
+                order.number() % 2 == 1);
+    }
+
+    /** The task that a method of the shop makes. */
+    Task<?> task(String method, Object... arguments) {
         try {
-            return (Task<?>) workflow.invoke(
-                    null,
-                    order.name(),
-                    ledger.toString(),
-                    order.fate() != Order.Fate.DECLINED,
-                    patience,
-                    order.number() % 2 == 1);
+            return (Task<?>) Stream.of(shop.getMethods())
+                    .filter(each -> each.getName().equals(method))
+                    .findFirst()
+                    .orElseThrow()
+                    .invoke(null, arguments);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("release " + number + " cannot make the workflow of " + order.name(), e);
+            throw new IllegalStateException(
+                    "release " + number + " cannot call " + method + " with " + List.of(arguments), e);
         }
     }
 }

@@ -20,12 +20,7 @@ record Verdict(int executions, int chargedTwice, int lostSignals, int stranded, 
 
     /** @param ledger a line for each execution of a step: the order, the step and the token */
     static Verdict of(Map<Order, String> results, List<String> ledger) {
-        Map<String, Map<String, Set<String>>> tokens = ledger.stream()
-                .map(line -> line.split(" "))
-                .collect(Collectors.groupingBy(
-                        words -> words[0],
-                        Collectors.groupingBy(
-                                words -> words[1], Collectors.mapping(words -> words[2], Collectors.toSet()))));
+        Map<String, Map<String, Set<String>>> tokens = tokensIn(ledger);
         int lost = 0;
         int stranded = 0;
         int wrong = 0;
@@ -47,6 +42,16 @@ record Verdict(int executions, int chargedTwice, int lostSignals, int stranded, 
                 .filter(all -> all.size() > 1)
                 .count();
         return new Verdict(ledger.size(), twice, lost, stranded, wrong);
+    }
+
+    /** By order and step, the tokens that it has run under. */
+    static Map<String, Map<String, Set<String>>> tokensIn(List<String> ledger) {
+        return ledger.stream()
+                .map(line -> line.split(" "))
+                .collect(Collectors.groupingBy(
+                        words -> words[0],
+                        Collectors.groupingBy(
+                                words -> words[1], Collectors.mapping(words -> words[2], Collectors.toSet()))));
     }
 
     boolean isClean() {

@@ -1,4 +1,4 @@
-/** The drill {@code akkord run orders}: sagas on a cluster whose processes are killed and whose code is changed. Only the launcher imports it. */
+/** The drill {@code akkord run orders}: sagas on a cluster whose processes are killed and whose code is changed. The chaos suite runs the same sagas. */
 @NullMarked
 package io.akkord.samples.orders;
 

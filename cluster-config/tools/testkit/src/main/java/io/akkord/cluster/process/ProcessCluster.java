@@ -229,7 +229,8 @@ public final class ProcessCluster implements AutoCloseable {
         killAll();
     }
 
-    private void addWorkers(int count) {
+    /** Starts so many more workers at once, and waits until they are up. */
+    public void addWorkers(int count) {
         List<NodeProcess> added = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             added.add(launcher.worker(workers.size() + i, addresses()));

@@ -50,7 +50,8 @@ public final class Kinds {
                     ExpiredCertificate::new),
             new JumpClock(),
             ProcessFaults.suspend("suspend", 5, 20, Whom::worker),
-            new UserErrors());
+            new UserErrors(),
+            new Deploy());
 
     private Kinds() {}
 

@@ -12,6 +12,7 @@ import io.akkord.samples.chaos.ground.NodeId;
 import io.akkord.samples.chaos.ground.SmallDisk;
 import io.akkord.samples.chaos.ground.Terrain;
 import io.akkord.samples.chaos.trial.Trials;
+import io.akkord.samples.orders.Releases;
 import io.akkord.samples.support.Lives;
 import java.util.List;
 import java.util.Optional;
@@ -26,6 +27,7 @@ import java.util.Optional;
  * @param disks the small disk of results and checkpoints, none or one
  * @param clocks the wall clocks of the nodes, if they can be shifted
  * @param trials of clusters of their own
+ * @param releases of the code of the workflows
  */
 public record Stage(
         Nodes nodes,
@@ -34,7 +36,8 @@ public record Stage(
         Terrain terrain,
         List<SmallDisk> disks,
         List<Clocks> clocks,
-        Trials trials) {
+        Trials trials,
+        Releases releases) {
 
     public Stage {
         disks = List.copyOf(disks);

@@ -65,5 +65,7 @@ class ChaosProcessesTest {
         assertThat(outcome.get("violations")).isEmpty();
         assertThat(outcome.get("graphs").asInt()).as(terminal.messages()).isGreaterThan(3);
         assertThat(outcome.get("effects").asInt()).as(terminal.messages()).isPositive();
+        assertThat(outcome.get("orders").asInt()).as(terminal.messages()).isGreaterThan(3);
+        assertThat(outcome.get("scheduledRuns").asInt()).as(terminal.messages()).isPositive();
     }
 }
