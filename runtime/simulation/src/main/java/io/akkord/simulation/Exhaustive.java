@@ -79,7 +79,7 @@ public final class Exhaustive {
                 new Exhaustive("leaving-again", scenario(11, FaultRates.NONE.with(FaultKind.LEAVE, often), 8)),
                 new Exhaustive("parting", scenario(6, FaultRates.NONE.with(FaultKind.PARTING, often), 8)),
                 new Exhaustive("upgrade", scenario(5, upgrade, 8)),
-                new Exhaustive("workflow", growing(scenario(436, upgrade, 8), Scenario.WORKFLOW)));
+                new Exhaustive("workflow", growing(scenario(403, upgrade, 8), Scenario.WORKFLOW)));
     }
 
     private static FaultRates workersCrash(long mean) {

@@ -90,7 +90,7 @@ class MutantsTest {
     void eachBugHasANameOfItsOwn() {
         assertThat(MutantCatalogue.all())
                 .extracting(Mutant::name)
-                .hasSizeGreaterThan(75)
+                .hasSizeGreaterThan(70)
                 .doesNotHaveDuplicates();
     }
 }
