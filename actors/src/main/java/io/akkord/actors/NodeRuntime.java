@@ -1,5 +1,6 @@
 package io.akkord.actors;
 
+import io.akkord.actors.index.GraphPruner;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
@@ -110,22 +111,8 @@ public final class NodeRuntime implements AutoCloseable {
         ActorRef<DirectoryCommand> directory = startDirectory();
         startLines(host);
         this.catalogue = startCatalogue();
-        Supervisors.get(system)
-                .start(new Environment(
-                        settings,
-                        directory,
-                        workers,
-                        catalogue,
-                        settings.transfer().host(),
-                        transferPort(host),
-                        new IdleSupervisorRetention(LINGER),
-                        new UnreadableJournals(),
-                        new SupersededEpochs(),
-                        leftovers,
-                        settings.storage().coordinatorSpace(),
-                        new CheckpointOperations(
-                                new CheckpointStore(settings.storage().checkpoints()), system)));
-        LocalAccessCheck inspection = new LocalAccessCheck(system, settings.access());
+        Supervisors.get(system).start(environment(directory, host));
+LocalAccessCheck inspection = new LocalAccessCheck(system, settings.access());
         AdminEndpoint.start(
                 system,
                 new AdminEndpoint.Node(
@@ -166,6 +153,25 @@ public final class NodeRuntime implements AutoCloseable {
     /** Starts them on the next actor system of the same node; the session goes on there, with all that waits for answers. */
     public NodeRuntime startAgain(ActorSystem<?> next, Optional<WorkerHost> host) {
         return new NodeRuntime(next, settings, host, leftovers, Optional.of(this));
+    }
+
+    private Environment environment(ActorRef<DirectoryCommand> directory, Optional<WorkerHost> host) {
+        SupersededEpochs lives = new SupersededEpochs();
+        CheckpointOperations chores = new CheckpointOperations(new CheckpointStore(settings.storage().checkpoints()), system);
+        return new Environment(
+                settings,
+                directory,
+                workers,
+                catalogue,
+                settings.transfer().host(),
+                transferPort(host),
+                new IdleSupervisorRetention(LINGER),
+                new UnreadableJournals(),
+                lives,
+                leftovers,
+                settings.storage().coordinatorSpace(),
+                chores,
+                new GraphPruner(system, () -> JournalIndex.of(system), settings, chores, lives::pruned));
     }
 
     private static TransferServer serveCheckpoints(NodeSettings settings) {

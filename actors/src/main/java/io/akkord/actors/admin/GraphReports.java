@@ -1,5 +1,9 @@
 package io.akkord.actors.admin;
 
+import io.akkord.persistence.store.JournalBackend;
+import io.akkord.persistence.store.GraphHistories;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.node.NodeSettings;
@@ -51,6 +55,15 @@ public final class GraphReports {
                 : journal.beganMillis(history).exceptionally(unreadable -> 0L);
         began.thenAccept(millis -> describe.replyTo().tell(new ClientReply.Described(summary.submittedAt(millis))));
         return true;
+    }
+
+    /** Answers an operator about a graph that has a history and no supervisor. */
+    public static void describe(
+            ActorSystem<?> system, JournalBackend backend, GraphSummary summary, ActorRef<ClientReply> operator) {
+        new LiveJournal(system, backend)
+                .beganMillis(GraphHistories.idOf(summary.status().id()))
+                .exceptionally(unreadable -> 0L)
+                .thenAccept(millis -> operator.tell(new ClientReply.Described(summary.submittedAt(millis))));
     }
 
     /** What passes between two looks, as while workers answer a new supervisor, is not worth a line. */

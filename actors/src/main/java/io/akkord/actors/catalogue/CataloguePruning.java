@@ -1,5 +1,6 @@
 package io.akkord.actors.catalogue;
 
+import io.akkord.actors.index.GraphPruner;
 import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.GraphCommand;
@@ -20,9 +21,10 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * Has graphs deleted that have ended and need not be kept: one after the other, since graphs that run feel it, and the more a second
- * the more there are, since otherwise they would grow in number for ever. Each is told again if it does not answer. For the
- * catalogue's thread.
+ * Has graphs deleted that have ended and need not be kept. The more there are, the more are deleted in a second, since
+ * otherwise they would grow in number for ever. With an index many are asked at once, so that they share their writes.
+ * Without one they go almost one after the other, since graphs that run feel it. Each is told again if it does not
+ * answer. For the catalogue's thread.
  */
 final class CataloguePruning {
 
@@ -48,6 +50,7 @@ final class CataloguePruning {
 
     private int allowance;
     private int unanswered;
+    private int atATime = AT_A_TIME;
 
     private Runnable whenDone = () -> {};
 
@@ -102,13 +105,14 @@ final class CataloguePruning {
                 .filter(graph -> !staying.contains(graph) && !told.containsKey(graph))
                 .forEach(due::add);
         looked = seconds;
+        atATime = state.isIndexed() ? GraphPruner.BATCH : AT_A_TIME;
         allowance = Math.max(LEAST_A_SECOND, due.size() / SECONDS_FOR_ALL);
         unanswered = 0;
         tellNext();
     }
 
     private void tellNext() {
-        while (!due.isEmpty() && allowance > 0 && unanswered < AT_A_TIME) {
+        while (!due.isEmpty() && allowance > 0 && unanswered < atATime) {
             String graph = due.remove();
             told.put(graph, seconds);
             allowance--;

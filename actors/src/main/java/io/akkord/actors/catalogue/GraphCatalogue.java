@@ -1,5 +1,9 @@
 package io.akkord.actors.catalogue;
 
+import io.akkord.api.StandingGraphs;
+import java.util.Optional;
+import io.akkord.persistence.store.IndexUnusableException;
+import io.akkord.persistence.chain.Damage;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -30,12 +34,13 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Which graphs are open. A persistent singleton on the coordinators: after a restart it wakes the supervisor of every
- * open graph that the index does not know to be passivated, again and again until it answers, and again later, so that a supervisor that stopped comes back; graphs that
- * have ended and need not be kept it has deleted.
+ * Knows which graphs are open and which have ended. It is a persistent singleton on the coordinators. It wakes the
+ * supervisor of every open graph that is not known to be passivated, again and again, so that a supervisor that stopped
+ * comes back, and it has graphs pruned that need not be kept.
  *
- * <p>Ends of graphs are recorded with the next event, or within a second: nobody waits for them, and a graph whose end is lost
- * is woken in the next life and tells it again.
+ * <p>Once it is indexed, it reads the graphs from the index of the journal when it starts, and then follows the messages
+ * of their supervisors without recording them. Until then it records each graph that is opened before it answers, and
+ * ends and deletions within a second.
  */
 final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueState> {
 
@@ -65,12 +70,19 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
     private final CataloguePruning pruning;
     private final GraphIndex index;
     private final NameExpiry names;
+    private final IndexLoading loading;
+    private final boolean isShared;
     private final AbandonedGraphs leftovers;
     private final GraphWakeUps calls = new GraphWakeUps();
     private final QuotaAccounting books = new QuotaAccounting();
     private final List<CatalogueCommand.EnterGraph> entering = new ArrayList<>();
-    /** Ends and deletions that are recorded with the next event, by the ids of their graphs. */
+    /** What is recorded with the next event, by the id of the graph that it concerns; the empty id stands for none. */
     private final Map<String, CatalogueEvent> gathered = new LinkedHashMap<>();
+
+    private boolean hasStarted;
+
+    /** Whether graphs have changed since the catalogue last wrote anything. */
+    private boolean hasNews;
 
     private GraphCatalogue(
             ActorContext<CatalogueCommand> context,
@@ -85,6 +97,8 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
         this.index = index;
         this.names = new NameExpiry(index, retention);
         this.leftovers = leftovers;
+        this.loading = new IndexLoading(context, index);
+        this.isShared = storage.backend().isShared();
     }
 
     /**
@@ -114,6 +128,9 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
     @Override
     public CommandHandler<CatalogueCommand, CatalogueEvent, CatalogueState> commandHandler() {
         return commands()
+                .onCommand(loading::holds, this::onWhileLoading)
+                .onCommand(IndexLoading.Loaded.class, this::onLoaded)
+                .onCommand(IndexLoading.Built.class, (state, built) -> record(state, () -> loading.built(built)))
                 .onCommand(CatalogueCommand.EnterGraph.class, this::onEnter)
                 .onCommand(RecordEntries.class, (state, entries) -> record(state, () -> {}))
                 .onCommand(CatalogueCommand.LeaveGraph.class, this::onLeave)
@@ -138,13 +155,60 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
 
     @Override
     void recovered(CatalogueState state) {
-        leftovers.found(state.open());
-        books.recovered(state);
-        calls.begin(state.open());
-        lookUp();
+        if (damage.isEmpty() && (state.isIndexed() || loading.isKept())) {
+            loading.load(state.isIndexed());
+        } else {
+            start(state);
+        }
     }
 
-    @Override
+    private void start(CatalogueState state) {
+        if (!hasStarted) {
+            hasStarted = true;
+            leftovers.found(state.open());
+            books.recovered(state);
+            calls.begin(state.open());
+            lookUp();
+        }
+    }
+
+    /** A submission need not wait until an index is read that has its graph in any case. */
+    private Effect<CatalogueEvent, CatalogueState> onWhileLoading(CatalogueState state, CatalogueCommand command) {
+        if (state.isIndexed() && command instanceof CatalogueCommand.EnterGraph enter) {
+            tellEntered(enter);
+            loading.hold(new CatalogueCommand.EnterGraph(enter.graph(), context.getSystem().ignoreRef()));
+        } else if (!(command instanceof Wake)) {
+            loading.hold(command);
+        }
+        return Effect().none();
+    }
+
+    private Effect<CatalogueEvent, CatalogueState> onLoaded(CatalogueState state, IndexLoading.Loaded loaded) {
+        loaded.error().ifPresent(error -> context.getLog().error("the index of graphs cannot be read: {}", error.toString()));
+        if (state.isIndexed() && loaded.error().isPresent()) {
+            if (!(loaded.error().get() instanceof IndexUnusableException lasting)) {
+                return Effect().stop();
+            }
+            damage = Optional.of(Damage.unreadable(NAME, 0, lasting));
+        }
+        handleAgain(loading.release());
+        loaded.graphs().ifPresent(graphs -> take(state, graphs));
+        start(state);
+        if (state.isIndexed() || loaded.graphs().isEmpty()) {
+            return Effect().none();
+        }
+        state.note(new CatalogueEvent.CatalogueIndexed(System.currentTimeMillis()));
+        return restate(state, () -> {});
+    }
+
+    /** A supervisor completes a deletion that was broken off as soon as it has read its history. */
+    private void take(CatalogueState state, IndexedGraphs graphs) {
+        graphs.giveTo(state);
+        graphs.deleted().forEach(graph -> Supervisors.get(context.getSystem())
+                .tell(graph, new GraphCommand.WakeGraph(context.getSystem().ignoreRef())));
+    }
+
+@Override
     List<CatalogueEvent> begin(CatalogueState state, String node) {
         return List.of(new CatalogueEvent.CatalogueStarted(state.epoch() + 1, node, System.currentTimeMillis()));
     }
@@ -159,7 +223,10 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
             return refuse(enter.replyTo());
         }
         calls.awake(enter.graph());
-        if (state.open().contains(enter.graph()) && !gathered.containsKey(enter.graph())) {
+        if (state.isIndexed() && !state.open().contains(enter.graph())) {
+            note(state, new CatalogueEvent.GraphOpened(enter.graph(), 0));
+        }
+        if (state.isIndexed() || (state.open().contains(enter.graph()) && !gathered.containsKey(enter.graph()))) {
             tellEntered(enter);
             return Effect().none();
         }
@@ -169,6 +236,12 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
         }
         entering.add(enter);
         return Effect().none();
+    }
+
+    /** The index has this already, by the commit of the graph itself. */
+    private void note(CatalogueState state, CatalogueEvent event) {
+        state.note(event);
+        hasNews = true;
     }
 
     private static void tellEntered(CatalogueCommand.EnterGraph enter) {
@@ -189,9 +262,17 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
     }
 
     private void gatherEnd(CatalogueState state, CatalogueCommand.LeaveGraph leave) {
-        if (damage.isEmpty() && state.open().contains(leave.graph())) {
-            gathered.putIfAbsent(
-                    leave.graph(), new CatalogueEvent.GraphClosed(leave.graph(), leave.outcome(), leave.endedMillis()));
+        if (damage.isPresent() || !state.open().contains(leave.graph())) {
+            return;
+        }
+        CatalogueEvent closed = new CatalogueEvent.GraphClosed(leave.graph(), leave.outcome(), leave.endedMillis());
+        if (!state.isIndexed()) {
+            gathered.putIfAbsent(leave.graph(), closed);
+            return;
+        }
+        note(state, closed);
+        if (StandingGraphs.isScattered(leave.graph())) {
+            index.used(new GraphId(leave.graph()), leave.endedMillis());
         }
     }
 
@@ -199,13 +280,22 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
         pruning.answered(gone.graph());
         books.gone(gone.graph());
         boolean isClosed = state.closed().containsKey(gone.graph()) || gathered.containsKey(gone.graph());
-        if (damage.isEmpty() && isClosed) {
-            gathered.put(gone.graph(), new CatalogueEvent.GraphForgotten(gone.graph(), System.currentTimeMillis()));
+        if (damage.isPresent() || !isClosed) {
+            return Effect().none();
         }
+        CatalogueEvent forgotten = new CatalogueEvent.GraphForgotten(gone.graph(), System.currentTimeMillis());
+        if (!state.isIndexed()) {
+            gathered.put(gone.graph(), forgotten);
+            return Effect().none();
+        }
+        if (state.charges().containsKey(gone.graph())) {
+            books.release(gone.graph());
+        }
+        note(state, forgotten);
         return Effect().none();
     }
 
-    private Effect<CatalogueEvent, CatalogueState> onStays(CatalogueState state, CatalogueCommand.GraphStays stays) {
+private Effect<CatalogueEvent, CatalogueState> onStays(CatalogueState state, CatalogueCommand.GraphStays stays) {
         pruning.stays(stays.graph());
         return Effect().none();
     }
@@ -286,7 +376,26 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
 
     private Effect<CatalogueEvent, CatalogueState> onWake(CatalogueState state, Wake wake) {
         books.eachSecond();
+        if (state.isIndexed()) {
+            keepUp(state);
+        } else if (damage.isEmpty()) {
+            loading.eachSecond();
+        }
         return record(state, () -> callAll(state));
+    }
+
+    /**
+     * A shared journal may lose its end in a failover, and with it what the catalogue was told. One write in each second
+     * with news reveals that: it is refused if the one before is lost, and the next life reads the index again.
+     */
+    private void keepUp(CatalogueState state) {
+        if (hasNews && isShared) {
+            gathered.put("", new CatalogueEvent.CatalogueIndexed(System.currentTimeMillis()));
+        }
+        hasNews = false;
+        if (retention.keepsEveryHistory() && state.closed().size() > 2 * CLOSED_KEPT) {
+            state.trim(CLOSED_KEPT);
+        }
     }
 
     private Effect<CatalogueEvent, CatalogueState> onPruneNow(CatalogueState state, PruneNow now) {

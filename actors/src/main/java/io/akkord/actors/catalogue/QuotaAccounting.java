@@ -60,6 +60,11 @@ final class QuotaAccounting {
         tell(accounts.forget(graph));
     }
 
+    /** Of an indexed catalogue, which records no deletions: a charge must not pass to the next graph of the name. */
+    void release(String graph) {
+        unrecorded.put(graph, Charge.NONE);
+    }
+
     void eachSecond() {
         for (String graph : accounts.silent(now())) {
             supervisors.remove(graph);

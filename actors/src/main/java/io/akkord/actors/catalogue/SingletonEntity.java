@@ -108,6 +108,11 @@ abstract class SingletonEntity<E, S> extends EventSourcedBehavior<CatalogueComma
         });
     }
 
+    /** Has these commands handled again, in their order and before all others. */
+    final void handleAgain(List<CatalogueCommand> commands) {
+        backlog.putBack(commands);
+    }
+
     /** Records events that say all that counts, and deletes the earlier ones. */
     final Effect<E, S> persistInstead(List<E> all, Runnable then) {
         return persist(all, recorded -> {

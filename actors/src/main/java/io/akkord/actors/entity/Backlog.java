@@ -1,5 +1,6 @@
 package io.akkord.actors.entity;
 
+import java.util.List;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.BehaviorInterceptor;
@@ -53,6 +54,13 @@ public final class Backlog<C> extends BehaviorInterceptor<C, C> {
     public void end(C first) {
         waiting.addFirst(first);
         end();
+    }
+
+    /** Puts commands that were handed over too early before those that wait. */
+    public void putBack(List<C> commands) {
+        for (int i = commands.size() - 1; i >= 0; i--) {
+            waiting.addFirst(commands.get(i));
+        }
     }
 
     /** Hands the present command over once more when something has completed, in any way, and nothing before that. */

@@ -123,7 +123,7 @@ public final class Gateway extends AbstractBehavior<GatewayCommand> {
     }
 
     private static CompletionStage<?> free(GraphIndex index, GraphId graph) {
-        return UserNames.mayBe(graph) ? index.freeName(graph) : CompletableFuture.completedStage(graph);
+        return UserNames.mayBe(graph) ? index.freeName(graph, Long.MAX_VALUE) : CompletableFuture.completedStage(graph);
     }
 
     private Behavior<GatewayCommand> onPrune(GatewayCommand.PruneHistory prune) {

@@ -1,5 +1,8 @@
 package io.akkord.actors.index;
 
+import io.akkord.actors.node.NodeSettings;
+import java.util.Map;
+import io.akkord.persistence.chain.ChainPosition;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.entity.Backlog;
@@ -34,8 +37,8 @@ import org.slf4j.Logger;
 
 /**
  * What the index of the journal has of one graph. A graph without a history may be one that was pruned, so the record
- * of its name is looked up before anything begins; and that record is stored before a history is given up. While the
- * index is asked, the command and all behind it are held back. For the supervisor's thread.
+ * of its name is looked up before anything begins. While the index or the {@link GraphPruner} is at work, the command and
+ * all behind it are held back. For the supervisor's thread.
  */
 public final class IndexEntry {
 
@@ -49,6 +52,8 @@ public final class IndexEntry {
         NOTHING,
         /** It was answered by the record of the name, for which no supervisor needs to stay. */
         ANSWERED_AS_PRUNED,
+        /** The graph was pruned, and the supervisor ends. */
+        GONE,
         /** The journal is away, or has another history than this supervisor knows. */
         END
     }
@@ -57,22 +62,26 @@ public final class IndexEntry {
     private final Backlog<GraphCommand> backlog;
     private final GraphId id;
     private final GraphIndex index;
+    private final NodeSettings settings;
     private final RetentionPolicy retention;
     private final PrunedGraph pruned = new PrunedGraph();
 
     /** Under way for the command that is held back. */
     private @Nullable CompletableFuture<Optional<StoredName>> asked;
 
+    private @Nullable CompletableFuture<GraphPruner.Outcome> pruning;
+
     /** A record that was found is looked up again for each command, because a deletion does not tell the supervisor. */
     private boolean isFree;
 
     public IndexEntry(
-            ActorContext<GraphCommand> context, Backlog<GraphCommand> backlog, GraphId id, RetentionPolicy retention) {
+            ActorContext<GraphCommand> context, Backlog<GraphCommand> backlog, GraphId id, NodeSettings settings) {
         this.context = context;
         this.backlog = backlog;
         this.id = id;
         this.index = JournalIndex.of(context.getSystem());
-        this.retention = retention;
+        this.settings = settings;
+        this.retention = settings.coordinator().retention();
         this.isFree = !UserNames.mayBe(id);
     }
 
@@ -83,7 +92,7 @@ public final class IndexEntry {
             return Step.GO_ON;
         }
         try {
-            return await(command, () -> index.name(id), found -> answer(found, command, client.replyTo()));
+            return await(command, found -> answer(found, command, client.replyTo()));
         } catch (IndexUnusableException e) {
             // A deletion begins with a cancellation, and must be able to remove a damaged record.
             if (command instanceof GraphCommand.CancelGraph) {
@@ -94,58 +103,84 @@ public final class IndexEntry {
         }
     }
 
+    /** A record that has expired is deleted, because a shared journal begins no graph whose name has a record. */
+    private CompletionStage<Optional<StoredName>> lookUp() {
+        return index.name(id).thenCompose(found -> {
+            Optional<Long> expired = found.map(name -> IndexCodec.decode(name).endedMillis())
+                    .filter(ended -> !retention.protectsName(ended, System.currentTimeMillis()));
+            return expired.map(ended -> index.freeName(id, ended).thenApply(freed -> Optional.<StoredName>empty()))
+                    .orElseGet(() -> CompletableFuture.completedStage(found));
+        });
+    }
+
     private Step answer(Optional<StoredName> found, GraphCommand command, ActorRef<ClientReply> client) {
-        Optional<NameRecord> name = found.map(IndexCodec::decode)
-                .filter(record -> retention.protectsName(record.endedMillis(), System.currentTimeMillis()));
+        Optional<NameRecord> name = found.map(IndexCodec::decode);
         isFree = name.isEmpty();
-        name.ifPresent(record -> client.tell(pruned.answer(record, command)));
+name.ifPresent(record -> client.tell(pruned.answer(record, command)));
         return isFree ? Step.GO_ON : Step.ANSWERED_AS_PRUNED;
     }
 
-    /** Whether the present command was held back for an answer of the index, which has to be taken now. */
-    public boolean isAsking() {
-        return asked != null;
+    /** Whether the present command was held back for the pruner, whose outcome has to be taken now. */
+    public boolean isPruning() {
+        return pruning != null;
     }
 
     /**
-     * Stores the record of the name, if one is due; the history may go once that is durable.
+     * Has the pruner delete a graph that has ended. If the cluster or its journal has no index, the supervisor goes on
+     * and deletes the graph itself, unless the name has to be kept.
      *
-     * @param lastEvent the last one that is committed
+     * @param head the last event that is committed
      */
-    public Step beforePruning(GraphCommand.PruneGraph prune, GraphView state, long lastEvent, InlineResults inline) {
-        boolean isDue = ClusterVersions.get(context.getSystem()).version() >= ClusterVersion.CHECKED_REPLAY
-                && NameRecord.isDue(id, state, retention, System.currentTimeMillis());
-        if (!isDue && !isAsking()) {
+    public Step prune(
+            GraphCommand.PruneGraph prune, GraphView state, ChainPosition head, GraphPruner pruner, InlineResults inline) {
+        CompletableFuture<GraphPruner.Outcome> outcome = pruning;
+        pruning = null;
+        if (outcome != null) {
+            return afterPruning(outcome.join(), prune, state);
+        }
+        if (!state.isEnded() || ClusterVersions.get(context.getSystem()).version() < ClusterVersion.CHECKED_REPLAY) {
             return Step.GO_ON;
         }
-        try {
-            return await(prune, () -> keep(NameRecord.draft(id, state), lastEvent, inline), kept -> Step.GO_ON);
-        } catch (IndexUnusableException e) {
-            context.getLog().warn("graph {} is not pruned: {}", id, e.getMessage());
-            prune.replyTo().tell(new CatalogueCommand.GraphStays(id.value()));
-            return Step.NOTHING;
+        if (state.eventNumber() == head.number()) {
+            outcome = pruner.prune(id, PruningPlan.of(id, state, head, settings, places -> values(places, inline)));
+            pruning = outcome;
+            backlog.repeatAfter(outcome, prune);
         }
+        // A state that is ahead of the journal is recorded first, and whoever wants the graph pruned asks again.
+        return Step.NOTHING;
     }
 
-    private CompletionStage<Optional<StoredName>> keep(NameRecord.Draft draft, long lastEvent, InlineResults inline) {
-        Collection<TaskResult.InJournal> places = draft.wanted().values();
+    private Step afterPruning(GraphPruner.Outcome outcome, GraphCommand.PruneGraph prune, GraphView state) {
+        if (outcome != GraphPruner.Outcome.NO_INDEX) {
+            return outcome == GraphPruner.Outcome.GONE ? Step.GONE : Step.END;
+        }
+        if (!NameRecord.isDue(id, state, retention, System.currentTimeMillis())) {
+            return Step.GO_ON;
+        }
+        context.getLog()
+                .warn(
+                        "graph {} is not pruned, because the journal has no usable table for its name; the owner of the"
+                                + " schema can add it with \"akkord journal create-schema\", and must grant the rights on it",
+                        id);
+        prune.replyTo().tell(new CatalogueCommand.GraphStays(id.value()));
+        return Step.NOTHING;
+    }
+
+    private static CompletionStage<Map<Integer, byte[]>> values(
+            Collection<TaskResult.InJournal> places, InlineResults inline) {
         return inline.read(
                         places.stream().mapToInt(TaskResult.InJournal::task).toArray(),
                         places.stream()
                                 .mapToLong(TaskResult.InJournal::eventNumber)
                                 .toArray())
-                .thenApply(values -> IndexCodec.encode(draft.with(values.byTask())))
-                .thenCompose(name -> index.keepName(name, lastEvent).thenApply(kept -> Optional.of(name)));
+                .thenApply(InlineResults.Values::byTask);
     }
 
     /** Asks when a command comes first, and takes the answer when the backlog hands that command over again. */
-    private Step await(
-            GraphCommand command,
-            Supplier<CompletionStage<Optional<StoredName>>> question,
-            Function<Optional<StoredName>, Step> then) {
-        CompletableFuture<Optional<StoredName>> answer = asked;
+    private Step await(GraphCommand command, Function<Optional<StoredName>, Step> then) {
+CompletableFuture<Optional<StoredName>> answer = asked;
         if (answer == null) {
-            answer = question.get().toCompletableFuture().orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            answer = lookUp().toCompletableFuture().orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS);
             asked = answer;
             backlog.repeatAfter(answer, command);
             return Step.NOTHING;

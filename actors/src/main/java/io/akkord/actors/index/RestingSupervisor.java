@@ -1,43 +1,79 @@
 package io.akkord.actors.index;
 
+import io.akkord.core.name.RestingGraph;
+import java.util.Optional;
+import java.util.List;
+import io.akkord.persistence.index.IndexCodec;
+import io.akkord.api.GraphId;
+import io.akkord.actors.protocol.GraphCommand;
+import java.time.Duration;
+import io.akkord.actors.protocol.ClientReply;
+import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Behaviors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import io.akkord.core.space.SpaceLevel;
+import io.akkord.actors.node.SpaceGauge;
+import io.akkord.actors.node.NodeSettings;
+import io.akkord.core.admin.GraphSummary;
+import io.akkord.actors.admin.GraphReports;
+import io.akkord.persistence.store.GraphIndex;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CompletableFuture;
+import io.akkord.actors.membership.ClusterVersions;
+import io.akkord.core.graph.ClusterVersion;
+import io.akkord.actors.protocol.CatalogueCommand;
+import java.util.ArrayList;
+import io.akkord.actors.membership.Addresses;
+import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.StashBuffer;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.actors.protocol.GraphCommand;
-import io.akkord.api.GraphId;
-import io.akkord.api.GraphStatus;
-import io.akkord.core.name.RestingGraph;
-import io.akkord.persistence.index.IndexCodec;
-import java.time.Duration;
-import java.util.List;
-import java.util.Optional;
-
 /**
- * Stands before the supervisor of a graph. As long as nothing but the status is asked for, and the index has it, the
- * history is not read: so listings and searches wake no graph that rests. With any other command the supervisor begins.
+ * Stands before the supervisor of a graph, so that listings, searches and pruning start no supervisor. It answers
+ * questions for the status and the summary of a graph that rests, and has the {@link GraphPruner} delete one that has
+ * ended. With any other command, and with anything unusual about the history, the supervisor begins.
+ *
+ * <p>The answers come from the entry in the index. If a crash has lost the entry, a short history is read once, and the
+ * entry is stored again. A long history is left to the supervisor, which reads it from a snapshot.
  */
 public final class RestingSupervisor {
 
     private static final Duration LINGER = Duration.ofMillis(500);
+    private static final long PATIENCE_SECONDS = 30;
+
+    /**
+     * What it needs of its node.
+     *
+     * @param pause why the graph may not go on by itself if it has not ended; empty if it may
+     */
+    public record Node(NodeSettings settings, SpaceGauge space, GraphPruner pruner, Supplier<Optional<String>> pause) {}
 
     private record LookedUp(Optional<RestingGraph> graph) implements GraphCommand.Local {}
 
+    private record Pruned(boolean isGone) implements GraphCommand.Local {}
+
     private final ActorContext<GraphCommand> context;
+    private final ActorSystem<?> system;
     private final StashBuffer<GraphCommand> held;
     private final GraphCommand stop;
     private final Behavior<GraphCommand> supervisor;
+    private final GraphId id;
+    private final Node node;
 
     private RestingSupervisor(
             ActorContext<GraphCommand> context,
             StashBuffer<GraphCommand> held,
             GraphCommand stop,
-            Behavior<GraphCommand> supervisor) {
+            Behavior<GraphCommand> supervisor,
+            GraphId id,
+            Node node) {
         this.context = context;
+        this.system = context.getSystem();
         this.held = held;
         this.stop = stop;
         this.supervisor = supervisor;
+        this.id = id;
+        this.node = node;
     }
 
     /**
@@ -45,26 +81,86 @@ public final class RestingSupervisor {
      *
      * @param stop the command that ends the supervisor
      */
-    public static Behavior<GraphCommand> before(Behavior<GraphCommand> supervisor, GraphCommand stop, GraphId id) {
+    public static Behavior<GraphCommand> before(
+            Behavior<GraphCommand> supervisor, GraphCommand stop, GraphId id, Node node) {
         return Behaviors.setup(context -> Behaviors.withStash(
-                Integer.MAX_VALUE, held -> new RestingSupervisor(context, held, stop, supervisor).unasked(id)));
+                Integer.MAX_VALUE,
+                held -> new RestingSupervisor(context, held, stop, supervisor, id, node).idle(Optional.empty())));
     }
 
-    private Behavior<GraphCommand> unasked(GraphId id) {
-        return Behaviors.receiveMessage(first -> {
-            held.stash(first);
-            // A client that is about to submit asks without wanting the answer, so that the history is read meanwhile.
-            if (!(first instanceof GraphCommand.GetStatus get)
-                    || get.replyTo().equals(context.getSystem().ignoreRef())) {
+    private Behavior<GraphCommand> idle(Optional<RestingGraph> known) {
+        return Behaviors.receiveMessage(command -> {
+            if (command.equals(stop)) {
+                return Behaviors.stopped();
+            }
+            if (isQuestion(command) && known.isPresent()) {
+                answer(command, known.get());
+                return Behaviors.same();
+            }
+            context.cancelReceiveTimeout();
+            if (command instanceof GraphCommand.PruneGraph prune && mayWrite()) {
+                context.pipeToSelf(
+                        node.pruner().prune(id), (outcome, error) -> new Pruned(outcome == GraphPruner.Outcome.GONE));
+                return pruning(prune);
+            }
+            held.stash(command);
+            if (!isQuestion(command)) {
                 return held.unstashAll(supervisor);
             }
             context.pipeToSelf(
-                    JournalIndex.of(context.getSystem()).resting(List.of(id)),
-                    (entries, error) -> new LookedUp(Optional.ofNullable(entries)
-                            .map(found -> found.get(id))
-                            .flatMap(entry -> IndexCodec.resting(id, entry))));
+                    lookUp().toCompletableFuture().orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS),
+                    (found, error) -> new LookedUp(error == null ? found : Optional.empty()));
             return lookingUp();
         });
+    }
+
+    /** A client that is about to submit asks without wanting the answer, so that the history is read meanwhile. */
+    private boolean isQuestion(GraphCommand command) {
+        return command instanceof GraphCommand.DescribeGraph
+                || (command instanceof GraphCommand.GetStatus get
+                        && !get.replyTo().equals(system.ignoreRef()));
+    }
+
+    private boolean mayWrite() {
+        return ClusterVersions.get(system).version() >= ClusterVersion.CHECKED_REPLAY
+                && !node.space().isAtLeast(SpaceLevel.NO_WRITES);
+    }
+
+    private void answer(GraphCommand question, RestingGraph graph) {
+        GraphSummary summary = graph.summary(Addresses.of(system), node.pause().get());
+        if (question instanceof GraphCommand.DescribeGraph describe) {
+            GraphReports.describe(system, node.settings().storage().backend(), summary, describe.replyTo());
+        } else if (question instanceof GraphCommand.GetStatus get) {
+            get.replyTo().tell(new ClientReply.Status(summary.status()));
+        }
+    }
+
+    private CompletionStage<Optional<RestingGraph>> lookUp() {
+        GraphIndex index = JournalIndex.of(system);
+        return index.resting(List.of(id)).thenCompose(entries -> {
+            Optional<RestingGraph> cached =
+                    Optional.ofNullable(entries.get(id)).flatMap(entry -> IndexCodec.resting(id, entry));
+            return cached.isPresent() || !mayWrite() ? CompletableFuture.completedStage(cached) : read(index);
+        });
+    }
+
+    private CompletionStage<Optional<RestingGraph>> read(GraphIndex index) {
+        NodeSettings settings = node.settings();
+        return HistoryReading.of(
+                        index, settings.storage(), id, settings.coordinator().snapshotEvery(), system.executionContext())
+                .thenCompose(reading -> reading.map(history -> keep(index, history))
+                        .orElseGet(() -> CompletableFuture.completedStage(Optional.empty())));
+    }
+
+    /** A graph that would run if it were not paused has no entry, because that would outlast the pause. */
+    private CompletionStage<Optional<RestingGraph>> keep(GraphIndex index, HistoryReading history) {
+        Optional<RestingGraph> resting = RestingGraph.of(id, history.state());
+        if (resting.isEmpty()) {
+            return CompletableFuture.completedStage(
+                    node.pause().get().map(paused -> RestingGraph.asItIs(id, history.state())));
+        }
+        return index.rest(id, history.head().number(), IndexCodec.encode(resting.get()))
+                .thenApply(kept -> resting);
     }
 
     private Behavior<GraphCommand> lookingUp() {
@@ -73,26 +169,47 @@ public final class RestingSupervisor {
                 held.stash(command);
                 return Behaviors.same();
             }
-            if (answer.graph().isEmpty() || held.anyMatch(each -> !(each instanceof GraphCommand.GetStatus))) {
-                return held.unstashAll(supervisor);
-            }
-            context.setReceiveTimeout(LINGER, stop);
-            return held.unstashAll(resting(answer.graph().get().status()));
+            return answer.graph().isEmpty() ? held.unstashAll(supervisor) : resume(answer.graph());
         });
     }
 
-    private Behavior<GraphCommand> resting(GraphStatus status) {
+    /** Whatever arrives meanwhile finds either the whole history or none of it. */
+    private Behavior<GraphCommand> pruning(GraphCommand.PruneGraph prune) {
         return Behaviors.receiveMessage(command -> {
-            if (command instanceof GraphCommand.GetStatus get) {
-                get.replyTo().tell(new ClientReply.Status(status));
+            if (!(command instanceof Pruned pruned)) {
+                held.stash(command);
                 return Behaviors.same();
             }
-            if (command.equals(stop)) {
-                return Behaviors.stopped();
+            if (!pruned.isGone()) {
+                return handOver(prune);
             }
-            context.cancelReceiveTimeout();
-            held.stash(command);
-            return held.unstashAll(supervisor);
+            prune.replyTo().tell(new CatalogueCommand.GraphGone(id.value()));
+            return resume(Optional.empty());
         });
+    }
+
+    private List<GraphCommand> takeHeld() {
+        List<GraphCommand> all = new ArrayList<>();
+        held.forEach(all::add);
+        held.clear();
+        return all;
+    }
+
+    /** The supervisor gets the command before those that came after it. */
+    private Behavior<GraphCommand> handOver(GraphCommand first) {
+        List<GraphCommand> later = takeHeld();
+        held.stash(first);
+        later.forEach(held::stash);
+        return held.unstashAll(supervisor);
+    }
+
+    /** Answers the questions that were held back, unless something else was asked for too. */
+    private Behavior<GraphCommand> resume(Optional<RestingGraph> known) {
+        if (held.anyMatch(each -> known.isEmpty() || !isQuestion(each))) {
+            return held.unstashAll(supervisor);
+        }
+        known.ifPresent(graph -> takeHeld().forEach(question -> answer(question, graph)));
+        context.setReceiveTimeout(LINGER, stop);
+        return idle(known);
     }
 }

@@ -8,6 +8,7 @@ public final class JournalMeter {
 
     public JournalMeter(ActorSystem<?> system) {
         this.statistics = Statistics.get(system);
+        statistics.supervisors.incrementAndGet();
     }
 
     public void writes() {

@@ -1,5 +1,6 @@
 package io.akkord.actors.statistics;
 
+import java.util.concurrent.atomic.AtomicLong;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
@@ -30,6 +31,7 @@ public final class Statistics implements Extension {
     private final JournalWrites journal = new JournalWrites(AwakeClock::nanoTime);
     private final AtomicLongArray attempts = new AtomicLongArray(AttemptEnd.values().length);
     private final AtomicLongArray ends = new AtomicLongArray(GraphStatus.State.values().length);
+    final AtomicLong supervisors = new AtomicLong();
     private volatile int openGraphs;
     private volatile boolean kept;
 
@@ -67,6 +69,11 @@ public final class Statistics implements Extension {
     /** Of the graphs that are under way here, as each was last looked at. */
     public List<GraphMetrics> graphs() {
         return List.copyOf(graphs.values());
+    }
+
+    /** How many supervisors of graphs with a journal have started, also before {@link #keep}. */
+    public long supervisorsStarted() {
+        return supervisors.get();
     }
 
     public int damagedGraphs() {

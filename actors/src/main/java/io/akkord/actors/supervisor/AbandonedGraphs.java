@@ -16,10 +16,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AbandonedGraphs {
 
+    /** Why such a graph does not go on. */
+    static final String PAUSE = "a program that has ended left it unfinished; it goes on when it is submitted again"
+            + " under its name, or when somebody attaches to it and asks for a result";
+
     private final boolean wait;
     private final CompletableFuture<List<String>> found = new CompletableFuture<>();
     /** Wanted before it was known which there are. */
     private final Set<String> wanted = new HashSet<>();
+
+    /** Begun by this program before that; the index may have them by the time it is read. */
+    private final Set<String> own = new HashSet<>();
 
     private @Nullable Set<String> waiting;
 
@@ -37,7 +44,7 @@ public final class AbandonedGraphs {
 
     /** Completes with the ids of all graphs that were unfinished when the node began, in ascending order. */
     public CompletionStage<List<String>> found() {
-        return found.minimalCompletionStage();
+        return found.thenApply(ids -> ids.stream().sorted().toList()).minimalCompletionStage();
     }
 
     /** These are open in the journal; later times do not count, as they include what this program submitted. */
@@ -46,13 +53,23 @@ public final class AbandonedGraphs {
             waiting = wait ? new HashSet<>(open) : new HashSet<>();
             waiting.removeAll(wanted);
             wanted.clear();
-            found.complete(open.stream().sorted().toList());
+            List<String> earlier = open.stream().filter(graph -> !own.contains(graph)).toList();
+            own.clear();
+            found.complete(earlier);
         }
     }
 
     /** Whether a graph of which something is in the journal is not to go on yet. */
     public synchronized boolean isWaiting(String graph) {
         return wait && (waiting == null ? !wanted.contains(graph) : waiting.contains(graph));
+    }
+
+    /** The graph is not unfinished, so if it is submitted or resumed from now on, it is this program's. */
+    synchronized void begins(String graph) {
+        if (wait && waiting == null) {
+            own.add(graph);
+            wanted.add(graph);
+        }
     }
 
     /** From now on the graph is this program's. */

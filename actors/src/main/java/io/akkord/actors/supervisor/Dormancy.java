@@ -29,10 +29,12 @@ final class Dormancy {
     boolean begins() {
         boolean isLeft = scheduler.isBegun() && !scheduler.isEnded() && leftovers.isWaiting(id.value());
         if (isLeft) {
-            scheduler.pauseDispatch("a program that has ended left it unfinished; it goes on when it is submitted again"
-                    + " under its name, or when somebody attaches to it and asks for a result");
+            scheduler.pauseDispatch(AbandonedGraphs.PAUSE);
         }
-        dormant = isLeft || isPassivated();
+        if (!scheduler.isBegun() || scheduler.isEnded()) {
+            leftovers.begins(id.value());
+        }
+dormant = isLeft || isPassivated();
         return dormant;
     }
 

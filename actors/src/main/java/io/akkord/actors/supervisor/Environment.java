@@ -1,5 +1,6 @@
 package io.akkord.actors.supervisor;
 
+import io.akkord.actors.index.GraphPruner;
 import akka.actor.typed.ActorRef;
 import io.akkord.actors.errand.CheckpointOperations;
 import io.akkord.actors.membership.LatestWorkers;
@@ -26,6 +27,7 @@ import java.util.concurrent.TimeUnit;
  * @param leftovers graphs of ended programs that may have to wait
  * @param space of the disks that supervisors write to
  * @param chores in the checkpoint store
+ * @param pruner deletes graphs, many at a time
  */
 public record Environment(
         NodeSettings settings,
@@ -39,7 +41,8 @@ public record Environment(
         SupersededEpochs lives,
         AbandonedGraphs leftovers,
         SpaceGauge space,
-        CheckpointOperations chores) {
+        CheckpointOperations chores,
+        GraphPruner pruner) {
 
     /** When the journal of a graph is cut. */
     CompactionRule compaction(GraphId id) {

@@ -17,7 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Deletes everything of a graph that was given up: stored results, snapshots, and all events but the one that says so,
+ * Deletes everything of a graph that was given up, if the cluster has no index or its {@code GraphPruner} was broken off:
+ * stored results, snapshots, and all events but the one that says so,
  * which is the last; the index may take that one too. Whatever is broken off is done again in the next life. Meanwhile the graph answers nobody. For the
  * supervisor's thread.
  */
@@ -100,6 +101,13 @@ final class GraphErasure {
             if (life != 0) {
                 chores.tidy(id, () -> chores.store().reinstate(id, life));
             }
+        }
+    }
+
+    /** For a graph of which only the tombstone is left: a deletion that was broken off may have left its state too. */
+    void dropState() {
+        if (journal.head().number() > 0) {
+            entry.erased(journal.head().number(), false);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.akkord.actors.supervisor;
 
+import io.akkord.actors.index.GraphPruner;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.PostStop;
@@ -102,7 +103,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
                 persistenceId(graphId).id(),
                 new SnapshotRule(environment.settings().coordinator().snapshotEvery()));
         this.entry = new IndexEntry(
-                context, backlog, id, environment.settings().coordinator().retention());
+                context, backlog, id, environment.settings());
         this.erasure = new GraphErasure(context, id, journal, environment, entry);
         this.meter = new JournalMeter(context.getSystem());
     }
@@ -199,20 +200,24 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
     private Effect<GraphEvent, GraphState> onPrune(
             SupervisorShell live, GraphState state, GraphCommand.PruneGraph prune) {
         if (!live.isBegun()) {
+            erasure.dropState();
             erasure.tellGone(prune.replyTo());
             return Effect().none();
         }
-        if (!entry.isAsking() && live.mayHaveBodies()) {
+        if (!entry.isPruning() && GraphPruner.mayHaveBodies(id, state.view(), environment.settings())) {
             return Effect().none();
         }
-        if (entry.isAsking() || !environment.space().isAtLeast(SpaceLevel.NO_WRITES)) {
-            IndexEntry.Step step =
-                    entry.beforePruning(prune, state.view(), journal.head().number(), inline);
+        if (entry.isPruning() || !environment.space().isAtLeast(SpaceLevel.NO_WRITES)) {
+            IndexEntry.Step step = entry.prune(prune, state.view(), journal.head(), environment.pruner(), inline);
+            if (step == IndexEntry.Step.GONE) {
+                erasure.tellGone(prune.replyTo());
+                return end();
+            }
             if (step != IndexEntry.Step.GO_ON) {
                 return instead(step);
             }
         }
-        Optional<Decision> decision = live.prune();
+Optional<Decision> decision = live.prune();
         if (decision.isEmpty()) {
             prune.replyTo().tell(new CatalogueCommand.GraphStays(id.value()));
             return Effect().none();
@@ -258,6 +263,9 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
     private Effect<GraphEvent, GraphState> onCommand(SupervisorShell live, GraphState state, GraphCommand command) {
         if (command instanceof GraphCommand.PruneGraph prune) {
             return onPrune(live, state, prune);
+        }
+        if (command instanceof GraphCommand.WakeGraph && !live.isBegun()) {
+            erasure.dropState();
         }
         IndexEntry.Step step = live.isBegun() ? IndexEntry.Step.GO_ON : entry.beforeBeginning(command);
         if (step != IndexEntry.Step.GO_ON) {
@@ -325,6 +333,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
     /** Where it returns early, the next command ends this life, and the one after it begins another. */
     private void onRecovered(GraphState state) {
         backlog.end();
+        journal.identifyBy(state.view()::life);
         Optional<Damage> finding = journal.replayed(lastSequenceNumber(context), disk);
         if (environment.unreadable().isDoubtful(journal)) {
             context.getLog().info("graph {} is read once more, as this may pass: {}", id, finding);
@@ -359,7 +368,8 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
     /** Whoever knows a later epoch than the journal, which has every epoch before anybody hears of it, knows of a loss. */
     private void tellLoss(SupervisorShell live, long recorded, long latest) {
         Optional<KnownEnds.Loss> loss = journal.loss();
-        if (loss.isPresent() || latest > recorded) {
+        // A history of which nothing is left may have been pruned on another node.
+        if ((loss.isPresent() && journal.head().number() > 0) || latest > recorded) {
             live.endLost(
                     latest,
                     new GraphEvent.EventsLost(

@@ -1,5 +1,7 @@
 package io.akkord.actors.supervisor;
 
+import io.akkord.api.GraphId;
+import io.akkord.persistence.store.GraphHistories;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import io.akkord.actors.protocol.GraphCommand;
@@ -45,6 +47,13 @@ public final class SupersededEpochs {
         if (erased.size() > MOST_ERASED) {
             erased.remove(erased.keySet().iterator().next());
         }
+    }
+
+    /** A graph was pruned in this epoch, and its history may begin anew. */
+    public void pruned(GraphId graph, long epoch) {
+        erased(graph.value(), epoch);
+        ends(graph.value());
+        ends.forget(GraphHistories.idOf(graph));
     }
 
     /** The last epoch of a graph that was deleted here lately. */

@@ -354,14 +354,8 @@ final class SupervisorShell {
         return scheduler.isEnded();
     }
 
-    /** Whether bodies may not have noticed its end yet: what they give would pass for results of the next graph of its name. */
-    boolean mayHaveBodies() {
-        long sinceEnd = System.currentTimeMillis() - scheduler.endedMillis();
-        Duration grace = environment.settings().untilBodiesEnd();
-        return Math.abs(sinceEnd) < grace.toMillis() && scheduler.status(id).dispatched() > 0;
-    }
-
-    /** Gives up a graph that has ended; empty if it has not, or if nothing may be written now. */
+    
+/** Gives up a graph that has ended; empty if it has not, or if nothing may be written now. */
     Optional<Decision> prune() {
         return space.isAtLeast(SpaceLevel.NO_WRITES) ? Optional.empty() : scheduler.prune(System.currentTimeMillis());
     }

@@ -1,5 +1,6 @@
 package io.akkord.actors.supervisor;
 
+import java.util.Optional;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Extension;
@@ -43,15 +44,24 @@ public interface Supervisors extends Extension {
         return LogFields.WANTED ? namingGraph(graph, supervisor) : supervisor;
     }
 
-    /** The index does not know that a graph of an ended program waits for somebody to want it. */
     private static Behavior<GraphCommand> durable(GraphId id, Environment environment) {
         Behavior<GraphCommand> supervisor = Behaviors.setup(context -> GraphSupervisor.create(id.value(), environment));
-        return environment.leftovers().isWaiting(id.value())
-                ? supervisor
-                : RestingSupervisor.before(supervisor, GraphSupervisor.stop(), id);
+        if (environment.lives().isAside(id.value())) {
+            return supervisor;
+        }
+        return RestingSupervisor.before(
+                supervisor,
+                GraphSupervisor.stop(),
+                id,
+                new RestingSupervisor.Node(
+                        environment.settings(),
+                        environment.space(),
+                        environment.pruner(),
+                        () -> Optional.of(AbandonedGraphs.PAUSE)
+                                .filter(any -> environment.leftovers().isWaiting(id.value()))));
     }
 
-    /** Not for commands only: much is logged when the journal has answered. */
+/** Not for commands only: much is logged when the journal has answered. */
     @SuppressWarnings("unchecked") // It is given just what it would be given without.
     private static Behavior<GraphCommand> namingGraph(String graph, Behavior<?> supervisor) {
         return Behaviors.withMdc(Object.class, Map.of(LogFields.GRAPH, graph), (Behavior<Object>) supervisor)

@@ -1,5 +1,9 @@
 package io.akkord.actors.index;
 
+import io.akkord.persistence.store.Tombstone;
+import io.akkord.api.Results;
+import io.akkord.persistence.chain.JournalRecord;
+import io.akkord.persistence.store.JournalEntry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -94,6 +98,14 @@ class PrunedNamesTest {
 
     private boolean hasHistory(String name) {
         return session().admin().journal().persistenceIds().contains(GraphHistories.idOf(name));
+    }
+
+    /** Stores a record as pruning does, for a graph without a history. */
+    private static void keepName(GraphIndex index, StoredName name) {
+        JournalEntry event = JournalEntry.of(1, new JournalRecord(new byte[] {1}), 0);
+        List<Tombstone> graph = List.of(new Tombstone(GraphId.ofKey(name.key()), event, Optional.of(name), false));
+        assertThat(Results.await(index.giveUp(graph))).hasSize(1);
+        Results.await(index.forget(graph));
     }
 
     private GraphStatus status(String name) {
@@ -207,10 +219,7 @@ class PrunedNamesTest {
         NameRecord kept =
                 IndexCodec.decode(Patience.get(index.name(new GraphId("old"))).orElseThrow());
         long ended = kept.endedMillis() - Duration.ofDays(31).toMillis();
-        Patience.get(index.keepName(
-                IndexCodec.encode(
-                        new NameRecord(kept.status(), ended, kept.content(), kept.provenance(), kept.outputs())),
-                0));
+        keepName(index, IndexCodec.encode(new NameRecord(kept.status(), ended, kept.content(), kept.provenance(), kept.outputs())));
 
         session().compute("old", payment("long ago"));
         assertThat(Ops.runs("long ago")).isEqualTo(2);
@@ -224,8 +233,7 @@ class PrunedNamesTest {
 
     @Test
     void aDamagedRecordRunsNothingAndCanBeDeleted() {
-        Patience.get(JournalIndex.of(node.system())
-                .keepName(new StoredName("rotten", System.currentTimeMillis(), new byte[] {1, 2, 3, 4, 5}), 0));
+        keepName(JournalIndex.of(node.system()), new StoredName("rotten", System.currentTimeMillis(), new byte[] {1, 2, 3, 4, 5}));
 
         assertThatThrownBy(() -> session().compute("rotten", payment("rot")))
                 .isInstanceOf(GraphDamagedException.class)

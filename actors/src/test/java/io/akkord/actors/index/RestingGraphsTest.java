@@ -1,5 +1,6 @@
 package io.akkord.actors.index;
 
+import io.akkord.actors.node.TestEnvironments;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -65,21 +66,8 @@ class RestingGraphsTest {
         TestProbe<CatalogueCommand> catalogue = kit.createTestProbe();
         ActorRef<GraphCommand> supervisor = kit.spawn(GraphSupervisor.create(
                 ID.value(),
-                new Environment(
-                        settings,
-                        node.system().ignoreRef(),
-                        new LatestWorkers(),
-                        catalogue.ref(),
-                        "127.0.0.1",
-                        1,
-                        new IdleSupervisorRetention(Duration.ofMillis(40)),
-                        new UnreadableJournals(),
-                        new SupersededEpochs(),
-                        AbandonedGraphs.thatGoOn(),
-                        SpaceGauge.unlimited(),
-                        new CheckpointOperations(
-                                new CheckpointStore(settings.storage().checkpoints()), node.system()))));
-        ValueCodec codec = new ValueCodec(AllowList.everything(), RestingGraphsTest.class.getClassLoader());
+                TestEnvironments.of(node.system(), settings, catalogue.ref(), Duration.ofMillis(40), JournalIndex.of(node.system()))));
+ValueCodec codec = new ValueCodec(AllowList.everything(), RestingGraphsTest.class.getClassLoader());
         byte[] segment = SegmentCodec.encode(new GraphCompiler(new OperationEncoder(codec), GraphOptions.DEFAULT)
                 .extend(Map.of("result", Task.awaiting("go", String.class))));
         supervisor.tell(new GraphCommand.SubmitGraph(
@@ -111,7 +99,7 @@ class RestingGraphsTest {
             // Only the index knows this status.
             GraphStatus marked =
                     new GraphStatus(ID, GraphStatus.State.RUNNING, 1, 0, 0, 0, 0, 0, 1, 0, Optional.of("indexed"));
-            byte[] entry = IndexCodec.encode(new RestingGraph(marked, Long.MAX_VALUE));
+            byte[] entry = IndexCodec.encode(new RestingGraph(marked, Long.MAX_VALUE, 0, Optional.empty()));
             long last = node.session().admin().journal().highestSequenceNumber(GraphHistories.idOf(ID));
             assertThat(Patience.failure(index.rest(ID, last - 1, entry))).isInstanceOf(HistoryChangedException.class);
             Patience.get(index.rest(ID, last, entry));

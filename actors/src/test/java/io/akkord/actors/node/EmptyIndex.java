@@ -1,5 +1,9 @@
 package io.akkord.actors.node;
 
+import io.akkord.persistence.store.Tombstone;
+import java.util.Set;
+import io.akkord.persistence.store.IndexedState;
+import io.akkord.persistence.store.HistoryPage;
 import io.akkord.api.GraphId;
 import io.akkord.persistence.store.GraphIndex;
 import io.akkord.persistence.store.IndexUnusableException;
@@ -19,12 +23,46 @@ public final class EmptyIndex implements GraphIndex {
     }
 
     @Override
-    public CompletionStage<Void> keepName(StoredName name, long lastEvent) {
+    public CompletionStage<Boolean> build() {
+        return CompletableFuture.completedFuture(false);
+    }
+
+    @Override
+    public CompletionStage<List<Map.Entry<String, IndexedState>>> states(String behind, int most) {
+        return refusal();
+    }
+
+    @Override
+    public CompletionStage<Void> used(GraphId graph, long millis) {
+        return refusal();
+    }
+
+    @Override
+    public CompletionStage<HistoryPage> events(GraphId graph, long from, int most) {
+        return refusal();
+    }
+
+    @Override
+    public CompletionStage<Set<GraphId>> giveUp(List<Tombstone> graphs) {
+        return refusal();
+    }
+
+    @Override
+    public CompletionStage<Void> deleteEvents(List<Tombstone> graphs) {
+        return refusal();
+    }
+
+    @Override
+    public CompletionStage<Void> forget(List<Tombstone> graphs) {
+        return refusal();
+    }
+
+    private static <T> CompletionStage<T> refusal() {
         return CompletableFuture.failedFuture(new IndexUnusableException("there is no index", null));
     }
 
     @Override
-    public CompletionStage<Void> freeName(GraphId graph) {
+    public CompletionStage<Void> freeName(GraphId graph, long endedUntilMillis) {
         return CompletableFuture.allOf();
     }
 

@@ -1,5 +1,7 @@
 package io.akkord.actors.supervisor;
 
+import io.akkord.actors.index.JournalIndex;
+import io.akkord.actors.node.TestEnvironments;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -110,7 +112,8 @@ class SupervisorLifeTest {
                 new SupersededEpochs(),
                 AbandonedGraphs.thatGoOn(),
                 new SpaceGauge(free::get, "the test", new SpaceLimits(256 << 20, 64 << 20)),
-                new CheckpointOperations(new CheckpointStore(settings.storage().checkpoints()), kit.system()));
+                TestEnvironments.chores(kit.system(), settings),
+ TestEnvironments.pruner(kit.system(), settings, () -> JournalIndex.of(kit.system())));
     }
 
     private ActorRef<GraphCommand> supervisor(String id, Duration clientLease, Duration linger) {

@@ -1,5 +1,7 @@
 package io.akkord.persistence.catalogue;
 
+import java.util.OptionalLong;
+import java.util.Iterator;
 import io.akkord.persistence.schema.CatalogueEvent;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -8,7 +10,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Which graphs are open, which are closed and still there, and who may write. Not safe for use by several threads. */
+/**
+ * Which graphs are open, which are closed and still there, and who may write. Once the catalogue {@linkplain #isIndexed
+ * is indexed}, the graphs come from the index of the journal and are not part of its own history. Not safe for use by
+ * several threads.
+ */
 public final class CatalogueState {
 
     /**
@@ -20,7 +26,11 @@ public final class CatalogueState {
     public record Closed(String outcome, long endedMillis) {}
 
     /** What a graph counts for against the quota of its owner. */
-    public record Charge(String owner, long bytes) {}
+    public record Charge(String owner, long bytes) {
+
+        /** Withdraws the charge of a graph that was deleted. */
+        public static final Charge NONE = new Charge("", 0);
+    }
 
     /** Graphs in one event of a restatement, so that it stays below a megabyte. */
     private static final int GRAPHS_AN_EVENT = 4096;
@@ -31,11 +41,19 @@ public final class CatalogueState {
     private long epoch;
     private String node = "";
     private int eventsSinceRestated;
+    private OptionalLong indexedMillis = OptionalLong.empty();
 
     /** Applies the next fact. */
     public void apply(CatalogueEvent event) {
         eventsSinceRestated++;
-        if (event instanceof CatalogueEvent.GraphOpened opened) {
+        note(event);
+    }
+
+    /** Applies a fact that is not recorded in the catalogue's history, because the index has it. */
+    public void note(CatalogueEvent event) {
+        if (event instanceof CatalogueEvent.CatalogueIndexed indexed) {
+            indexedMillis = OptionalLong.of(indexed.wallMillis());
+        } else if (event instanceof CatalogueEvent.GraphOpened opened) {
             open.put(opened.id(), opened.wallMillis());
             closed.remove(opened.id());
         } else if (event instanceof CatalogueEvent.GraphClosed ended) {
@@ -58,8 +76,11 @@ public final class CatalogueState {
     private void charge(CatalogueEvent.GraphsCharged charged) {
         for (int i = 0; i < charged.ids().size(); i++) {
             String id = charged.ids().get(i);
-            if (open.containsKey(id) || closed.containsKey(id)) {
-                charges.put(id, new Charge(charged.owners().get(i), charged.bytes()[i]));
+            Charge charge = new Charge(charged.owners().get(i), charged.bytes()[i]);
+            if (charge.equals(Charge.NONE)) {
+                charges.remove(id);
+            } else if (isIndexed() || open.containsKey(id) || closed.containsKey(id)) {
+                charges.put(id, charge);
             }
         }
     }
@@ -72,8 +93,10 @@ public final class CatalogueState {
 
     private void restate(CatalogueEvent.CatalogueRestated restated) {
         if (restated.part() == 0) {
-            open.clear();
-            closed.clear();
+            if (!isIndexed()) {
+                open.clear();
+                closed.clear();
+            }
             charges.clear();
             eventsSinceRestated = 0;
         }
@@ -86,7 +109,36 @@ public final class CatalogueState {
         }
     }
 
-    /** The open graphs in the order in which they were opened. */
+    /** Whether the index of the journal says which graphs there are. */
+    public boolean isIndexed() {
+        return indexedMillis.isPresent();
+    }
+
+    /**
+     * Replaces the graphs by those of the index.
+     *
+     * @param ended in the order in which they ended
+     */
+    public void take(List<String> opened, Map<String, Closed> ended) {
+        Long unknownMillis = 0L;
+        open.clear();
+        opened.forEach(graph -> open.put(graph, unknownMillis));
+        closed.clear();
+        closed.putAll(ended);
+        charges.keySet().removeIf(graph -> !open.containsKey(graph) && !closed.containsKey(graph));
+    }
+
+    /** Forgets all closed graphs but the last ones and those that are charged. */
+    public void trim(int mostClosed) {
+        Iterator<String> oldestFirst = closed.keySet().iterator();
+        for (int excess = closed.size() - mostClosed; excess > 0; excess--) {
+            if (!charges.containsKey(oldestFirst.next())) {
+                oldestFirst.remove();
+            }
+        }
+    }
+
+    /** The open graphs. */
     public Set<String> open() {
         return open.keySet();
     }
@@ -118,7 +170,7 @@ public final class CatalogueState {
 
     /** How many events a restatement takes at most to pay for itself. */
     public int size() {
-        return open.size() + closed.size();
+        return isIndexed() ? charges.size() : open.size() + closed.size();
     }
 
     /**
@@ -127,8 +179,8 @@ public final class CatalogueState {
      * @param mostClosed how many closed graphs are kept in it, the last ones; those that are charged are kept too
      */
     public List<CatalogueEvent> restated(int mostClosed) {
-        List<String> openIds = List.copyOf(open.keySet());
-        List<String> all = List.copyOf(closed.keySet());
+        List<String> openIds = isIndexed() ? List.of() : List.copyOf(open.keySet());
+        List<String> all = isIndexed() ? List.of() : List.copyOf(closed.keySet());
         List<String> closedIds = IntStream.range(0, all.size())
                 .filter(i -> all.size() - i <= mostClosed || charges.containsKey(all.get(i)))
                 .mapToObj(all::get)
@@ -139,6 +191,7 @@ public final class CatalogueState {
         for (int part = 0; part < parts; part++) {
             events.add(part(part, parts, piece(openIds, part), piece(closedIds, part)));
         }
+        indexedMillis.ifPresent(millis -> events.add(new CatalogueEvent.CatalogueIndexed(millis)));
         events.addAll(charged(charges));
         return events;
     }

@@ -1,5 +1,6 @@
 package io.akkord.persistence.chain;
 
+import java.util.function.LongSupplier;
 import akka.persistence.typed.SnapshotAdapter;
 import io.akkord.persistence.schema.EventSchema;
 import java.io.UncheckedIOException;
@@ -29,6 +30,7 @@ public final class ChainedJournal<E> implements AutoCloseable {
     private final @Nullable HighWaterMark mark;
     private final KnownEnds ends;
     private Optional<KnownEnds.Loss> loss = Optional.empty();
+    private LongSupplier incarnation = () -> 0;
     private CompletableFuture<Void> markMade = CompletableFuture.completedFuture(null);
 
     private ChainedJournal(String persistenceId, EventSchema<E> schema, @Nullable HighWaterMark mark, KnownEnds ends) {
@@ -73,6 +75,11 @@ public final class ChainedJournal<E> implements AutoCloseable {
         return new ChainedSnapshotAdapter<>(chain, encode, decode, empty);
     }
 
+    /** Tells the successive entities of one id apart; 0 stands for none. To be called before {@link #replayed}. */
+    public void identifyBy(LongSupplier present) {
+        incarnation = present;
+    }
+
     /** Whether others may change the store while this entity reads it. */
     public boolean isShared() {
         return mark == null;
@@ -97,7 +104,7 @@ public final class ChainedJournal<E> implements AutoCloseable {
         if (file == null) {
             loss = damage.isPresent()
                     ? loss
-                    : ends.replayed(chain.persistenceId(), chain.head().number());
+                    : ends.replayed(chain.persistenceId(), chain.head().number(), incarnation.getAsLong());
             return damage;
         }
         if (damage.isPresent()) {
@@ -136,7 +143,7 @@ public final class ChainedJournal<E> implements AutoCloseable {
     public void committed() {
         HighWaterMark file = mark;
         if (file == null) {
-            ends.committed(chain.persistenceId(), chain.head().number());
+            ends.committed(chain.persistenceId(), chain.head().number(), incarnation.getAsLong());
         } else {
             file.write(chain.head());
         }

@@ -20,7 +20,7 @@ record Envelope(long number, long previousHash, StoredBody body) {
     static final int PREVIOUS_AT = 9;
     static final int CRC_AT = 17;
     private static final int CRC_END = CRC_AT + 4;
-    private static final int TYPE_AT = CRC_END + 3;
+    static final int TYPE_AT = CRC_END + 3;
 
     byte[] toBytes() {
         byte[] type = body.type().getBytes(StandardCharsets.US_ASCII);

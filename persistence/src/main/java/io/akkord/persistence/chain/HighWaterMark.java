@@ -1,5 +1,7 @@
 package io.akkord.persistence.chain;
 
+import java.util.List;
+import java.util.Collection;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -115,22 +117,22 @@ public final class HighWaterMark implements AutoCloseable {
     /** Removes the mark of an id whose journal is deleted. */
     public static void delete(Path directory, String persistenceId) throws IOException {
         try (HighWaterMarkFiles books = HighWaterMarkFiles.use(directory)) {
-            delete(books, persistenceId);
+            delete(books, List.of(persistenceId));
         }
     }
 
-    /** As {@link #delete(Path, String)}, in books that are already loaded. */
-    public static void delete(HighWaterMarkFiles books, String persistenceId) throws IOException {
-        books.remove(persistenceId);
-        Files.deleteIfExists(pathOf(books.directory(), persistenceId));
+    /** As {@link #delete(Path, String)}, for many ids at once in books that are already loaded. */
+    public static void delete(HighWaterMarkFiles books, Collection<String> persistenceIds) throws IOException {
+        books.remove(persistenceIds);
+        for (String id : persistenceIds) {
+            Files.deleteIfExists(pathOf(books.directory(), id));
+        }
     }
 
-    /** Removes this mark. */
+/** Removes this mark. */
     void delete() {
         closeChannel();
-        try {
-            delete(books, persistenceId);
-        } catch (IOException e) {
+        try { delete(books, List.of(persistenceId)); } catch (IOException e) {
             throw new UncheckedIOException("the mark " + path() + " cannot be deleted", e);
         }
         place = null;

@@ -103,12 +103,12 @@ final class HighWaterMarkFile implements AutoCloseable {
         write(bytes, page * PAGE + (long) slot * HighWaterMark.SLOT_DISTANCE);
     }
 
+    /** Frees a page; that is durable after the next {@link #sync}. */
     void blank(long page) throws IOException {
         write(ByteBuffer.allocate(PAGE), page * PAGE);
-        sync();
     }
 
-    private void write(ByteBuffer bytes, long at) throws IOException {
+private void write(ByteBuffer bytes, long at) throws IOException {
         FileChannel file = open();
         for (long next = at; bytes.hasRemaining(); ) {
             next += file.write(bytes, next);
@@ -126,7 +126,7 @@ final class HighWaterMarkFile implements AutoCloseable {
     }
 
     /** What was written before is on the disk after this; whoever waited meanwhile finds that his is there too. */
-    private void sync() throws IOException {
+    void sync() throws IOException {
         FileChannel file = open();
         long mine = writes.get();
         synchronized (writes) {

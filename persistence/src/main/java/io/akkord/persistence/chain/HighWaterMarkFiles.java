@@ -1,5 +1,6 @@
 package io.akkord.persistence.chain;
 
+import java.util.Collection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -156,21 +157,26 @@ public final class HighWaterMarkFiles implements AutoCloseable {
         return name;
     }
 
-    /** Forgets the mark of an id, for good: the next one of that id may be in another book. */
-    void remove(String persistenceId) throws IOException {
-        Place place;
+    /** Forgets the marks of some ids durably, with one sync for each book. Their next marks may be in other books. */
+    void remove(Collection<String> persistenceIds) throws IOException {
+        List<Place> removed;
         synchronized (this) {
-            place = places.remove(persistenceId);
+            removed = persistenceIds.stream()
+                    .flatMap(id -> Stream.ofNullable(places.remove(id)))
+                    .toList();
         }
-        if (place != null) {
+        for (Place place : removed) {
             place.book().blank(place.page());
-            synchronized (this) {
-                free.add(place);
-            }
+        }
+        for (Place place : removed) {
+            place.book().sync();
+        }
+        synchronized (this) {
+            free.addAll(removed);
         }
     }
 
-    @Override
+@Override
     public void close() {
         synchronized (OPEN) {
             if (--users == 0) {

@@ -1,5 +1,6 @@
 package io.akkord.persistence.chain;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -9,6 +10,9 @@ import java.util.Arrays;
  */
 public final class JournalRecord {
 
+    /** The offset of the name of the event's type in the stored bytes. */
+    public static final int TYPE_AT = Envelope.TYPE_AT;
+
     private final byte[] bytes;
 
     public JournalRecord(byte[] bytes) {
@@ -17,6 +21,14 @@ public final class JournalRecord {
 
     public byte[] bytes() {
         return bytes;
+    }
+
+    /** The name of its event's type, unverified; empty if the bytes are too few to have one. */
+    public String type() {
+        int length = bytes.length < TYPE_AT ? 0 : bytes[TYPE_AT - 1] & 0xFF;
+        return length == 0 || bytes.length < TYPE_AT + length
+                ? ""
+                : new String(bytes, TYPE_AT, length, StandardCharsets.US_ASCII);
     }
 
     /** Its place in the history, if it is intact. */

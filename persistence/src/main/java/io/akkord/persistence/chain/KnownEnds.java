@@ -25,23 +25,35 @@ public final class KnownEnds {
         }
     }
 
-    private final Map<String, Long> ends = new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
+    private record End(long number, long incarnation) {}
+
+    private final Map<String, End> ends = new LinkedHashMap<>(16, 0.75f, true) {
+private static final long serialVersionUID = 1L;
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<String, End> eldest) {
             return size() > MOST;
         }
     };
 
     /** The store has events up to this one. */
-    synchronized void committed(String persistenceId, long number) {
-        ends.put(persistenceId, number);
+    synchronized void committed(String persistenceId, long number, long incarnation) {
+        ends.put(persistenceId, new End(number, incarnation));
     }
 
-    /** Replay has ended: what is missing of what was committed. It is told once. */
-    synchronized Optional<Loss> replayed(String persistenceId, long number) {
-        Long known = ends.put(persistenceId, number);
-        return known != null && known > number ? Optional.of(new Loss(number + 1, known)) : Optional.empty();
+    /**
+     * Replay has ended: what is missing of what was committed. It is told once. Another incarnation has lost nothing,
+     * because its predecessor may have been deleted on another node, and the numbers begin anew then.
+     */
+    synchronized Optional<Loss> replayed(String persistenceId, long number, long incarnation) {
+        End known = ends.put(persistenceId, new End(number, incarnation));
+        return known != null && known.number() > number && (incarnation == 0 || incarnation == known.incarnation())
+                ? Optional.of(new Loss(number + 1, known.number()))
+                : Optional.empty();
+    }
+
+    /** The history was deleted on purpose. */
+    public synchronized void forget(String persistenceId) {
+        ends.remove(persistenceId);
     }
 }

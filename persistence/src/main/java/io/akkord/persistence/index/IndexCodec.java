@@ -43,6 +43,7 @@ public final class IndexCodec {
     public static byte[] encode(RestingGraph graph) {
         PackedWriter out = new PackedWriter().oneByte(FORMAT).signed(graph.wakeMillis());
         write(out, graph.status());
+        write(out.signed(graph.endedMillis()), graph.provenance());
         return withChecksum(graph.status().id().key(), 0, out);
     }
 
@@ -51,7 +52,7 @@ public final class IndexCodec {
         try {
             PackedReader in = checked(graph.key(), 0, entry);
             long wakeMillis = in.signed();
-            return Optional.of(new RestingGraph(status(in, graph), wakeMillis));
+            return Optional.of(new RestingGraph(status(in, graph), wakeMillis, in.signed(), provenance(in)));
         } catch (IllegalArgumentException unreadable) {
             return Optional.empty();
         }
@@ -61,8 +62,7 @@ public final class IndexCodec {
         PackedWriter out = new PackedWriter().oneByte(FORMAT);
         write(out, name.status());
         out.fixedLong(name.content().byNames()).fixedLong(name.content().byInstructions());
-        out.oneByte(name.provenance().isPresent() ? 1 : 0);
-        name.provenance().ifPresent(from -> out.text(from.owner()).text(from.program()));
+        write(out, name.provenance());
         out.oneByte(name.outputs().isPresent() ? 1 : 0);
         name.outputs().ifPresent(outputs -> write(out, outputs));
         String key = name.status().id().key();
@@ -76,7 +76,7 @@ public final class IndexCodec {
             GraphStatus status = status(in, GraphId.ofKey(stored.key()));
             SubmissionHash content = new SubmissionHash(in.fixedLong(), in.fixedLong());
             Optional<Provenance> provenance =
-                    in.oneByte() == 0 ? Optional.empty() : Optional.of(new Provenance(in.text(), in.text()));
+                    provenance(in);
             Optional<Map<String, Output>> outputs = in.oneByte() == 0 ? Optional.empty() : Optional.of(outputs(in));
             return new NameRecord(status, stored.endedMillis(), content, provenance, outputs);
         } catch (IllegalArgumentException | SchemaException e) {
@@ -138,6 +138,15 @@ public final class IndexCodec {
                 in.unsigned(),
                 0,
                 Optional.of(in.text()).filter(text -> !text.isEmpty()));
+    }
+
+    private static void write(PackedWriter out, Optional<Provenance> provenance) {
+        out.oneByte(provenance.isPresent() ? 1 : 0);
+        provenance.ifPresent(from -> out.text(from.owner()).text(from.program()));
+    }
+
+    private static Optional<Provenance> provenance(PackedReader in) {
+        return in.oneByte() == 0 ? Optional.empty() : Optional.of(new Provenance(in.text(), in.text()));
     }
 
     private static GraphStatus.State state(int position) {

@@ -69,7 +69,7 @@ final class HistoryNumbers {
         return number;
     }
 
-    /** Deletes a history that consists of one event, and frees its number. */
+    /** Deletes a history that consists of one event, and frees its number. A crash may undo that. */
     void drop(String persistenceId, long onlyEvent) throws IOException {
         int number = Objects.requireNonNull(numbers.get(persistenceId));
         try (WriteBatch batch = db.createWriteBatch()) {

@@ -1,5 +1,6 @@
 package io.akkord.persistence.leveldb;
 
+import io.akkord.persistence.store.IndexedState;
 import io.akkord.persistence.store.StoredName;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -27,6 +28,9 @@ record IndexKeys(DB db) {
 
     /** The number of the last event, then the entry of a graph that rests. */
     private static final int RESTING = 4;
+
+    /** The time at which the graph ended, then the name of its {@link IndexedState}. */
+    private static final int STATES = 5;
 
     /** The entry of a graph that rests, as of an event. */
     record Entry(long lastEvent, byte[] bytes) {}
@@ -88,6 +92,29 @@ record IndexKeys(DB db) {
             consumer.accept(graph(key), new Entry(number(value), rest(value)));
             return true;
         });
+    }
+
+    Optional<IndexedState> state(String key) {
+        return LevelDbScan.get(db, key(STATES, 0, key)).map(IndexKeys::state);
+    }
+
+    private static IndexedState state(byte[] value) {
+        String name = new String(value, Long.BYTES, value.length - Long.BYTES, StandardCharsets.US_ASCII);
+        return name.equals(IndexedState.OPEN.name()) ? IndexedState.OPEN : new IndexedState(name, number(value));
+    }
+
+    /** @param step takes the key of a graph and its state, and says whether to go on */
+    void states(String behind, BiPredicate<String, IndexedState> step) {
+        scan(STATES, key(STATES, 0, behind + "\0"), (key, value) -> step.test(graph(key), state(value)));
+    }
+
+    static void put(BiConsumer<byte[], byte[]> batch, String key, IndexedState state) {
+        batch.accept(
+                key(STATES, 0, key), value(state.endedMillis(), state.name().getBytes(StandardCharsets.US_ASCII)));
+    }
+
+    static void deleteState(WriteBatch batch, String key) {
+        batch.delete(key(STATES, 0, key));
     }
 
     private void scan(int section, byte[] first, BiPredicate<byte[], byte[]> step) {

@@ -1,5 +1,11 @@
 package io.akkord.persistence.leveldb;
 
+import java.util.TreeSet;
+import io.akkord.persistence.store.Tombstone;
+import java.util.Set;
+import io.akkord.persistence.store.IndexedState;
+import io.akkord.persistence.store.HistoryPage;
+import java.util.stream.Collectors;
 import akka.actor.ActorRef;
 import akka.actor.NoSerializationVerificationNeeded;
 import io.akkord.api.GraphId;
@@ -27,6 +33,8 @@ import org.iq80.leveldb.WriteOptions;
  * in which it was asked for, also in relation to the events.
  */
 final class LevelDbIndex implements GraphIndex {
+
+    private static final int BUILT_AT_A_TIME = 256;
 
     /** Something to do in the journal's thread. */
     interface Work<T> {
@@ -88,20 +96,9 @@ final class LevelDbIndex implements GraphIndex {
     }
 
     @Override
-    public CompletionStage<Void> keepName(StoredName name, long lastEvent) {
-        return change(
-                GraphId.ofKey(name.key()),
-                lastEvent,
-                (journal, keys) -> write(journal, true, batch -> {
-                    IndexKeys.put(batch::put, name);
-                    return name;
-                }));
-    }
-
-    @Override
-    public CompletionStage<Void> freeName(GraphId graph) {
+    public CompletionStage<Void> freeName(GraphId graph, long endedUntilMillis) {
         return run((journal, keys) -> {
-                    Optional<StoredName> name = keys.name(graph.key());
+                    Optional<StoredName> name = keys.name(graph.key()).filter(it -> it.endedMillis() <= endedUntilMillis);
                     return name.isPresent()
                             && write(journal, true, batch -> {
                                 IndexKeys.delete(batch, name.get());
@@ -111,7 +108,7 @@ final class LevelDbIndex implements GraphIndex {
                 .thenRun(() -> {});
     }
 
-    @Override
+@Override
     public CompletionStage<Integer> expireNames(long beforeMillis, int most) {
         return run((journal, keys) -> write(journal, false, batch -> keys.expire(batch, beforeMillis, most)));
     }
@@ -149,16 +146,129 @@ final class LevelDbIndex implements GraphIndex {
     }
 
     @Override
-    public CompletionStage<Void> erased(GraphId graph, long lastEvent, boolean wholly) {
-        return change(graph, lastEvent, (journal, keys) -> {
-            write(journal, false, batch -> {
-                IndexKeys.deleteEntry(batch, graph.key());
-                return graph;
+    public CompletionStage<HistoryPage> events(GraphId graph, long from, int most) {
+        return run((journal, keys) -> histories(journal).page(GraphHistories.idOf(graph), from, most));
+    }
+
+    private static StoredHistories histories(LevelDbJournal journal) {
+        journal.writeWaiting();
+        return new StoredHistories(journal.leveldb(), journal.numbers());
+    }
+
+    @Override
+    public CompletionStage<Set<GraphId>> giveUp(List<Tombstone> graphs) {
+        return run((journal, keys) -> {
+            StoredHistories histories = histories(journal);
+            List<Tombstone> unchanged = graphs.stream().filter(histories::canTake).toList();
+            return write(journal, true, batch -> {
+                for (Tombstone each : unchanged) {
+                    histories.append(batch, each);
+                    each.name().ifPresent(name -> IndexKeys.put(batch::put, name));
+                    IndexKeys.put(batch::put, each.graph().key(), IndexedState.DELETED);
+                }
+                return unchanged.stream().map(Tombstone::graph).collect(Collectors.toSet());
             });
-            if (wholly) {
-                journal.numbers().drop(GraphHistories.idOf(graph), lastEvent);
-            }
+        });
+    }
+
+    @Override
+    public CompletionStage<Void> deleteEvents(List<Tombstone> graphs) {
+        return run((journal, keys) -> {
+                    StoredHistories histories = histories(journal);
+                    return write(journal, true, batch -> {
+                        graphs.stream().filter(histories::endsWith).forEach(each -> histories.deleteBefore(batch, each));
+                        return graphs;
+                    });
+                })
+                .thenRun(() -> {});
+    }
+
+    @Override
+    public CompletionStage<Void> forget(List<Tombstone> graphs) {
+        return run((journal, keys) -> {
+                    for (Tombstone each : graphs.stream().filter(histories(journal)::endsWith).toList()) {
+                        forget(journal, each.graph(), each.event().sequenceNumber(), !each.stays());
+                    }
+                    return graphs;
+                })
+                .thenRun(() -> {});
+    }
+
+    @Override
+    public CompletionStage<Void> erased(GraphId graph, long lastEvent, boolean wholly) {
+        return change(graph, lastEvent, (journal, keys) -> forget(journal, graph, lastEvent, wholly));
+    }
+
+    private static GraphId forget(LevelDbJournal journal, GraphId graph, long lastEvent, boolean wholly)
+            throws IOException {
+        if (wholly) {
+            journal.numbers().drop(GraphHistories.idOf(graph), lastEvent);
+        }
+        return write(journal, false, batch -> {
+            IndexKeys.deleteEntry(batch, graph.key());
+            IndexKeys.deleteState(batch, graph.key());
             return graph;
         });
+    }
+
+    /** A release without the index may have deleted graphs that still have a state, so those are derived too. */
+    @Override
+    public CompletionStage<Boolean> build() {
+        return run((journal, keys) -> {
+                    Set<String> all = new TreeSet<>();
+                    journal.numbers().ids().stream().filter(GraphHistories::isGraph).forEach(all::add);
+                    keys.states("", (key, state) -> {
+                        all.add(GraphHistories.idOfKey(key));
+                        return true;
+                    });
+                    return List.copyOf(all);
+                })
+                .thenCompose(this::build);
+    }
+
+    /** Events are written between two slices. The sync of the last slice makes all of them durable. */
+    private CompletionStage<Boolean> build(List<String> all) {
+        CompletionStage<Boolean> done = CompletableFuture.completedStage(true);
+        for (int from = 0; from < all.size(); from += BUILT_AT_A_TIME) {
+            List<String> slice = all.subList(from, Math.min(all.size(), from + BUILT_AT_A_TIME));
+            boolean isLast = from + slice.size() == all.size();
+            done = done.thenCompose(before -> run((journal, keys) -> derive(journal, slice, isLast)));
+        }
+        return done;
+    }
+
+    private static boolean derive(LevelDbJournal journal, List<String> ids, boolean isDurable) throws IOException {
+        StoredHistories histories = histories(journal);
+        long now = System.currentTimeMillis();
+        return write(journal, isDurable, batch -> {
+            for (String id : ids) {
+                String key = GraphHistories.keyOf(id);
+                histories
+                        .state(id, now)
+                        .ifPresentOrElse(
+                                state -> IndexKeys.put(batch::put, key, state),
+                                () -> IndexKeys.deleteState(batch, key));
+            }
+            return true;
+        });
+    }
+
+    @Override
+    public CompletionStage<List<Map.Entry<String, IndexedState>>> states(String behind, int most) {
+        return run((journal, keys) -> {
+            List<Map.Entry<String, IndexedState>> page = new ArrayList<>();
+            keys.states(behind, (key, state) -> page.add(Map.entry(key, state)) && page.size() < most);
+            return page;
+        });
+    }
+
+    @Override
+    public CompletionStage<Void> used(GraphId graph, long millis) {
+        return run((journal, keys) -> write(journal, false, batch -> {
+                    keys.state(graph.key())
+                            .ifPresent(state -> IndexKeys.put(batch::put, graph.key(), state.usedAt(millis)));
+                    return graph;
+                }))
+                .thenRun(() -> {});
     }
 }

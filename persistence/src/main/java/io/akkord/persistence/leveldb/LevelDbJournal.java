@@ -1,5 +1,10 @@
 package io.akkord.persistence.leveldb;
 
+import java.util.stream.IntStream;
+import io.akkord.persistence.chain.JournalRecord;
+import io.akkord.persistence.index.IndexedStates;
+import io.akkord.persistence.store.GraphHistories;
+import org.iq80.leveldb.WriteBatch;
 import akka.actor.typed.ActorSystem;
 import akka.japi.pf.ReceiveBuilder;
 import akka.persistence.AtomicWrite;
@@ -54,6 +59,7 @@ public final class LevelDbJournal extends LeveldbJournal {
     private record Waiting(Seq<AtomicWrite> messages, Promise<Seq<Try<BoxedUnit>>> written) {}
 
     private final List<Waiting> waiting = new ArrayList<>();
+    private List<AtomicWrite> writing = List.of();
     private final ReadWriteLock open = new ReentrantReadWriteLock();
     private volatile boolean closing;
     private @Nullable HistoryNumbers numbers;
@@ -163,10 +169,8 @@ public final class LevelDbJournal extends LeveldbJournal {
         waiting.clear();
         List<AtomicWrite> all = new ArrayList<>();
         batch.forEach(each -> all.addAll(CollectionConverters.asJava(each.messages())));
-        // Done when it returns: Akka's own writes in this thread.
-        Try<Seq<Try<BoxedUnit>>> written =
-                super.asyncWriteMessages(seq(all)).value().get();
-        int from = 0;
+        Try<Seq<Try<BoxedUnit>>> written = write(all);
+int from = 0;
         for (Waiting each : batch) {
             int end = from + each.messages().size();
             each.written().complete(part(written, from, end));
@@ -174,7 +178,44 @@ public final class LevelDbJournal extends LeveldbJournal {
         }
     }
 
-    /** A failure is everybody's: it is the disk's, or LevelDB's. */
+    /** Akka writes in this thread, so it is done when this returns. */
+    private Try<Seq<Try<BoxedUnit>>> write(List<AtomicWrite> all) {
+        writing = all;
+        try {
+            return super.asyncWriteMessages(seq(all)).value().get();
+        } finally {
+            writing = List.of();
+        }
+    }
+
+    /** Akka makes one batch of what it is given. The states of graphs go into the same batch as their events. */
+    @Override
+    public <R> R withBatch(Function1<WriteBatch, R> body) {
+        return super.withBatch(batch -> {
+            R result = body.apply(batch);
+            if (!writing.isEmpty()) {
+                List<?> outcomes = CollectionConverters.asJava((Seq<?>) result);
+                IntStream.range(0, writing.size())
+                        .filter(i -> outcomes.get(i) instanceof Success)
+                        .forEach(i -> index(writing.get(i), batch));
+            }
+            return result;
+        });
+    }
+
+    private static void index(AtomicWrite write, WriteBatch batch) {
+        if (!GraphHistories.isGraph(write.persistenceId())) {
+            return;
+        }
+        for (PersistentRepr event : CollectionConverters.asJava(write.payload())) {
+            if (event.payload() instanceof JournalRecord record) {
+                IndexedStates.enteredWith(record)
+                        .ifPresent(state -> IndexKeys.put(batch::put, GraphHistories.keyOf(write.persistenceId()), state));
+            }
+        }
+    }
+
+/** A failure is everybody's: it is the disk's, or LevelDB's. */
     private static Try<Seq<Try<BoxedUnit>>> part(Try<Seq<Try<BoxedUnit>>> written, int from, int end) {
         if (written.isFailure()) {
             return written;

@@ -1,5 +1,7 @@
 package io.akkord.persistence.leveldb;
 
+import io.akkord.persistence.store.IndexedState;
+import java.util.HashMap;
 import akka.protobufv3.internal.InvalidProtocolBufferException;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.JournalStore;
@@ -150,6 +152,13 @@ public final class LevelDbJournalReader implements JournalStore {
             consumer.accept(name);
             return true;
         });
+    }
+
+    @Override
+    public Optional<Map<String, IndexedState>> states() {
+        Map<String, IndexedState> all = new HashMap<>();
+        index().states("", (key, state) -> all.put(key, state) == null);
+        return Optional.of(all);
     }
 
     IndexKeys index() {

@@ -1,5 +1,8 @@
 package io.akkord.persistence.leveldb;
 
+import io.akkord.persistence.index.IndexedStates;
+import io.akkord.persistence.store.IndexedState;
+import akka.protobufv3.internal.InvalidProtocolBufferException;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.JournalUnavailableException;
@@ -27,6 +30,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Writes what a journal still holds into a new directory, in Akka's layout, without what cannot be read. Ids get new
  * consecutive numbers: Akka gives the next id a number by counting them, which would hit a used one if an id was lost.
+ * The states of the graphs in the index are derived from the events that are copied.
  */
 public final class LevelDbRewriter {
 
@@ -169,8 +173,8 @@ public final class LevelDbRewriter {
         try (Batch batch = new Batch(db)) {
             batch.enter(persistenceId, number, reader.highestSequenceNumber(persistenceId));
             reader.forEachStored(
-                    persistenceId,
-                    (sequenceNumber, value) -> batch.put(LevelDbKey.event(number, sequenceNumber), value));
+                    persistenceId, (sequenceNumber, value) -> batch.copy(LevelDbKey.event(number, sequenceNumber), value));
+            batch.index(persistenceId, usedMillis(reader, persistenceId));
         }
     }
 
@@ -180,8 +184,10 @@ public final class LevelDbRewriter {
             events.forEach(event -> {
                 last[0] = event.sequenceNumber();
                 batch.put(LevelDbKey.event(number, last[0]), StoredMessages.bytes(persistenceId, event));
+                batch.tracker.next(event.record());
             });
             batch.enter(persistenceId, number, last[0]);
+            batch.index(persistenceId, System.currentTimeMillis());
         }
     }
 
@@ -191,13 +197,27 @@ public final class LevelDbRewriter {
             batch.enter(persistenceId, number, Math.min(last, counter(reader, persistenceId)));
             try {
                 reader.forEachStored(persistenceId, (sequenceNumber, value) -> {
-                    if (sequenceNumber <= last) {
-                        batch.put(LevelDbKey.event(number, sequenceNumber), value);
+                    if (sequenceNumber <= last) { batch.copy(LevelDbKey.event(number, sequenceNumber), value);
                     }
                 });
             } catch (UncheckedIOException e) {
                 LOG.warn("the events of {} could be copied in part only: {}", persistenceId, e.getMessage());
+                batch.isDamaged = last == Long.MAX_VALUE;
             }
+            batch.index(persistenceId, usedMillis(reader, persistenceId));
+        }
+    }
+
+    /** Only the index knows when a scattered value was last used. */
+    private static long usedMillis(LevelDbJournalReader reader, String persistenceId) {
+        try {
+            return Optional.of(persistenceId)
+                    .filter(GraphHistories::isGraph)
+                    .flatMap(id -> reader.index().state(GraphHistories.keyOf(id)))
+                    .map(IndexedState::endedMillis)
+                    .orElseGet(System::currentTimeMillis);
+        } catch (UncheckedIOException damaged) {
+            return System.currentTimeMillis();
         }
     }
 
@@ -215,6 +235,8 @@ public final class LevelDbRewriter {
         private final DB db;
         private WriteBatch pending;
         private int size;
+        private final IndexedStates.Tracker tracker = new IndexedStates.Tracker();
+        private boolean isDamaged;
 
         Batch(DB db) {
             this.db = db;
@@ -226,6 +248,25 @@ public final class LevelDbRewriter {
             put(
                     LevelDbKey.counter(number),
                     ByteBuffer.allocate(8).putLong(counter).array());
+        }
+
+        /** Copies an event as Akka stored it. */
+        void copy(LevelDbKey key, byte[] value) {
+            put(key, value);
+            try {
+                tracker.next(StoredMessages.parse(value, key.sequenceNumber()).record());
+            } catch (InvalidProtocolBufferException e) {
+                isDamaged = true;
+            }
+        }
+
+        /** Stores the state that the events of this batch give. A damaged graph counts as open, so that it is listed. */
+        void index(String persistenceId, long usedMillis) {
+            if (GraphHistories.isGraph(persistenceId)) {
+                String key = GraphHistories.keyOf(persistenceId);
+                (isDamaged ? Optional.of(IndexedState.OPEN) : tracker.state(key, usedMillis))
+                        .ifPresent(state -> IndexKeys.put(this::put, key, state));
+            }
         }
 
         void put(LevelDbKey key, byte[] value) {

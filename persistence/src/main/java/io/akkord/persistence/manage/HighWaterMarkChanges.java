@@ -66,9 +66,7 @@ record HighWaterMarkChanges(Set<String> dropped, Map<String, ChainPosition> ends
 
     void carryOut(Path marks) throws IOException {
         try (HighWaterMarkFiles books = HighWaterMarkFiles.use(marks)) {
-            for (String id : dropped) {
-                HighWaterMark.delete(books, id);
-            }
+            HighWaterMark.delete(books, dropped);
             ends.forEach((id, end) -> {
                 try (HighWaterMark file = HighWaterMark.open(books, id)) {
                     file.reset(end);

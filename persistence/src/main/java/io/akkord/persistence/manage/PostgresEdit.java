@@ -1,5 +1,6 @@
 package io.akkord.persistence.manage;
 
+import io.akkord.persistence.postgres.StateTable;
 import io.akkord.api.GraphId;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.postgres.FoundingLock;
@@ -58,6 +59,8 @@ public final class PostgresEdit implements HistoryEdit {
     /** The last event that stays, by id. */
     private final Map<String, Long> cuts = new LinkedHashMap<>();
 
+    private boolean derivesAllStates;
+
     private PostgresEdit(PostgresAccess access, FoundingLock right) {
         this.access = access;
         this.right = right;
@@ -109,9 +112,10 @@ public final class PostgresEdit implements HistoryEdit {
         return this;
     }
 
-    /** Ends a history behind an event; what was behind it is copied to a table of its own. */
+    /** Ends a history behind an event; what was behind it is copied to a table of its own. All states are derived anew. */
     void giveUp(String persistenceId, long last) {
         cuts.put(persistenceId, last);
+        derivesAllStates = true;
     }
 
     @Override
@@ -173,6 +177,11 @@ public final class PostgresEdit implements HistoryEdit {
                 .toList();
         for (String id : changed) {
             index.deleteEntry(connection, GraphHistories.graphOf(id));
+        }
+        if (derivesAllStates) {
+            new StateTable(index).build(connection);
+        } else {
+            new StateTable(index).derive(connection, changed);
         }
     }
 

@@ -1,5 +1,9 @@
 package io.akkord.persistence.postgres;
 
+import java.util.Optional;
+import io.akkord.persistence.index.IndexedStates;
+import io.akkord.persistence.store.IndexedState;
+import io.akkord.persistence.store.GraphHistories;
 import akka.persistence.jdbc.journal.dao.JournalTables.JournalAkkaSerializationRow;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.JournalRecord;
@@ -12,15 +16,23 @@ import java.util.Map;
  * Records of one id that are written together, in the order of their numbers; all of them or none.
  *
  * @param rows as the plugin made them; not empty
+ * @param state the state that a graph enters with them; empty if none changes
  */
-record ChainedWrite(List<JournalAkkaSerializationRow> rows) {
+record ChainedWrite(List<JournalAkkaSerializationRow> rows, Optional<IndexedState> state) {
 
     /** Rows of several ids, in any order between the ids. */
     static List<ChainedWrite> of(List<JournalAkkaSerializationRow> rows) {
         Map<String, List<JournalAkkaSerializationRow>> byId = new LinkedHashMap<>();
         rows.forEach(row -> byId.computeIfAbsent(row.persistenceId(), id -> new ArrayList<>())
                 .add(row));
-        return byId.values().stream().map(ChainedWrite::new).toList();
+        return byId.values().stream().map(ofOne -> new ChainedWrite(ofOne, stateAfter(ofOne))).toList();
+    }
+
+    private static Optional<IndexedState> stateAfter(List<JournalAkkaSerializationRow> rows) {
+        return rows.stream()
+                .filter(row -> GraphHistories.isGraph(row.persistenceId()))
+                .flatMap(row -> IndexedStates.enteredWith(new JournalRecord(row.eventPayload())).stream())
+                .reduce((earlier, later) -> later);
     }
 
     String persistenceId() {

@@ -15,6 +15,13 @@ public record IndexTables(String schema) {
 
     private static final String CREATE =
             """
+            -- Whether each graph that has a history is open or has ended. It is written in the same commit as the events.
+            CREATE TABLE IF NOT EXISTS %1$s.graph_state (
+              graph VARCHAR(255) COLLATE "C" PRIMARY KEY,
+              state VARCHAR(16) NOT NULL,
+              ended_millis BIGINT NOT NULL
+            );
+
             -- What stays of named graphs whose histories were pruned. A name that is deleted here can run again.
             CREATE TABLE IF NOT EXISTS %1$s.graph_name (
               graph VARCHAR(255) COLLATE "C" PRIMARY KEY,
@@ -31,6 +38,17 @@ public record IndexTables(String schema) {
               entry BYTEA NOT NULL
             );""";
 
+    /**
+     * A condition: the tables exist, and this user may write them. It reads the system catalogue with the snapshot of its
+     * statement.
+     */
+    static final String ARE_USABLE =
+            """
+            (SELECT count(*) = 3 FROM pg_class AS tab JOIN pg_namespace AS place ON place.oid = tab.relnamespace
+              WHERE place.nspname = '%1$s' AND tab.relname IN ('graph_state', 'graph_name', 'graph_index')
+                AND has_table_privilege(tab.oid, 'SELECT') AND has_table_privilege(tab.oid, 'INSERT')
+                AND has_table_privilege(tab.oid, 'UPDATE'))""";
+
     private static final String NAMES = "SELECT graph, ended_millis, record FROM %s.graph_name ";
 
     /** Reads one row of an answer. */
@@ -45,8 +63,12 @@ public record IndexTables(String schema) {
 
     /** A schema that an older release made lacks them until the cluster's version is raised. */
     public boolean exist(Connection connection) throws SQLException {
-        return query(connection, "SELECT to_regclass('%s.graph_index') IS NOT NULL", row -> row.getBoolean(1))
+        return query(connection, "SELECT to_regclass('%s.graph_state') IS NOT NULL", row -> row.getBoolean(1))
                 .get(0);
+    }
+
+    boolean areUsable(Connection connection) throws SQLException {
+        return query(connection, "SELECT " + ARE_USABLE, row -> row.getBoolean(1)).get(0);
     }
 
     Optional<StoredName> name(Connection connection, String key) throws SQLException {
@@ -98,6 +120,14 @@ public record IndexTables(String schema) {
         try (PreparedStatement statement = connection.prepareStatement(sql.formatted(schema))) {
             bind(statement, values);
             return statement.executeUpdate();
+        }
+    }
+
+    /** As {@link #update}, for several statements. */
+    boolean execute(Connection connection, String sql, Object... values) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql.formatted(schema))) {
+            bind(statement, values);
+            return statement.execute();
         }
     }
 

@@ -1,5 +1,10 @@
 package io.akkord.persistence.postgres;
 
+import io.akkord.persistence.store.Tombstone;
+import java.util.Set;
+import io.akkord.persistence.store.JournalEntry;
+import io.akkord.persistence.store.IndexedState;
+import io.akkord.persistence.store.HistoryPage;
 import akka.actor.typed.ActorSystem;
 import akka.persistence.jdbc.db.SlickExtension;
 import akka.persistence.jdbc.db.SlickExtensionImpl;
@@ -39,20 +44,30 @@ public final class PostgresIndex implements GraphIndex {
                           FROM %1$s.event_journal WHERE persistence_id = ?),
             """;
 
-    private static final String KEEP_NAME =
-            """
-            INSERT INTO %1$s.graph_name SELECT ?, ?, ? FROM head WHERE is_current
-            ON CONFLICT (graph) DO UPDATE SET ended_millis = excluded.ended_millis, record = excluded.record""";
+    private static final String FREE_NAME = "DELETE FROM %s.graph_name WHERE graph = ? AND ended_millis <= ?";
 
-    private static final String REST =
+    private static final String USED =
+            "UPDATE %s.graph_state SET ended_millis = ? WHERE graph = ? AND ended_millis BETWEEN 1 AND ?";
+
+    private static final String EVENTS =
+            """
+            SELECT sequence_number, event_ser_id, event_payload, writer, write_timestamp,
+              (SELECT max(sequence_number) FROM %1$s.event_journal WHERE persistence_id = ?)
+            FROM %1$s.event_journal WHERE persistence_id = ? AND sequence_number >= ? AND NOT deleted
+            ORDER BY sequence_number LIMIT ?""";
+
+private static final String REST =
             """
             INSERT INTO %1$s.graph_index AS old SELECT ?, ?, ? FROM head WHERE is_current
             ON CONFLICT (graph) DO UPDATE SET sequence_number = excluded.sequence_number, entry = excluded.entry
             WHERE (old.sequence_number, old.entry) <> (excluded.sequence_number, excluded.entry)""";
 
-    private static final String ERASE = "DELETE FROM %1$s.graph_index USING head WHERE is_current AND graph = ?";
+    private static final String ERASE =
+            """
+            DELETE FROM %1$s.graph_state USING head WHERE is_current AND graph = ? AND state = 'DELETED'),
+            entry AS (DELETE FROM %1$s.graph_index USING head WHERE is_current AND graph = ?""";
 
-    /** The second condition spares a record that was replaced meanwhile. */
+/** The second condition spares a record that was replaced meanwhile. */
     private static final String EXPIRE =
             """
             DELETE FROM %1$s.graph_name WHERE ended_millis < ? AND graph IN
@@ -89,27 +104,72 @@ public final class PostgresIndex implements GraphIndex {
     }
 
     @Override
-    public CompletionStage<Void> keepName(StoredName name, long lastEvent) {
-        Work<Boolean> keep =
-                change(GraphId.ofKey(name.key()), lastEvent, KEEP_NAME, name.key(), name.endedMillis(), name.record());
-        return run(keep, () -> {
-                    throw new IndexUnusableException(
-                            "the schema " + tables.schema() + " has no table for the names of pruned graphs; its owner"
-                                    + " can add it with: akkord journal create-schema",
-                            null);
-                })
-                .thenRun(() -> {});
+    public CompletionStage<Void> freeName(GraphId graph, long endedUntilMillis) {
+        return runIfIndexed(connection -> tables.update(connection, FREE_NAME, graph.key(), endedUntilMillis) > 0);
     }
 
     @Override
-    public CompletionStage<Void> freeName(GraphId graph) {
-        return runIfIndexed(connection -> {
-            tables.setName(connection, graph.key(), Optional.empty());
-            return true;
-        });
+    public CompletionStage<Boolean> build() {
+        return run(
+                connection -> {
+                    boolean isUsable = tables.areUsable(connection);
+                    if (isUsable) {
+                        new StateTable(tables).buildBesideWriters(connection);
+                    }
+                    return isUsable;
+                },
+                () -> false);
     }
 
     @Override
+    public CompletionStage<List<Map.Entry<String, IndexedState>>> states(String behind, int most) {
+        return run(connection -> new StateTable(tables).page(connection, behind, most), this::refuse);
+    }
+
+    private <T> T refuse() {
+        throw new IndexUnusableException(
+                "the schema " + tables.schema() + " has no tables for the index of graphs; its owner can add them with:"
+                        + " akkord journal create-schema",
+                null);
+    }
+
+    @Override
+    public CompletionStage<Void> used(GraphId graph, long millis) {
+        return runIfIndexed(connection -> tables.update(connection, USED, millis, graph.key(), millis) > 0);
+    }
+
+    @Override
+    public CompletionStage<HistoryPage> events(GraphId graph, long from, int most) {
+        String history = GraphHistories.idOf(graph);
+        return run(
+                connection -> {
+                    long[] last = new long[1];
+                    IndexTables.Row<JournalEntry> reader = row -> {
+                        last[0] = row.getLong(6);
+                        return PostgresJournalReader.entry(row);
+                    };
+                    List<JournalEntry> events = tables.query(connection, EVENTS, reader, history, history, from, most);
+                    return new HistoryPage(events, last[0]);
+                },
+                this::refuse);
+    }
+
+    @Override
+    public CompletionStage<Set<GraphId>> giveUp(List<Tombstone> graphs) {
+        return run(connection -> new Tombstones(tables).giveUp(connection, graphs), this::refuse);
+    }
+
+    @Override
+    public CompletionStage<Void> deleteEvents(List<Tombstone> graphs) {
+        return runIfIndexed(connection -> new Tombstones(tables).deleteEvents(connection, graphs) > 0);
+    }
+
+    @Override
+    public CompletionStage<Void> forget(List<Tombstone> graphs) {
+        return runIfIndexed(connection -> new Tombstones(tables).forget(connection, graphs));
+    }
+
+@Override
     public CompletionStage<Integer> expireNames(long beforeMillis, int most) {
         return run(connection -> tables.update(connection, EXPIRE, beforeMillis, beforeMillis, most), () -> 0);
     }
@@ -138,7 +198,7 @@ public final class PostgresIndex implements GraphIndex {
 
     @Override
     public CompletionStage<Void> erased(GraphId graph, long lastEvent, boolean wholly) {
-        return runIfIndexed(change(graph, lastEvent, ERASE, graph.key()));
+        return runIfIndexed(change(graph, lastEvent, ERASE, graph.key(), graph.key()));
     }
 
     private Work<Boolean> change(GraphId graph, long lastEvent, String change, Object... values) {

@@ -1,5 +1,8 @@
 package io.akkord.persistence.postgres;
 
+import java.util.Map;
+import io.akkord.persistence.store.IndexedState;
+import java.util.HashMap;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.JournalStore;
 import io.akkord.persistence.store.StoredName;
@@ -102,7 +105,7 @@ public final class PostgresJournalReader implements JournalStore {
         }
     }
 
-    private static JournalEntry entry(ResultSet row) throws SQLException {
+    static JournalEntry entry(ResultSet row) throws SQLException {
         return new JournalEntry(row.getLong(1), row.getInt(2), row.getBytes(3), row.getString(4), row.getLong(5));
     }
 
@@ -115,6 +118,22 @@ public final class PostgresJournalReader implements JournalStore {
                 page.forEach(consumer);
                 page = index.names(connection, page.get(page.size() - 1).key(), NAMES_A_PAGE);
             }
+        } catch (SQLException e) {
+            throw new UncheckedIOException(new IOException(e));
+        }
+    }
+
+    @Override
+    public Optional<Map<String, IndexedState>> states() {
+        IndexTables index = new IndexTables(access.schema());
+        Map<String, IndexedState> all = new HashMap<>();
+        try {
+            if (index.exist(connection)) {
+                new StateTable(index)
+                        .page(connection, "", Integer.MAX_VALUE)
+                        .forEach(each -> all.put(each.getKey(), each.getValue()));
+            }
+            return Optional.of(all);
         } catch (SQLException e) {
             throw new UncheckedIOException(new IOException(e));
         }

@@ -39,6 +39,8 @@ public final class PostgresSchema implements StoredVersion {
 
     private static final String INDEX_TRIAL =
             """
+            INSERT INTO %1$s.graph_state VALUES ('%2$s', '', 0) ON CONFLICT (graph) DO UPDATE SET ended_millis = 1;
+            DELETE FROM %1$s.graph_state WHERE graph = '%2$s';
             INSERT INTO %1$s.graph_name VALUES ('%2$s', 0, '') ON CONFLICT (graph) DO UPDATE SET ended_millis = 1;
             DELETE FROM %1$s.graph_name WHERE graph = '%2$s';
             INSERT INTO %1$s.graph_index VALUES ('%2$s', 0, '') ON CONFLICT (graph) DO UPDATE SET sequence_number = 1;

@@ -1,5 +1,6 @@
 package io.akkord.persistence.replay;
 
+import io.akkord.persistence.store.IndexedState;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.Chain;
 import io.akkord.persistence.chain.ChainPosition;
@@ -187,6 +188,11 @@ public final class GraphJournal implements AutoCloseable {
     /** Hands over the records of the names of pruned graphs, unverified. */
     public void forEachName(Consumer<StoredName> consumer) {
         store.forEachName(consumer);
+    }
+
+    /** See {@link JournalStore#states}. */
+    public Optional<Map<String, IndexedState>> states() {
+        return store.states();
     }
 
     /** Hands over the records of an id as they are stored, unverified. */

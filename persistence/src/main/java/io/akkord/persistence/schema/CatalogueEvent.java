@@ -38,6 +38,12 @@ public sealed interface CatalogueEvent {
     record CatalogueStarted(long epoch, String node, long wallMillis) implements CatalogueEvent {}
 
     /**
+     * The index of the journal is complete. From here on it says which graphs are open and which have ended, and this
+     * history keeps only the epoch and the charges.
+     */
+    record CatalogueIndexed(long wallMillis) implements CatalogueEvent {}
+
+    /**
      * All that counts of what came before, said again, so that it can be deleted. One of several that follow each other
      * at once.
      *

@@ -37,6 +37,12 @@ public final class CatalogueEventSchema {
                 GraphsChargedV1.class,
                 GraphsChargedV1::of,
                 GraphsChargedV1::event);
+        all.writes(
+                1,
+                CatalogueEvent.CatalogueIndexed.class,
+                CatalogueIndexedV1.class,
+                CatalogueIndexedV1::of,
+                CatalogueIndexedV1::event);
         return all;
     }
 
@@ -92,6 +98,16 @@ public final class CatalogueEventSchema {
 
         CatalogueEvent.CatalogueStarted event() {
             return new CatalogueEvent.CatalogueStarted(epoch, node, wallMillis);
+        }
+    }
+
+    record CatalogueIndexedV1(long wallMillis) {
+        static CatalogueIndexedV1 of(CatalogueEvent.CatalogueIndexed e) {
+            return new CatalogueIndexedV1(e.wallMillis());
+        }
+
+        CatalogueEvent.CatalogueIndexed event() {
+            return new CatalogueEvent.CatalogueIndexed(wallMillis);
         }
     }
 

@@ -30,6 +30,11 @@ public final class GraphHistories {
 
     /** The graph of a persistence id that {@link #isGraph is a graph's}. */
     public static GraphId graphOf(String persistenceId) {
-        return GraphId.ofKey(persistenceId.substring(PREFIX.length()));
+        return GraphId.ofKey(keyOf(persistenceId));
+    }
+
+    /** As {@link #graphOf}, but only the graph's key. */
+    public static String keyOf(String persistenceId) {
+        return persistenceId.substring(PREFIX.length());
     }
 }

@@ -1,5 +1,6 @@
 package io.akkord.persistence.store;
 
+import java.util.Set;
 import io.akkord.api.GraphId;
 import java.util.List;
 import java.util.Map;
@@ -7,23 +8,34 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * What a running journal keeps of graphs beside their histories: the names of pruned graphs, and an entry for each graph
- * that rests. A supervisor that changes what is kept of its graph says at which event the history ends; if it
- * ends elsewhere, nothing is changed.
+ * What a running journal keeps of graphs beside their histories: the {@linkplain IndexedState state} of each graph, the
+ * names of pruned graphs, and a cached entry for each graph that rests. Whoever changes what is kept of a graph says at
+ * which event the history ends; if it ends elsewhere, nothing is changed.
  *
  * <p>No method blocks. A stage fails with an {@link IndexUnusableException} if the fault lasts, and with any other
  * exception if it may pass. Safe for use by several threads.
  */
 public interface GraphIndex {
 
+    /**
+     * Derives the states of all graphs from their histories, which may be written meanwhile. It can be broken off and
+     * repeated. Every writer of the journal must be of a release that keeps the index.
+     *
+     * @return true when the states are complete and durable; false if the store has no place for them
+     */
+    CompletionStage<Boolean> build();
+
+    /** At most so many states, by the keys of their graphs in ascending order, behind a key; the empty key is before all. */
+    CompletionStage<List<Map.Entry<String, IndexedState>>> states(String behind, int most);
+
+    /** Has a graph that has ended count as ended at this later time. A crash may lose that. */
+    CompletionStage<Void> used(GraphId graph, long millis);
+
     /** The record of a name, whether or not it has expired. */
     CompletionStage<Optional<StoredName>> name(GraphId graph);
 
-    /** Stores the record of a name, in place of an earlier one. It is durable when the stage completes. */
-    CompletionStage<Void> keepName(StoredName name, long lastEvent);
-
-    /** Deletes the record of a name durably, if there is one. */
-    CompletionStage<Void> freeName(GraphId graph);
+    /** Deletes the record of a name durably, unless its graph ended after this time. */
+    CompletionStage<Void> freeName(GraphId graph, long endedUntilMillis);
 
     /** Deletes at most so many records of graphs that ended before a time, and says how many. */
     CompletionStage<Integer> expireNames(long beforeMillis, int most);
@@ -37,11 +49,30 @@ public interface GraphIndex {
     /** The entries of those of the graphs whose histories are unchanged since they were stored. */
     CompletionStage<Map<GraphId, byte[]>> resting(List<GraphId> graphs);
 
+    /** At most so many of the events of a graph that are still stored, beginning with a number. */
+    CompletionStage<HistoryPage> events(GraphId graph, long from, int most);
+
     /**
-     * All events of a graph but the last were deleted, and so is its entry.
+     * The first step of pruning: one durable write appends the tombstones, stores the names, and marks the graphs as
+     * deleted.
      *
-     * @param wholly whether the last event may go too, so that the next graph of the name begins with number 1. A shared
-     *     journal keeps it, because it stops a coordinator that was cut off.
+     * @return the graphs for which that was done; the histories of the others end elsewhere, and stay as they are
+     */
+    CompletionStage<Set<GraphId>> giveUp(List<Tombstone> graphs);
+
+    /**
+     * The second step: one durable write deletes the events before the tombstones, and the snapshots if the store has
+     * them.
+     */
+    CompletionStage<Void> deleteEvents(List<Tombstone> graphs);
+
+    /** The last step: deletes the states and entries of the graphs, and the tombstones that need not stay. */
+    CompletionStage<Void> forget(List<Tombstone> graphs);
+
+    /**
+     * As {@link #forget}, for a graph whose supervisor has itself deleted all events but the last.
+     *
+     * @param wholly whether the last event may go too; a shared journal keeps it in any case
      */
     CompletionStage<Void> erased(GraphId graph, long lastEvent, boolean wholly);
 }

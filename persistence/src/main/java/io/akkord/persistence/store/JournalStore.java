@@ -1,5 +1,6 @@
 package io.akkord.persistence.store;
 
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -37,6 +38,15 @@ public interface JournalStore extends AutoCloseable {
      * @throws java.io.UncheckedIOException if the store cannot be read
      */
     void forEachName(Consumer<StoredName> consumer);
+
+    /**
+     * The states in the index, by the keys of their graphs; empty for a journal that is read through its cluster.
+     *
+     * @throws java.io.UncheckedIOException if the store cannot be read
+     */
+    default Optional<Map<String, IndexedState>> states() {
+        return Optional.empty();
+    }
 
     /** What the store itself said about its files; whatever it lost shows as damage of some ids. */
     Optional<String> logDamage();

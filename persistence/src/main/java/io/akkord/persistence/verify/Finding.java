@@ -58,6 +58,14 @@ public sealed interface Finding {
         }
     }
 
+    /** The index and the history of a graph disagree about its state. */
+    record State(String key, String problem) implements Finding {
+        @Override
+        public Verdict verdict() {
+            return Verdict.DAMAGED;
+        }
+    }
+
     /**
      * The record of a pruned graph's name is damaged.
      *

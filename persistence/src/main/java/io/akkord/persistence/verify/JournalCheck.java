@@ -78,6 +78,7 @@ public final class JournalCheck {
             findings.accept(new Finding.History(id, events[0], damage, Optional.empty()));
         });
         checkNames(histories, wanted, findings);
+        StateCheck.run(histories, wanted, findings);
     }
 
     /** There may be millions of names, so only damaged ones are told. */
@@ -116,6 +117,7 @@ public final class JournalCheck {
             ids.removeIf(wanted.negate());
             ids.forEach(id -> check(histories, id));
             checkNames(histories, wanted, finding -> tell(histories, finding));
+            StateCheck.run(histories, id -> historiesWhole && wanted.test(id), finding -> tell(histories, finding));
             if (!files.damages().isEmpty()) {
                 histories.requireUnchanged();
             }

@@ -1,5 +1,11 @@
 package io.akkord.persistence.leveldb;
 
+import io.akkord.persistence.store.Tombstone;
+import java.util.Optional;
+import java.util.List;
+import io.akkord.persistence.chain.JournalRecord;
+import io.akkord.persistence.store.JournalEntry;
+import io.akkord.api.GraphId;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -107,6 +113,14 @@ class LevelDbJournalTest {
         return ActorSystem.create(root, "notes", config.withFallback(ConfigFactory.load()));
     }
 
+    /** Stores a record as pruning does, for a graph without a history. */
+    private static void keepName(GraphIndex index, StoredName name) {
+        JournalEntry event = JournalEntry.of(1, new JournalRecord(new byte[] {1}), 0);
+        List<Tombstone> graph = List.of(new Tombstone(GraphId.ofKey(name.key()), event, Optional.of(name), false));
+        assertThat(Results.await(index.giveUp(graph))).hasSize(1);
+        Results.await(index.forget(graph));
+    }
+
     private static void end(ActorSystem<?> system) throws Exception {
         system.terminate();
         system.getWhenTerminated().toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
@@ -117,9 +131,9 @@ class LevelDbJournalTest {
         ActorSystem<String> system = start(Behaviors.empty(), "");
         try {
             GraphIndex index = LevelDbJournal.start(system);
-            Results.await(index.keepName(new StoredName("earlier", 4, new byte[0]), 0));
-            Results.await(index.keepName(new StoredName("again", 4, new byte[0]), 0));
-            Results.await(index.keepName(new StoredName("again", 5, new byte[0]), 0));
+            keepName(index, new StoredName("earlier", 4, new byte[0]));
+            keepName(index, new StoredName("again", 4, new byte[0]));
+            keepName(index, new StoredName("again", 5, new byte[0]));
             Results.await(index.expireNames(5, 10));
 
             assertThat(Results.await(index.names("", 10)))

@@ -27,7 +27,7 @@ final class UnfinishedGraphs {
 
     private static final Logger LOG = LoggerFactory.getLogger(UnfinishedGraphs.class);
     private static final int PATIENCE_SECONDS = 3;
-    private static final int ASKED = 100;
+    
     private static final int NAMED = 3;
 
     private final String resume;
@@ -75,7 +75,7 @@ final class UnfinishedGraphs {
     private CompletionStage<Void> tell(Session session, List<String> ids) {
         boolean forget = resume.equals("forget");
         List<CompletableFuture<GraphStatus>> answers = ids.stream()
-                .limit(forget ? ids.size() : ASKED)
+                .limit(forget ? ids.size() : NAMED)
                 .map(GraphId::new)
                 .map(session::attach)
                 .map(graph -> forget ? graph.cancel("akkord.local.resume is forget") : graph.status())

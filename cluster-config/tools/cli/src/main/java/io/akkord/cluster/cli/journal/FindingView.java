@@ -29,6 +29,9 @@ final class FindingView {
                     .put("number", snapshot.number())
                     .put("what", snapshot.problem());
         }
+        if (finding instanceof Finding.State state) {
+            return start("state", finding).put("key", state.key()).put("what", state.problem());
+        }
         if (finding instanceof Finding.Name name) {
             return start("name", finding).put("key", name.key()).put("what", name.problem());
         }
@@ -66,6 +69,9 @@ final class FindingView {
         }
         if (finding instanceof Finding.Snapshot snapshot) {
             return row(finding, "snapshot", snapshot.file() + reason(snapshot.problem()));
+        }
+        if (finding instanceof Finding.State state) {
+            return row(finding, "state", state.problem());
         }
         if (finding instanceof Finding.Name name) {
             return row(finding, "name", name.problem());

@@ -1,0 +1,105 @@
+package io.akkord.persistence.leveldb;
+
+import java.io.UncheckedIOException;
+import io.akkord.persistence.store.Tombstone;
+import java.util.Optional;
+import java.util.List;
+import io.akkord.persistence.store.JournalEntry;
+import io.akkord.persistence.index.IndexedStates;
+import io.akkord.persistence.store.IndexedState;
+import io.akkord.persistence.store.HistoryPage;
+import io.akkord.persistence.store.GraphHistories;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import akka.protobufv3.internal.InvalidProtocolBufferException;
+import org.iq80.leveldb.WriteBatch;
+import org.iq80.leveldb.DB;
+/**
+ * Reads and changes the events of graphs in a running journal, for its index. Nothing may be waiting to be written. For
+ * the journal's thread.
+ */
+record StoredHistories(DB db, HistoryNumbers numbers) {
+
+    /** Keeps the memory of a page in bounds, because an event has up to a megabyte. */
+    private static final int PAGE_BYTES = 4 << 20;
+
+    HistoryPage page(String history, long from, int most) {
+        List<JournalEntry> events = new ArrayList<>();
+        long[] bytes = new long[1];
+        scan(history, from, (key, value) -> {
+            events.add(entry(value, key.sequenceNumber()));
+            bytes[0] += value.length;
+            return events.size() < most && bytes[0] < PAGE_BYTES;
+        });
+        return new HistoryPage(events, numbers.lastEvent(history));
+    }
+
+    private void scan(String history, long from, LevelDbScan.Step step) {
+        numbers.find(history)
+                .ifPresent(id -> LevelDbScan.from(
+                        db, LevelDbKey.event(id, from), (key, value) -> key.id() == id && step.take(key, value)));
+    }
+
+    private Optional<JournalEntry> event(String history, long number) {
+        return numbers.find(history)
+                .filter(id -> number > 0)
+                .flatMap(id -> LevelDbScan.get(db, LevelDbKey.event(id, number).toBytes()))
+                .map(value -> entry(value, number));
+    }
+
+    private static JournalEntry entry(byte[] value, long number) {
+        try {
+            return StoredMessages.parse(value, number);
+        } catch (InvalidProtocolBufferException e) {
+            throw new UncheckedIOException("event " + number + " is not Akka's", e);
+        }
+    }
+
+    /** Reads backwards until a record shows the state. A history that cannot be read counts as open. */
+    Optional<IndexedState> state(String history, long nowMillis) {
+        try {
+            Optional<JournalEntry> next = event(history, numbers.lastEvent(history));
+            while (next.isPresent()) {
+                Optional<IndexedState> shown = IndexedStates.shownBy(next.get().record());
+                next = event(history, next.get().sequenceNumber() - 1);
+                if (shown.isPresent()) {
+                    return IndexedStates.derived(GraphHistories.keyOf(history), shown.get(), next.isEmpty(), nowMillis);
+                }
+            }
+            return Optional.empty();
+        } catch (UncheckedIOException damaged) {
+            return Optional.of(IndexedState.OPEN);
+        }
+    }
+
+    /** Whether the tombstone is the next event of its history. */
+    boolean canTake(Tombstone tombstone) {
+        return numbers.lastEvent(tombstone.history()) == tombstone.event().sequenceNumber() - 1;
+    }
+
+    void append(WriteBatch batch, Tombstone tombstone) {
+        int id = numbers.find(tombstone.history()).orElseGet(() -> numbers.assign(tombstone.history()));
+        long number = tombstone.event().sequenceNumber();
+        batch.put(LevelDbKey.event(id, number).toBytes(), StoredMessages.bytes(tombstone.history(), tombstone.event()));
+        batch.put(
+                LevelDbKey.counter(id).toBytes(),
+                ByteBuffer.allocate(Long.BYTES).putLong(number).array());
+    }
+
+    /** Whether the history ends with this very tombstone. */
+    boolean endsWith(Tombstone tombstone) {
+        return event(tombstone.history(), numbers.lastEvent(tombstone.history()))
+                .filter(last -> last.record().equals(tombstone.event().record()))
+                .isPresent();
+    }
+
+    void deleteBefore(WriteBatch batch, Tombstone tombstone) {
+        scan(tombstone.history(), 1, (key, value) -> {
+            boolean isBefore = key.sequenceNumber() < tombstone.event().sequenceNumber();
+            if (isBefore) {
+                batch.delete(key.toBytes());
+            }
+            return isBefore;
+        });
+    }
+}
