@@ -1,5 +1,18 @@
 package io.akkord.cluster.postgres;
 
+import io.akkord.persistence.store.Tombstone;
+import java.util.concurrent.TimeUnit;
+import io.akkord.persistence.postgres.PostgresSchema;
+import java.util.Optional;
+import java.util.Map;
+import io.akkord.persistence.chain.JournalRecord;
+import io.akkord.persistence.store.JournalEntry;
+import io.akkord.persistence.store.IndexedState;
+import io.akkord.api.GraphStatus;
+import io.akkord.api.GraphOptions;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import java.sql.ResultSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -53,6 +66,9 @@ class JournalDaoTest {
 
     private static final int GRAPHS = 40;
     private static final int CONNECTIONS = 8;
+    private static final GraphEvent SUBMITTED = new GraphEvent.GraphSubmitted(1, 0, GraphOptions.DEFAULT, false, 1, 7);
+    private static final GraphEvent FAILED = new GraphEvent.GraphCompleted(GraphStatus.State.FAILED, "", 5);
+    private static final GraphEvent RESUMED = new GraphEvent.GraphResumed("ada", 6);
 
     private final PostgresAccess journal = SharedServer.journal();
     private ActorSystem<Void> system;
@@ -67,8 +83,24 @@ class JournalDaoTest {
         }
 
         CompletableFuture<BoxedUnit> write(long what) {
-            byte[] bytes = chain.append(GraphEventSchema.INSTANCE.encode(new GraphEvent.GraphSealed(what)))
-                    .bytes();
+            return write(new GraphEvent.GraphSealed(what));
+        }
+
+        /** What would give up the history as this life knows it. */
+        Tombstone tombstone(Optional<Long> nameEndedMillis) {
+            long number = chain.head().number() + 1;
+            JournalRecord event = following(id, chain.head())
+                    .append(GraphEventSchema.INSTANCE.encode(new GraphEvent.GraphPruned(number, 1, 9)));
+            GraphId graph = GraphHistories.graphOf(id);
+            return new Tombstone(
+                    graph,
+                    JournalEntry.of(number, event, 9),
+                    nameEndedMillis.map(millis -> new StoredName(graph.key(), millis, new byte[] {1})),
+                    false);
+        }
+
+        CompletableFuture<BoxedUnit> write(GraphEvent event) {
+            byte[] bytes = chain.append(GraphEventSchema.INSTANCE.encode(event)).bytes();
             JournalAkkaSerializationRow row = new JournalAkkaSerializationRow(
                     0,
                     false,
@@ -212,11 +244,8 @@ class JournalDaoTest {
 
         life.write(2).join();
         assertThat(Results.await(index.resting(List.of(id)))).isEmpty();
-        assertThatThrownBy(() -> Results.await(index.keepName(new StoredName(id.key(), 5, new byte[0]), 1)))
-                .isInstanceOf(HistoryChangedException.class);
-        assertThat(Results.await(index.name(id))).isEmpty();
-
-        Results.await(index.rest(id, 2, new byte[] {2}));
+        
+Results.await(index.rest(id, 2, new byte[] {2}));
         assertThat(Results.await(index.resting(List.of(id))).get(id)).containsExactly(2);
         Results.await(index.erased(id, 2, true));
         assertThat(Results.await(index.resting(List.of(id)))).isEmpty();
@@ -225,13 +254,161 @@ class JournalDaoTest {
     @Test
     void namesExpireByTheEndsOfTheirGraphs() {
         GraphIndex index = new PostgresIndex(system);
-        Results.await(index.keepName(new StoredName("earlier", 4, new byte[0]), 0));
-        Results.await(index.keepName(new StoredName("again", 4, new byte[0]), 0));
-        Results.await(index.keepName(new StoredName("again", 5, new byte[0]), 0));
+        prune(index, failed("earlier").tombstone(Optional.of(4L)));
+        prune(index, failed("again").tombstone(Optional.of(5L)));
 
-        assertThat(Results.await(index.expireNames(5, 10))).isEqualTo(1);
+assertThat(Results.await(index.expireNames(5, 10))).isEqualTo(1);
         assertThat(Results.await(index.names("", 10)))
                 .extracting(StoredName::key)
                 .containsExactly("again");
+    }
+
+    private Life failed(String graph) {
+        Life life = begin(GraphHistories.idOf(graph));
+        life.write(SUBMITTED).join();
+        life.write(FAILED).join();
+        return life;
+    }
+
+    private static void prune(GraphIndex index, Tombstone graph) {
+        assertThat(Results.await(index.giveUp(List.of(graph)))).containsExactly(graph.graph());
+        Results.await(index.deleteEvents(List.of(graph)));
+        Results.await(index.forget(List.of(graph)));
+    }
+
+    private static Map<String, IndexedState> states(GraphIndex index) {
+        return Results.await(index.states("", 100)).stream()
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    private static long lastEvent(GraphIndex index, String graph) {
+        return Results.await(index.events(new GraphId(graph), 1, 1)).lastEvent();
+    }
+
+    @Test
+    void aStateIsWrittenWithItsEventOrNotAtAll() {
+        GraphIndex index = new PostgresIndex(system);
+        Life life = failed("one");
+        assertThat(states(index)).containsOnly(Map.entry("one", new IndexedState("FAILED", 5)));
+        Life cutOff = life.next();
+        life.write(RESUMED).join();
+        assertThat(states(index)).containsOnly(Map.entry("one", IndexedState.OPEN));
+        assertThatThrownBy(() -> cutOff.write(FAILED).join()).hasMessageContaining("duplicate key");
+        assertThat(states(index)).containsOnly(Map.entry("one", IndexedState.OPEN));
+    }
+
+    @Test
+    void aGraphThatWasResumedIsLeftOutOfItsBatch() {
+        GraphIndex index = new PostgresIndex(system);
+        Life resumed = failed("resumed");
+        List<Tombstone> batch = List.of(resumed.tombstone(Optional.of(5L)), failed("other").tombstone(Optional.of(5L)));
+        resumed.write(RESUMED).join();
+
+        assertThat(Results.await(index.giveUp(batch))).containsExactly(new GraphId("other"));
+        Results.await(index.deleteEvents(batch));
+        Results.await(index.forget(batch));
+
+        assertThat(states(index)).containsOnly(Map.entry("resumed", IndexedState.OPEN));
+        assertThat(Results.await(index.events(new GraphId("resumed"), 1, 10)).events()).hasSize(3);
+        assertThat(lastEvent(index, "other")).isZero();
+        assertThat(Results.await(index.names("", 10))).extracting(StoredName::key).containsExactly("other");
+    }
+
+    @Test
+    void aCoordinatorThatWasCutOffNeitherResumesNorBeginsAPrunedGraph() {
+        GraphIndex index = new PostgresIndex(system);
+        Life life = failed("nation");
+        Life before = life.next();
+        Life after = life.next();
+        List<Tombstone> graph = List.of(life.tombstone(Optional.of(5L)));
+        Results.await(index.giveUp(graph));
+        assertThatThrownBy(() -> before.write(RESUMED).join()).hasMessageContaining("duplicate key");
+        Results.await(index.deleteEvents(graph));
+        Results.await(index.forget(graph));
+
+        assertThatThrownBy(() -> after.write(RESUMED).join()).hasCauseInstanceOf(LostEndException.class);
+        assertThatThrownBy(() -> begin("graph|nation").write(1).join()).hasCauseInstanceOf(HistoryChangedException.class);
+        assertThat(lastEvent(index, "nation")).isZero();
+        begin("coordination").write(1).join();
+    }
+
+    @Test
+    void aPrunerThatWasCutOffLeavesTheNextGraphOfTheNameAlone() {
+        GraphIndex index = new PostgresIndex(system);
+        Tombstone first = failed("again").tombstone(Optional.empty());
+        prune(index, first);
+        Life second = begin("graph|again");
+        second.write(1).join();
+        second.write(FAILED).join();
+        assertThat(Results.await(index.giveUp(List.of(first)))).isEmpty();
+        second.write(RESUMED).join();
+
+        Results.await(index.deleteEvents(List.of(first)));
+        Results.await(index.forget(List.of(first)));
+
+        assertThat(Results.await(index.events(new GraphId("again"), 1, 10)).events()).hasSize(3);
+        assertThat(states(index)).containsKey("again");
+    }
+
+    @Test
+    void aTombstoneStaysIfAGraphBeginsBehindItWhileItIsBeingDeleted() throws Exception {
+        GraphIndex index = new PostgresIndex(system);
+        Tombstone tombstone = failed("again").tombstone(Optional.empty());
+        Results.await(index.giveUp(List.of(tombstone)));
+        Results.await(index.deleteEvents(List.of(tombstone)));
+        Life next = new Life(dao, "graph|again", "next", following("graph|again", tombstone.event().record().place()));
+
+        try (Connection blocker = journal.connect("a test");
+                Statement statement = blocker.createStatement()) {
+            // The writer stops at the state, when it has appended its event and not committed it.
+            blocker.setAutoCommit(false);
+            statement.execute("SELECT FROM " + journal.schema() + ".graph_state FOR UPDATE");
+            CompletableFuture<BoxedUnit> written = next.write(SUBMITTED);
+            awaitBlocked(statement, 1);
+            CompletionStage<Void> forgotten = index.forget(List.of(tombstone));
+            awaitBlocked(statement, 2);
+            blocker.commit();
+            written.join();
+            Results.await(forgotten);
+        }
+
+        assertThat(Results.await(index.events(new GraphId("again"), 1, 10)).events()).hasSize(2);
+        assertThat(states(index)).containsOnly(Map.entry("again", IndexedState.OPEN));
+    }
+
+    private static void awaitBlocked(Statement statement, int sessions) throws SQLException {
+        long deadline = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+        int blocked = 0;
+        while (blocked < sessions) {
+            assertThat(System.nanoTime() - deadline).isNegative();
+            try (ResultSet row = statement.executeQuery("SELECT count(*) FROM pg_locks WHERE NOT granted")) {
+                row.next();
+                blocked = row.getInt(1);
+            }
+        }
+    }
+
+    @Test
+    void aSchemaGetsItsIndexWhileItIsWritten() throws Exception {
+        change("DROP TABLE %1$s.graph_state, %1$s.graph_name, %1$s.graph_index");
+        GraphIndex index = new PostgresIndex(system);
+        failed("ended");
+        Life later = failed("later");
+        failed("half-deleted").write(new GraphEvent.GraphPruned(3, 1, 9)).join();
+        failed("deleted").write(new GraphEvent.GraphPruned(3, 1, 9)).join();
+        change("UPDATE %s.event_journal SET deleted = TRUE WHERE persistence_id = 'graph|deleted' AND sequence_number < 3");
+        assertThat(Results.await(index.build())).isFalse();
+
+        new PostgresSchema(journal).create();
+        later.write(RESUMED).join();
+        assertThat(states(index)).containsOnly(Map.entry("later", IndexedState.OPEN));
+        change("INSERT INTO %s.graph_state VALUES ('ended', 'OPEN', 0), ('deleted', 'OPEN', 0), ('gone', 'OPEN', 0)");
+
+        assertThat(Results.await(index.build())).isTrue();
+        assertThat(states(index))
+                .containsOnly(
+                        Map.entry("ended", new IndexedState("FAILED", 5)),
+                        Map.entry("later", IndexedState.OPEN),
+                        Map.entry("half-deleted", IndexedState.DELETED));
     }
 }

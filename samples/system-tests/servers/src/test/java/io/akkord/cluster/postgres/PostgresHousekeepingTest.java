@@ -112,7 +112,7 @@ class PostgresHousekeepingTest {
 
     @Test
     void aSchemaOfTheLastReleaseGetsItsIndexAndKeepsTheNamesOfPrunedGraphs() throws Exception {
-        execute("DROP TABLE %1$s.graph_name, %1$s.graph_index; UPDATE %1$s.journal_schema SET version = 1");
+        execute("DROP TABLE %1$s.graph_state, %1$s.graph_name, %1$s.graph_index; UPDATE %1$s.journal_schema SET version = 1");
         Task<Long> pay = Task.call(System::nanoTime).effect();
         GraphId id = new GraphId("order:7");
         try (AkkordNode node = node(0)) {
@@ -126,7 +126,7 @@ class PostgresHousekeepingTest {
             paid = session.compute(id.value(), pay);
             paidLater = session.compute("order:8", pay);
             node.access().admin().prune(id, true);
-            assertThat(rows(id.key())).isEqualTo(1);
+            assertThat(rows(id.key())).isZero();
         }
         assertThat(command("prune", "--keep", "0").code()).isZero();
         assertThat(command("verify").code()).isZero();
