@@ -25,6 +25,9 @@ final class GraphWakeUps {
 
     private static final int MOST_LOOKED_UP_AT_ONCE = 500;
 
+    /** After a restore or an upgrade no graph has an entry, and to wake all at once would overwhelm the coordinators. */
+    private static final int MOST_UNANSWERED = 1000;
+
     private final Set<String> awake = new HashSet<>();
 
     /** When each passivated graph is due. */
@@ -37,6 +40,9 @@ final class GraphWakeUps {
     private Set<String> unchecked = new LinkedHashSet<>();
 
     private final Set<String> checking = new HashSet<>();
+    /** Graphs that the index did not know to be passivated, and whose turn to be woken has not come yet. */
+    private final Set<String> queued = new LinkedHashSet<>();
+
     private boolean isLookingUp;
 
     /** Before this time no passivated graph is due. */
@@ -47,6 +53,7 @@ final class GraphWakeUps {
 
     private Long lastWakeMillis = 0L;
     private long seconds;
+    private int unanswered;
 
     /** These graphs are open when a life of the catalogue begins. */
     void begin(Set<String> open) {
@@ -83,6 +90,7 @@ final class GraphWakeUps {
         doubtful.remove(graph);
         unchecked.remove(graph);
         checking.remove(graph);
+        queued.remove(graph);
     }
 
     /** The next graphs to look up in the index; none until {@link #lookedUp} was told of the last ones. */
@@ -109,7 +117,9 @@ final class GraphWakeUps {
                 passivate(graph, due);
             } else if (passivated.containsKey(graph)) {
                 doubtful.add(graph);
-            }
+            } else {
+ queued.add(graph);
+ }
         }
         checking.clear();
         isLookingUp = false;
@@ -131,11 +141,15 @@ final class GraphWakeUps {
         if (!allRest || passivated.size() != open.size() || earliestMillis <= nowMillis) {
             addDue(open, nowMillis, due);
         }
+        List<String> next = queued.stream().limit(Math.max(0, MOST_UNANSWERED - unanswered)).toList();
+        next.forEach(queued::remove);
+        next.stream().filter(open::contains).forEach(due::add);
         return due;
     }
 
     private void addDue(Set<String> open, long nowMillis, List<String> due) {
         int resting = 0;
+        unanswered = 0;
         earliestMillis = Long.MAX_VALUE;
         for (String graph : open) {
             Long wakeMillis = passivated.get(graph);
@@ -145,6 +159,7 @@ final class GraphWakeUps {
             }
             if (wakeMillis == null ? isSilent(graph) : wakeMillis <= nowMillis) {
                 due.add(graph);
+                unanswered += wakeMillis == null ? 1 : 0;
             }
         }
         allRest = resting == open.size();
@@ -155,6 +170,6 @@ final class GraphWakeUps {
     }
 
     private boolean isSilent(String graph) {
-        return !awake.contains(graph) && !unchecked.contains(graph) && !checking.contains(graph);
+        return !awake.contains(graph) && !unchecked.contains(graph) && !checking.contains(graph) && !queued.contains(graph);
     }
 }

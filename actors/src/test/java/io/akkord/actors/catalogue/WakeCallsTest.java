@@ -1,5 +1,7 @@
 package io.akkord.actors.catalogue;
 
+import java.util.List;
+import java.util.stream.Collectors;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Map;
@@ -57,5 +59,21 @@ class WakeCallsTest {
         calls.lookedUp(Map.of("a", Long.MAX_VALUE));
 
         assertThat(calls.due(OPEN, 0)).containsExactly("a");
+    }
+
+    @Test
+    void graphsWithoutAnEntryAreWokenOnlyAsFastAsTheyAnswer() {
+        GraphWakeUps wakeUps = new GraphWakeUps();
+        Set<String> open = IntStream.range(0, 2500).mapToObj(n -> "g" + n).collect(Collectors.toSet());
+        wakeUps.begin(open);
+        while (!wakeUps.toLookUp().isEmpty()) {
+            wakeUps.lookedUp(Map.of());
+        }
+
+        List<String> first = wakeUps.due(open, 0);
+        assertThat(first).hasSize(1000);
+        assertThat(wakeUps.due(open, 0)).containsExactlyInAnyOrderElementsOf(first);
+        first.forEach(graph -> wakeUps.later(graph, Long.MAX_VALUE));
+        assertThat(wakeUps.due(open, 0)).hasSize(1000).doesNotContainAnyElementsOf(first);
     }
 }

@@ -138,10 +138,13 @@ final class LevelDbIndex implements GraphIndex {
         return run((journal, keys) -> {
             journal.writeWaiting();
             Map<GraphId, byte[]> found = new HashMap<>();
-            graphs.forEach(graph -> keys.entry(graph.key())
-                    .filter(entry -> entry.lastEvent() == journal.numbers().lastEvent(GraphHistories.idOf(graph)))
-                    .ifPresent(entry -> found.put(graph, entry.bytes())));
-            return found;
+            for (GraphId graph : graphs) {
+                String key = graph.key();
+                keys.entry(key)
+                        .filter(entry -> entry.lastEvent() == journal.numbers().lastEvent(GraphHistories.idOfKey(key)))
+                        .ifPresent(entry -> found.put(graph, entry.bytes()));
+            }
+return found;
         });
     }
 
