@@ -1,6 +1,5 @@
 package io.akkord.actors;
 
-import io.akkord.actors.index.GraphPruner;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
@@ -22,6 +21,7 @@ import io.akkord.actors.gateway.Gateway;
 import io.akkord.actors.gateway.OldProtocolResponder;
 import io.akkord.actors.guard.Guard;
 import io.akkord.actors.guard.LocalAccessCheck;
+import io.akkord.actors.index.GraphPruner;
 import io.akkord.actors.index.JournalIndex;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.ClusterVersions;
@@ -112,7 +112,7 @@ public final class NodeRuntime implements AutoCloseable {
         startLines(host);
         this.catalogue = startCatalogue();
         Supervisors.get(system).start(environment(directory, host));
-LocalAccessCheck inspection = new LocalAccessCheck(system, settings.access());
+        LocalAccessCheck inspection = new LocalAccessCheck(system, settings.access());
         AdminEndpoint.start(
                 system,
                 new AdminEndpoint.Node(
@@ -157,7 +157,8 @@ LocalAccessCheck inspection = new LocalAccessCheck(system, settings.access());
 
     private Environment environment(ActorRef<DirectoryCommand> directory, Optional<WorkerHost> host) {
         SupersededEpochs lives = new SupersededEpochs();
-        CheckpointOperations chores = new CheckpointOperations(new CheckpointStore(settings.storage().checkpoints()), system);
+        CheckpointOperations chores =
+                new CheckpointOperations(new CheckpointStore(settings.storage().checkpoints()), system);
         return new Environment(
                 settings,
                 directory,

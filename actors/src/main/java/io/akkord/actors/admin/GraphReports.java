@@ -1,9 +1,7 @@
 package io.akkord.actors.admin;
 
-import io.akkord.persistence.store.JournalBackend;
-import io.akkord.persistence.store.GraphHistories;
-import akka.actor.typed.ActorSystem;
 import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.node.NodeSettings;
@@ -14,6 +12,8 @@ import io.akkord.api.GraphStatus;
 import io.akkord.core.admin.Condition;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.supervisor.GraphScheduler;
+import io.akkord.persistence.store.GraphHistories;
+import io.akkord.persistence.store.JournalBackend;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package io.akkord.actors.catalogue;
 
-import io.akkord.actors.index.GraphPruner;
 import akka.actor.typed.javadsl.ActorContext;
+import io.akkord.actors.index.GraphPruner;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.actors.supervisor.Supervisors;

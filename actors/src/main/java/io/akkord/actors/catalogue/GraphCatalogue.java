@@ -1,9 +1,5 @@
 package io.akkord.actors.catalogue;
 
-import io.akkord.api.StandingGraphs;
-import java.util.Optional;
-import io.akkord.persistence.store.IndexUnusableException;
-import io.akkord.persistence.chain.Damage;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -19,18 +15,22 @@ import io.akkord.actors.statistics.Statistics;
 import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.actors.supervisor.Supervisors;
 import io.akkord.api.GraphId;
+import io.akkord.api.StandingGraphs;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.persistence.catalogue.CatalogueState;
+import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.index.IndexCodec;
 import io.akkord.persistence.schema.CatalogueEvent;
 import io.akkord.persistence.schema.CatalogueEventSchema;
 import io.akkord.persistence.store.GraphIndex;
+import io.akkord.persistence.store.IndexUnusableException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -97,7 +97,7 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
         this.index = index;
         this.names = new NameExpiry(index, retention);
         this.leftovers = leftovers;
-        this.loading = new IndexLoading(context, index);
+        this.loading = new IndexLoading(context, index, storage);
         this.isShared = storage.backend().isShared();
     }
 
@@ -176,7 +176,8 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
     private Effect<CatalogueEvent, CatalogueState> onWhileLoading(CatalogueState state, CatalogueCommand command) {
         if (state.isIndexed() && command instanceof CatalogueCommand.EnterGraph enter) {
             tellEntered(enter);
-            loading.hold(new CatalogueCommand.EnterGraph(enter.graph(), context.getSystem().ignoreRef()));
+            loading.hold(new CatalogueCommand.EnterGraph(
+                    enter.graph(), context.getSystem().ignoreRef()));
         } else if (!(command instanceof Wake)) {
             loading.hold(command);
         }
@@ -184,7 +185,8 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
     }
 
     private Effect<CatalogueEvent, CatalogueState> onLoaded(CatalogueState state, IndexLoading.Loaded loaded) {
-        loaded.error().ifPresent(error -> context.getLog().error("the index of graphs cannot be read: {}", error.toString()));
+        loaded.error()
+                .ifPresent(error -> context.getLog().error("the index of graphs cannot be read: {}", error.toString()));
         if (state.isIndexed() && loaded.error().isPresent()) {
             if (!(loaded.error().get() instanceof IndexUnusableException lasting)) {
                 return Effect().stop();
@@ -208,7 +210,7 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
                 .tell(graph, new GraphCommand.WakeGraph(context.getSystem().ignoreRef())));
     }
 
-@Override
+    @Override
     List<CatalogueEvent> begin(CatalogueState state, String node) {
         return List.of(new CatalogueEvent.CatalogueStarted(state.epoch() + 1, node, System.currentTimeMillis()));
     }
@@ -295,7 +297,7 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
         return Effect().none();
     }
 
-private Effect<CatalogueEvent, CatalogueState> onStays(CatalogueState state, CatalogueCommand.GraphStays stays) {
+    private Effect<CatalogueEvent, CatalogueState> onStays(CatalogueState state, CatalogueCommand.GraphStays stays) {
         pruning.stays(stays.graph());
         return Effect().none();
     }

@@ -118,8 +118,8 @@ final class GraphWakeUps {
             } else if (passivated.containsKey(graph)) {
                 doubtful.add(graph);
             } else {
- queued.add(graph);
- }
+                queued.add(graph);
+            }
         }
         checking.clear();
         isLookingUp = false;
@@ -141,7 +141,8 @@ final class GraphWakeUps {
         if (!allRest || passivated.size() != open.size() || earliestMillis <= nowMillis) {
             addDue(open, nowMillis, due);
         }
-        List<String> next = queued.stream().limit(Math.max(0, MOST_UNANSWERED - unanswered)).toList();
+        List<String> next =
+                queued.stream().limit(Math.max(0, MOST_UNANSWERED - unanswered)).toList();
         next.forEach(queued::remove);
         next.stream().filter(open::contains).forEach(due::add);
         return due;
@@ -170,6 +171,9 @@ final class GraphWakeUps {
     }
 
     private boolean isSilent(String graph) {
-        return !awake.contains(graph) && !unchecked.contains(graph) && !checking.contains(graph) && !queued.contains(graph);
+        return !awake.contains(graph)
+                && !unchecked.contains(graph)
+                && !checking.contains(graph)
+                && !queued.contains(graph);
     }
 }

@@ -1,18 +1,21 @@
 package io.akkord.actors.catalogue;
 
-import io.akkord.api.Results;
-import java.util.Optional;
-import org.slf4j.Logger;
-import java.util.List;
-import io.akkord.persistence.store.GraphIndex;
-import java.util.concurrent.Executor;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CompletableFuture;
-import io.akkord.actors.membership.ClusterVersions;
-import io.akkord.core.graph.ClusterVersion;
-import io.akkord.actors.protocol.CatalogueCommand;
-import java.util.ArrayList;
+import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
+import io.akkord.actors.membership.ClusterVersions;
+import io.akkord.actors.node.NodeSettings;
+import io.akkord.actors.protocol.CatalogueCommand;
+import io.akkord.api.Results;
+import io.akkord.core.graph.ClusterVersion;
+import io.akkord.persistence.store.GraphIndex;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import org.slf4j.Logger;
+
 /**
  * Brings the graphs of the index into the catalogue: at the start of each life, and when the cluster's version is
  * raised. If the catalogue's history does not say yet that the index is complete, the index is built from the histories
@@ -30,12 +33,14 @@ final class IndexLoading {
 
     private final ActorContext<CatalogueCommand> context;
     private final GraphIndex index;
+    private final NodeSettings.Storage storage;
     private final List<CatalogueCommand> held = new ArrayList<>();
     private boolean isLoading;
     private boolean isBuilding;
     private int secondsUntilTry;
 
-    IndexLoading(ActorContext<CatalogueCommand> context, GraphIndex index) {
+    IndexLoading(ActorContext<CatalogueCommand> context, GraphIndex index, NodeSettings.Storage storage) {
+        this.storage = storage;
         this.context = context;
         this.index = index;
     }
@@ -48,10 +53,12 @@ final class IndexLoading {
     /** Begins to read the index, and tells the catalogue {@link Loaded}. */
     void load(boolean isComplete) {
         isLoading = true;
-        Executor thread = context.getExecutionContext();
-        CompletionStage<Optional<IndexedGraphs>> graphs = (isComplete ? CompletableFuture.completedStage(true) : build())
+        Executor thread = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
+        CompletionStage<Optional<IndexedGraphs>> graphs = (isComplete
+                        ? CompletableFuture.completedStage(true)
+                        : build())
                 .thenCompose(complete -> complete
-                        ? IndexedGraphs.read(index, thread).thenApply(Optional::of)
+                        ? IndexedGraphs.read(index, storage, thread).thenApply(Optional::of)
                         : CompletableFuture.completedStage(Optional.empty()));
         context.pipeToSelf(
                 graphs,
@@ -65,7 +72,9 @@ final class IndexLoading {
         secondsUntilTry = SECONDS_BETWEEN_TRIES;
         Logger log = context.getLog();
         return index.build().exceptionally(error -> {
-            log.warn("the index of graphs is not built for now: {}", Results.causeOf(error).toString());
+            log.warn(
+                    "the index of graphs is not built for now: {}",
+                    Results.causeOf(error).toString());
             return false;
         });
     }

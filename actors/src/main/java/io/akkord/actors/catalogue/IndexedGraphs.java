@@ -1,17 +1,25 @@
 package io.akkord.actors.catalogue;
 
-import java.util.Map;
-import java.util.List;
-import java.util.LinkedHashMap;
-import io.akkord.persistence.store.IndexedState;
-import io.akkord.persistence.store.GraphIndex;
+import io.akkord.actors.node.NodeSettings;
 import io.akkord.api.GraphId;
-import java.util.concurrent.Executor;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CompletableFuture;
-import java.util.Comparator;
 import io.akkord.persistence.catalogue.CatalogueState;
+import io.akkord.persistence.chain.ChainPosition;
+import io.akkord.persistence.chain.HighWaterMark;
+import io.akkord.persistence.store.GraphHistories;
+import io.akkord.persistence.store.GraphIndex;
+import io.akkord.persistence.store.IndexedState;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+
 /**
  * The graphs that the index of the journal has. It is read page by page while graphs begin and end; their supervisors
  * tell the catalogue of that afterwards.
@@ -24,18 +32,48 @@ final class IndexedGraphs {
     private final List<Map.Entry<String, CatalogueState.Closed>> ended = new ArrayList<>();
     private final List<String> deleted = new ArrayList<>();
 
+    /** Histories that have a mark, and no state so far. */
+    private final Set<String> unmatched = new HashSet<>();
+
     private IndexedGraphs() {}
 
-    /** @param thread works on the pages, so that the journal's own thread does not */
-    static CompletionStage<IndexedGraphs> read(GraphIndex index, Executor thread) {
-        return new IndexedGraphs().behind("", index, thread);
+    /** @param thread works on the pages, so that the journal's own thread does not; it may block */
+    static CompletionStage<IndexedGraphs> read(GraphIndex index, NodeSettings.Storage storage, Executor thread) {
+        IndexedGraphs graphs = new IndexedGraphs();
+        if (storage.backend().isShared()) {
+            return graphs.behind("", index, thread);
+        }
+        Path marks = HighWaterMark.directoryBeside(storage.journal());
+        return CompletableFuture.runAsync(() -> graphs.unmatched.addAll(HighWaterMark.unsortedIds(marks)), thread)
+                .thenCompose(listed -> graphs.behind("", index, thread))
+                .thenComposeAsync(read -> graphs.withLost(index, marks), thread);
+    }
+
+    /**
+     * A journal that has lost its end has lost the states in it too, but the marks remember. Such a graph counts as open,
+     * so that it is listed, and its supervisor reports the damage.
+     */
+    private CompletionStage<IndexedGraphs> withLost(GraphIndex index, Path marks) {
+        CompletionStage<?> all = CompletableFuture.allOf();
+        for (String history : unmatched.stream().filter(GraphHistories::isGraph).toList()) {
+            long committed = HighWaterMark.read(marks, history)
+                    .map(ChainPosition::number)
+                    .orElse(0L);
+            GraphId graph = GraphHistories.graphOf(history);
+            if (committed > 0) {
+                all = all.thenCompose(before -> index.events(graph, committed, 1))
+                        .handle((page, unreadable) ->
+                                (unreadable != null || page.lastEvent() < committed) && open.add(graph.value()));
+            }
+        }
+        return all.thenApply(done -> this);
     }
 
     private CompletionStage<IndexedGraphs> behind(String key, GraphIndex index, Executor thread) {
         return index.states(key, A_PAGE)
                 .thenComposeAsync(
                         page -> {
-                            page.forEach(each -> add(GraphId.ofKey(each.getKey()).value(), each.getValue()));
+                            page.forEach(each -> add(each.getKey(), each.getValue()));
                             return page.size() < A_PAGE
                                     ? CompletableFuture.completedStage(this)
                                     : behind(page.get(page.size() - 1).getKey(), index, thread);
@@ -43,7 +81,9 @@ final class IndexedGraphs {
                         thread);
     }
 
-    private void add(String graph, IndexedState state) {
+    private void add(String key, IndexedState state) {
+        unmatched.remove(GraphHistories.idOfKey(key));
+        String graph = GraphId.ofKey(key).value();
         if (state.isEnded()) {
             ended.add(Map.entry(graph, new CatalogueState.Closed(state.name().intern(), state.endedMillis())));
         } else {

@@ -1,45 +1,46 @@
 package io.akkord.actors.index;
 
-import java.io.UncheckedIOException;
-import java.util.UUID;
-import io.akkord.persistence.store.Tombstone;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
-import io.akkord.core.supervisor.state.StatusReport;
-import java.util.Set;
-import io.akkord.api.Results;
-import java.nio.file.Path;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import io.akkord.actors.node.NodeSettings;
-import java.util.Map;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import io.akkord.persistence.replay.LocalSnapshots;
-import java.util.List;
-import java.util.LinkedHashMap;
-import io.akkord.persistence.store.IndexUnusableException;
-import java.io.IOException;
-import io.akkord.persistence.chain.HighWaterMarkFiles;
-import io.akkord.persistence.chain.HighWaterMark;
-import java.util.HashSet;
-import io.akkord.core.supervisor.state.GraphView;
-import io.akkord.persistence.store.GraphIndex;
-import io.akkord.api.GraphId;
-import java.nio.file.Files;
-import java.util.concurrent.Executor;
-import akka.actor.typed.DispatcherSelector;
-import java.util.Deque;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CompletableFuture;
-import io.akkord.actors.errand.CheckpointOperations;
-import akka.actor.typed.javadsl.Behaviors;
-import java.util.ArrayList;
-import java.util.ArrayDeque;
+import akka.actor.NoSerializationVerificationNeeded;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
+import akka.actor.typed.javadsl.Behaviors;
+import io.akkord.actors.errand.CheckpointOperations;
+import io.akkord.actors.node.NodeSettings;
+import io.akkord.api.GraphId;
+import io.akkord.api.Results;
+import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.state.StatusReport;
+import io.akkord.persistence.chain.HighWaterMark;
+import io.akkord.persistence.chain.HighWaterMarkFiles;
+import io.akkord.persistence.replay.LocalSnapshots;
+import io.akkord.persistence.store.GraphIndex;
+import io.akkord.persistence.store.IndexUnusableException;
+import io.akkord.persistence.store.Tombstone;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ObjLongConsumer;
-import akka.actor.NoSerializationVerificationNeeded;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 /**
  * Prunes the graphs of one coordinator. All that are asked for while it is busy share the writes of the next batch.
  *
@@ -89,7 +90,7 @@ public final class GraphPruner {
      */
     public GraphPruner(
             ActorSystem<?> system,
- Supplier<GraphIndex> index,
+            Supplier<GraphIndex> index,
             NodeSettings settings,
             CheckpointOperations chores,
             ObjLongConsumer<GraphId> pruned) {
@@ -190,8 +191,9 @@ public final class GraphPruner {
                         batch.forEach(request -> request.done().complete(Outcome.NO_INDEX));
                     }
                 })
-                .thenApply(done ->
-                        plans.stream().filter(plan -> done.contains(plan.graph())).toList());
+                .thenApply(done -> plans.stream()
+                        .filter(plan -> done.contains(plan.graph()))
+                        .toList());
     }
 
     /** A shared journal changes nothing if it refuses the statement. After a fault of a local disk, nobody knows. */
@@ -208,7 +210,8 @@ public final class GraphPruner {
         List<CompletableFuture<Optional<PruningPlan>>> all =
                 plans.stream().map(this::deleteResults).toList();
         return CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))
-                .thenApply(done -> all.stream().flatMap(each -> each.join().stream()).toList());
+                .thenApply(done ->
+                        all.stream().flatMap(each -> each.join().stream()).toList());
     }
 
     private static void deleteSnapshots(LocalSnapshots snapshots, String history) {
@@ -255,7 +258,10 @@ public final class GraphPruner {
 
     private void end(List<Request> batch, List<PruningPlan> gone, @Nullable Throwable error) {
         if (error != null && !isRefusal(error)) {
-            LOG.warn("{} graphs are not pruned for now: {}", batch.size(), Results.causeOf(error).toString());
+            LOG.warn(
+                    "{} graphs are not pruned for now: {}",
+                    batch.size(),
+                    Results.causeOf(error).toString());
         }
         Set<GraphId> graphs = new HashSet<>();
         for (PruningPlan plan : gone) {
@@ -263,7 +269,8 @@ public final class GraphPruner {
             pruned.accept(plan.graph(), plan.epoch());
             LOG.info("graph {} was deleted", plan.graph());
         }
-        batch.forEach(request -> request.done().complete(graphs.contains(request.graph()) ? Outcome.GONE : Outcome.UNSURE));
+        batch.forEach(
+                request -> request.done().complete(graphs.contains(request.graph()) ? Outcome.GONE : Outcome.UNSURE));
         nextBatch();
     }
 

@@ -1,31 +1,32 @@
 package io.akkord.actors.index;
 
-import io.akkord.core.supervisor.status.TaskResult;
-import java.util.Set;
-import io.akkord.persistence.chain.RecordDecoder;
-import java.util.Optional;
 import io.akkord.actors.node.NodeSettings;
-import java.util.Map;
-import java.util.List;
-import io.akkord.persistence.store.JournalEntry;
-import io.akkord.persistence.replay.InlineBatch;
-import io.akkord.persistence.replay.HistoryVerifier;
-import io.akkord.persistence.store.HistoryPage;
-import io.akkord.persistence.chain.HighWaterMark;
-import java.util.HashMap;
-import io.akkord.core.supervisor.state.GraphView;
-import io.akkord.core.supervisor.state.GraphState;
-import io.akkord.persistence.store.GraphIndex;
 import io.akkord.api.GraphId;
-import io.akkord.persistence.store.GraphHistories;
-import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.core.supervisor.event.GraphEvent;
-import java.util.concurrent.Executor;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
-import java.util.Collection;
+import io.akkord.core.supervisor.state.GraphState;
+import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.status.TaskResult;
 import io.akkord.persistence.chain.ChainPosition;
+import io.akkord.persistence.chain.HighWaterMark;
+import io.akkord.persistence.chain.RecordDecoder;
+import io.akkord.persistence.replay.HistoryVerifier;
+import io.akkord.persistence.replay.InlineBatch;
+import io.akkord.persistence.schema.GraphEventSchema;
+import io.akkord.persistence.store.GraphHistories;
+import io.akkord.persistence.store.GraphIndex;
+import io.akkord.persistence.store.HistoryPage;
+import io.akkord.persistence.store.JournalEntry;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+
 /**
  * Reads and verifies the history of one graph without a supervisor. Nothing is recorded, and nobody is told of it.
  * Whatever is unusual about a history, such as damage, gives no result, because the supervisor has to deal with it.
@@ -100,7 +101,10 @@ final class HistoryReading {
         Set<Integer> tasks = places.stream().map(TaskResult.InJournal::task).collect(Collectors.toSet());
         Map<Integer, byte[]> values = new HashMap<>();
         CompletionStage<?> all = CompletableFuture.allOf();
-        for (long number : places.stream().mapToLong(TaskResult.InJournal::eventNumber).distinct().toArray()) {
+        for (long number : places.stream()
+                .mapToLong(TaskResult.InJournal::eventNumber)
+                .distinct()
+                .toArray()) {
             all = all.thenCompose(before -> event(number))
                     .thenAcceptAsync(
                             entry -> InlineBatch.of(RecordDecoder.decode(entry.record(), GraphEventSchema.INSTANCE))

@@ -1,13 +1,11 @@
 package io.akkord.actors.index;
 
-import io.akkord.actors.node.NodeSettings;
-import java.util.Map;
-import io.akkord.persistence.chain.ChainPosition;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.entity.Backlog;
 import io.akkord.actors.inline.InlineResults;
 import io.akkord.actors.membership.ClusterVersions;
+import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
@@ -20,18 +18,19 @@ import io.akkord.core.name.UserNames;
 import io.akkord.core.space.RetentionPolicy;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.status.TaskResult;
+import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.index.IndexCodec;
 import io.akkord.persistence.store.GraphIndex;
 import io.akkord.persistence.store.IndexUnusableException;
 import io.akkord.persistence.store.StoredName;
 import java.util.Collection;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -116,7 +115,7 @@ public final class IndexEntry {
     private Step answer(Optional<StoredName> found, GraphCommand command, ActorRef<ClientReply> client) {
         Optional<NameRecord> name = found.map(IndexCodec::decode);
         isFree = name.isEmpty();
-name.ifPresent(record -> client.tell(pruned.answer(record, command)));
+        name.ifPresent(record -> client.tell(pruned.answer(record, command)));
         return isFree ? Step.GO_ON : Step.ANSWERED_AS_PRUNED;
     }
 
@@ -132,7 +131,11 @@ name.ifPresent(record -> client.tell(pruned.answer(record, command)));
      * @param head the last event that is committed
      */
     public Step prune(
-            GraphCommand.PruneGraph prune, GraphView state, ChainPosition head, GraphPruner pruner, InlineResults inline) {
+            GraphCommand.PruneGraph prune,
+            GraphView state,
+            ChainPosition head,
+            GraphPruner pruner,
+            InlineResults inline) {
         CompletableFuture<GraphPruner.Outcome> outcome = pruning;
         pruning = null;
         if (outcome != null) {
@@ -178,7 +181,7 @@ name.ifPresent(record -> client.tell(pruned.answer(record, command)));
 
     /** Asks when a command comes first, and takes the answer when the backlog hands that command over again. */
     private Step await(GraphCommand command, Function<Optional<StoredName>, Step> then) {
-CompletableFuture<Optional<StoredName>> answer = asked;
+        CompletableFuture<Optional<StoredName>> answer = asked;
         if (answer == null) {
             answer = lookUp().toCompletableFuture().orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS);
             asked = answer;

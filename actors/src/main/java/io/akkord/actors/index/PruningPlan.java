@@ -1,27 +1,29 @@
 package io.akkord.actors.index;
 
-import io.akkord.persistence.store.Tombstone;
-import io.akkord.core.supervisor.status.TaskResult;
-import io.akkord.core.name.Stragglers;
-import io.akkord.persistence.store.StoredName;
-import java.util.Optional;
 import io.akkord.actors.node.NodeSettings;
-import io.akkord.core.name.NameRecord;
-import java.util.Map;
-import io.akkord.persistence.chain.JournalRecordSerializer;
-import io.akkord.persistence.store.JournalEntry;
-import io.akkord.persistence.index.IndexCodec;
-import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.api.GraphId;
-import io.akkord.persistence.store.GraphHistories;
-import io.akkord.persistence.schema.GraphEventSchema;
+import io.akkord.core.name.NameRecord;
+import io.akkord.core.name.Stragglers;
 import io.akkord.core.supervisor.event.GraphEvent;
-import java.util.function.Function;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CompletableFuture;
-import java.util.Collection;
-import io.akkord.persistence.chain.ChainPosition;
+import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.status.TaskResult;
 import io.akkord.persistence.chain.Chain;
+import io.akkord.persistence.chain.ChainPosition;
+import io.akkord.persistence.chain.JournalRecordSerializer;
+import io.akkord.persistence.index.IndexCodec;
+import io.akkord.persistence.schema.GraphEventSchema;
+import io.akkord.persistence.store.GraphHistories;
+import io.akkord.persistence.store.JournalEntry;
+import io.akkord.persistence.store.StoredName;
+import io.akkord.persistence.store.Tombstone;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+
 /**
  * Everything that is needed to prune one graph, so that its state need not be kept meanwhile.
  *
@@ -60,6 +62,7 @@ record PruningPlan(Tombstone tombstone, long retiring, long epoch) {
         return name.thenApply(record -> new PruningPlan(new Tombstone(id, event, record, stays), retiring, epoch));
     }
 
+    /** Its writer is a new one, because Akka refuses a history to which an earlier writer returns. */
     private static JournalEntry tombstone(GraphId id, ChainPosition head, GraphEvent.GraphPruned event) {
         Chain chain = new Chain(GraphHistories.idOf(id), null);
         chain.startAt(head);
@@ -68,7 +71,7 @@ record PruningPlan(Tombstone tombstone, long retiring, long epoch) {
                 event.number(),
                 JournalRecordSerializer.IDENTIFIER,
                 chain.append(GraphEventSchema.INSTANCE.encode(event)).bytes(),
-                "pruned",
+                UUID.randomUUID().toString(),
                 event.wallMillis());
     }
 

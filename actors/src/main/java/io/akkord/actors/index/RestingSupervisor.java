@@ -1,33 +1,34 @@
 package io.akkord.actors.index;
 
-import io.akkord.core.name.RestingGraph;
-import java.util.Optional;
-import java.util.List;
-import io.akkord.persistence.index.IndexCodec;
-import io.akkord.api.GraphId;
-import io.akkord.actors.protocol.GraphCommand;
-import java.time.Duration;
-import io.akkord.actors.protocol.ClientReply;
-import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
+import akka.actor.typed.javadsl.Behaviors;
+import akka.actor.typed.javadsl.StashBuffer;
+import io.akkord.actors.admin.GraphReports;
+import io.akkord.actors.membership.Addresses;
+import io.akkord.actors.membership.ClusterVersions;
+import io.akkord.actors.node.NodeSettings;
+import io.akkord.actors.node.SpaceGauge;
+import io.akkord.actors.protocol.CatalogueCommand;
+import io.akkord.actors.protocol.ClientReply;
+import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.api.GraphId;
+import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.graph.ClusterVersion;
+import io.akkord.core.name.RestingGraph;
+import io.akkord.core.space.SpaceLevel;
+import io.akkord.persistence.index.IndexCodec;
+import io.akkord.persistence.store.GraphIndex;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import io.akkord.core.space.SpaceLevel;
-import io.akkord.actors.node.SpaceGauge;
-import io.akkord.actors.node.NodeSettings;
-import io.akkord.core.admin.GraphSummary;
-import io.akkord.actors.admin.GraphReports;
-import io.akkord.persistence.store.GraphIndex;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CompletableFuture;
-import io.akkord.actors.membership.ClusterVersions;
-import io.akkord.core.graph.ClusterVersion;
-import io.akkord.actors.protocol.CatalogueCommand;
-import java.util.ArrayList;
-import io.akkord.actors.membership.Addresses;
-import akka.actor.typed.ActorSystem;
-import akka.actor.typed.javadsl.StashBuffer;
+
 /**
  * Stands before the supervisor of a graph, so that listings, searches and pruning start no supervisor. It answers
  * questions for the status and the summary of a graph that rests, and has the {@link GraphPruner} delete one that has
@@ -147,7 +148,11 @@ public final class RestingSupervisor {
     private CompletionStage<Optional<RestingGraph>> read(GraphIndex index) {
         NodeSettings settings = node.settings();
         return HistoryReading.of(
-                        index, settings.storage(), id, settings.coordinator().snapshotEvery(), system.executionContext())
+                        index,
+                        settings.storage(),
+                        id,
+                        settings.coordinator().snapshotEvery(),
+                        system.executionContext())
                 .thenCompose(reading -> reading.map(history -> keep(index, history))
                         .orElseGet(() -> CompletableFuture.completedStage(Optional.empty())));
     }

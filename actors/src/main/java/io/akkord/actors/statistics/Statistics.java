@@ -1,6 +1,5 @@
 package io.akkord.actors.statistics;
 
-import java.util.concurrent.atomic.AtomicLong;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
@@ -10,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /** What the supervisors of one actor system have done, and where their graphs stand. Nothing is counted before {@link #keep}. */

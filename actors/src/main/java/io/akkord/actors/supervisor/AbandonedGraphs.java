@@ -53,7 +53,8 @@ public final class AbandonedGraphs {
             waiting = wait ? new HashSet<>(open) : new HashSet<>();
             waiting.removeAll(wanted);
             wanted.clear();
-            List<String> earlier = open.stream().filter(graph -> !own.contains(graph)).toList();
+            List<String> earlier =
+                    open.stream().filter(graph -> !own.contains(graph)).toList();
             own.clear();
             found.complete(earlier);
         }

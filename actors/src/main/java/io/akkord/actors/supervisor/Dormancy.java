@@ -34,7 +34,7 @@ final class Dormancy {
         if (!scheduler.isBegun() || scheduler.isEnded()) {
             leftovers.begins(id.value());
         }
-dormant = isLeft || isPassivated();
+        dormant = isLeft || isPassivated();
         return dormant;
     }
 

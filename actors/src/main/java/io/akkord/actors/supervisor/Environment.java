@@ -1,8 +1,8 @@
 package io.akkord.actors.supervisor;
 
-import io.akkord.actors.index.GraphPruner;
 import akka.actor.typed.ActorRef;
 import io.akkord.actors.errand.CheckpointOperations;
+import io.akkord.actors.index.GraphPruner;
 import io.akkord.actors.membership.LatestWorkers;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.SpaceGauge;

@@ -1,6 +1,5 @@
 package io.akkord.actors.supervisor;
 
-import io.akkord.actors.index.GraphPruner;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.PostStop;
@@ -23,6 +22,7 @@ import akka.persistence.typed.javadsl.Recovery;
 import akka.persistence.typed.javadsl.SignalHandler;
 import io.akkord.actors.entity.Backlog;
 import io.akkord.actors.entity.EntityJournals;
+import io.akkord.actors.index.GraphPruner;
 import io.akkord.actors.index.IndexEntry;
 import io.akkord.actors.inline.InlineResults;
 import io.akkord.actors.inline.JournalInlineResults;
@@ -102,8 +102,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
                 context,
                 persistenceId(graphId).id(),
                 new SnapshotRule(environment.settings().coordinator().snapshotEvery()));
-        this.entry = new IndexEntry(
-                context, backlog, id, environment.settings());
+        this.entry = new IndexEntry(context, backlog, id, environment.settings());
         this.erasure = new GraphErasure(context, id, journal, environment, entry);
         this.meter = new JournalMeter(context.getSystem());
     }
@@ -217,7 +216,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
                 return instead(step);
             }
         }
-Optional<Decision> decision = live.prune();
+        Optional<Decision> decision = live.prune();
         if (decision.isEmpty()) {
             prune.replyTo().tell(new CatalogueCommand.GraphStays(id.value()));
             return Effect().none();

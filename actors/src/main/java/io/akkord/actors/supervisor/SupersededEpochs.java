@@ -1,11 +1,11 @@
 package io.akkord.actors.supervisor;
 
-import io.akkord.api.GraphId;
-import io.akkord.persistence.store.GraphHistories;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.api.GraphId;
 import io.akkord.persistence.chain.KnownEnds;
+import io.akkord.persistence.store.GraphHistories;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -354,8 +354,7 @@ final class SupervisorShell {
         return scheduler.isEnded();
     }
 
-    
-/** Gives up a graph that has ended; empty if it has not, or if nothing may be written now. */
+    /** Gives up a graph that has ended; empty if it has not, or if nothing may be written now. */
     Optional<Decision> prune() {
         return space.isAtLeast(SpaceLevel.NO_WRITES) ? Optional.empty() : scheduler.prune(System.currentTimeMillis());
     }

@@ -1,6 +1,5 @@
 package io.akkord.actors.supervisor;
 
-import java.util.Optional;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.Extension;
@@ -14,6 +13,7 @@ import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;
 import io.akkord.execution.log.LogFields;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The supervisors of all graphs, each reached by the id of its graph wherever it lives; one that does not live begins with
@@ -54,14 +54,12 @@ public interface Supervisors extends Extension {
                 GraphSupervisor.stop(),
                 id,
                 new RestingSupervisor.Node(
-                        environment.settings(),
-                        environment.space(),
-                        environment.pruner(),
-                        () -> Optional.of(AbandonedGraphs.PAUSE)
+                        environment.settings(), environment.space(), environment.pruner(), () -> Optional.of(
+                                        AbandonedGraphs.PAUSE)
                                 .filter(any -> environment.leftovers().isWaiting(id.value()))));
     }
 
-/** Not for commands only: much is logged when the journal has answered. */
+    /** Not for commands only: much is logged when the journal has answered. */
     @SuppressWarnings("unchecked") // It is given just what it would be given without.
     private static Behavior<GraphCommand> namingGraph(String graph, Behavior<?> supervisor) {
         return Behaviors.withMdc(Object.class, Map.of(LogFields.GRAPH, graph), (Behavior<Object>) supervisor)

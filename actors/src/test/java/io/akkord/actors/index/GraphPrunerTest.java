@@ -1,44 +1,39 @@
 package io.akkord.actors.index;
 
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import io.akkord.api.Task;
-import io.akkord.actors.supervisor.Supervisors;
-import java.nio.file.Path;
-import io.akkord.actors.node.NodeSettings;
-import java.util.List;
-import java.util.stream.IntStream;
-import io.akkord.persistence.store.GraphIndex;
-import io.akkord.api.GraphId;
-import io.akkord.actors.protocol.GraphCommand;
-import java.util.function.Function;
-import java.time.Duration;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CompletableFuture;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.persistence.checkpoint.CheckpointStore;
-import io.akkord.actors.protocol.CatalogueCommand;
-import org.junit.jupiter.api.BeforeAll;
-import java.util.concurrent.atomic.AtomicInteger;
-import org.junit.jupiter.api.AfterAll;
-import org.fusesource.leveldbjni.JniDBFactory;
-import org.iq80.leveldb.Options;
-import org.iq80.leveldb.DB;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
-import io.akkord.actors.statistics.Statistics;
-import io.akkord.persistence.verify.Finding;
-import akka.actor.typed.ActorRef;
-import akka.actor.typed.ActorSystem;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.akkord.actors.node.TestEnvironments;
+
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
-import io.akkord.actors.node.TestNode;
-import io.akkord.actors.node.TestSettings;
+import akka.actor.typed.ActorRef;
+import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.Ops;
 import io.akkord.actors.node.Patience;
+import io.akkord.actors.node.TestEnvironments;
+import io.akkord.actors.node.TestSettings;
+import io.akkord.actors.protocol.CatalogueCommand;
+import io.akkord.actors.protocol.ClientReply;
+import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.supervisor.Supervisors;
+import io.akkord.api.GraphId;
+import io.akkord.api.Task;
+import io.akkord.persistence.checkpoint.CheckpointStore;
+import io.akkord.persistence.store.GraphIndex;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
 /** Pruning in batches, and what happens to a graph that is wanted at the same moment. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GraphPrunerTest {
@@ -81,7 +76,8 @@ class GraphPrunerTest {
                     }
                 });
             };
-            index = (GraphIndex) Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {GraphIndex.class}, handler);
+            index = (GraphIndex)
+                    Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {GraphIndex.class}, handler);
         }
 
         GraphPruner pruner() {
@@ -94,20 +90,24 @@ class GraphPrunerTest {
     }
 
     private void fail(String graph) {
-        Patience.failure(node.session().submit(graph, Task.call(Ops::failUntil, graph, 2)).result());
+        Patience.failure(node.session()
+                .submit(graph, Task.call(Ops::failUntil, graph, 2))
+                .result());
         node.awaitAssert(() -> assertThat(node.state(graph)).isEqualTo("FAILED"));
     }
 
     @Test
     void graphsThatAreAskedForMeanwhileShareOneWrite() {
-        List<GraphId> graphs = IntStream.range(0, 10).mapToObj(n -> new GraphId("batch-" + n)).toList();
+        List<GraphId> graphs =
+                IntStream.range(0, 10).mapToObj(n -> new GraphId("batch-" + n)).toList();
         graphs.forEach(graph -> node.session().compute(graph.value(), payment(graph.value())));
         Gate gate = new Gate("giveUp");
         GraphPruner pruner = gate.pruner();
 
         CompletableFuture<GraphPruner.Outcome> first = pruner.prune(graphs.get(0));
         Patience.get(gate.reached);
-        List<CompletableFuture<GraphPruner.Outcome>> others = graphs.stream().skip(1).map(pruner::prune).toList();
+        List<CompletableFuture<GraphPruner.Outcome>> others =
+                graphs.stream().skip(1).map(pruner::prune).toList();
         gate.open.complete(null);
 
         assertThat(Patience.get(first)).isEqualTo(GraphPruner.Outcome.GONE);
@@ -127,7 +127,8 @@ class GraphPrunerTest {
 
         assertThat(node.supervisorsStarted()).isZero();
         assertThat(node.lastEvent("kept/paid")).isZero();
-        assertThat(new CheckpointStore(storage.checkpoints()).graphs(graph -> true)).isEmpty();
+        assertThat(new CheckpointStore(storage.checkpoints()).graphs(graph -> true))
+                .isEmpty();
         assertThat(node.session().compute("kept/paid", payment("retention"))).isEqualTo(paid);
         node.restart(node.settings, () -> assertThat(node.objections()).isEmpty());
     }
@@ -146,8 +147,8 @@ class GraphPrunerTest {
             assertThat(Ops.runs("asked during " + step)).isEqualTo(1);
         }
         assertThat(askDuring("giveUp", "retried", client -> new GraphCommand.RetryGraph(1, "ada", client)))
-                .isInstanceOfSatisfying(
-                        ClientReply.Refused.class, refused -> assertThat(refused.message()).contains("pruned"));
+                .isInstanceOfSatisfying(ClientReply.Refused.class, refused -> assertThat(refused.message())
+                        .contains("pruned"));
     }
 
     private ClientReply askDuring(String step, String graph, Function<ActorRef<ClientReply>, GraphCommand> question) {

@@ -1,46 +1,43 @@
 package io.akkord.actors.index;
 
-import java.io.UncheckedIOException;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
-import io.akkord.api.Task;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import io.akkord.actors.node.NodeSettings;
-import java.util.Map;
-import java.util.List;
-import io.akkord.persistence.manage.JournalRepair;
-import java.io.IOException;
-import io.akkord.core.admin.GraphSummary;
-import io.akkord.api.GraphStatus;
-import io.akkord.api.GraphOptions;
-import io.akkord.api.GraphId;
-import io.akkord.api.GraphHandle;
-import io.akkord.api.GraphFilter;
-import io.akkord.api.Graph;
-import io.akkord.actors.client.ClusterSession;
-import io.akkord.persistence.schema.CatalogueEventSchema;
-import java.nio.ByteBuffer;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.AfterAll;
-import org.fusesource.leveldbjni.JniDBFactory;
-import org.iq80.leveldb.Options;
-import org.iq80.leveldb.DB;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
-import io.akkord.actors.statistics.Statistics;
-import io.akkord.persistence.verify.Finding;
-import akka.actor.typed.ActorRef;
-import akka.actor.typed.ActorSystem;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.akkord.actors.node.TestEnvironments;
-import akka.actor.testkit.typed.javadsl.ActorTestKit;
-import akka.actor.testkit.typed.javadsl.TestProbe;
-import io.akkord.actors.node.TestNode;
-import io.akkord.actors.node.TestSettings;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
+import io.akkord.actors.client.ClusterSession;
+import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.Ops;
 import io.akkord.actors.node.Patience;
+import io.akkord.actors.node.TestSettings;
+import io.akkord.api.Graph;
+import io.akkord.api.GraphFilter;
+import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphOptions;
+import io.akkord.api.GraphStatus;
+import io.akkord.api.Task;
+import io.akkord.core.admin.GraphSummary;
+import io.akkord.persistence.chain.ChainPosition;
+import io.akkord.persistence.chain.HighWaterMark;
+import io.akkord.persistence.manage.JournalRepair;
+import io.akkord.persistence.schema.CatalogueEventSchema;
+import io.akkord.persistence.store.GraphHistories;
+import io.akkord.persistence.verify.Finding;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.fusesource.leveldbjni.JniDBFactory;
+import org.iq80.leveldb.DB;
+import org.iq80.leveldb.Options;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+
 /** The journal keeps the state of each graph with its events, and the catalogue and listings rely on that. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GraphStatesTest {
@@ -70,7 +67,8 @@ class GraphStatesTest {
         Task<String> first = Task.awaiting("go", String.class).map(GraphStatesTest::failsOnce);
         Graph graph = new Graph(Map.of("first", first, "second", Task.awaiting("again", String.class)));
 
-        GraphHandle<?> handle = session.submit(graph, GraphOptions.DEFAULT.withId("follows").withFailFast());
+        GraphHandle<?> handle =
+                session.submit(graph, GraphOptions.DEFAULT.withId("follows").withFailFast());
         assertThat(node.state("follows")).isEqualTo("OPEN");
         session.signal("follows", "go", "now");
         node.awaitAssert(() -> assertThat(node.state("follows")).isEqualTo("FAILED"));
@@ -88,7 +86,9 @@ class GraphStatesTest {
     @Test
     void listingsAndSearchesStartNoSupervisorAlsoIfACrashHasLostTheEntries() {
         node.session().compute("listed/done", Task.call(Ops::constant));
-        Patience.get(node.session().submit("listed/withdrawn", Task.awaiting("never", String.class)).cancel("no"));
+        Patience.get(node.session()
+                .submit("listed/withdrawn", Task.awaiting("never", String.class))
+                .cancel("no"));
         List<GraphSummary> before = describe();
         node.restart();
 
@@ -97,7 +97,9 @@ class GraphStatesTest {
                 .usingRecursiveComparison()
                 .ignoringFields("coordinator", "status.workers")
                 .isEqualTo(before);
-        assertThat(Patience.get(node.session().graphs())).extracting(GraphStatus::id).contains(new GraphId("listed/done"));
+        assertThat(Patience.get(node.session().graphs()))
+                .extracting(GraphStatus::id)
+                .contains(new GraphId("listed/done"));
         assertThat(node.supervisorsStarted()).isZero();
         assertThat(Patience.get(node.index().resting(List.of(new GraphId("listed/done")))))
                 .as("the entry, which spares the next listing the history")
@@ -105,7 +107,9 @@ class GraphStatesTest {
     }
 
     private List<GraphSummary> describe() {
-        return node.session().admin().describe(Patience.get(node.session().graphs(GraphFilter.ALL.withPrefix("listed/"))));
+        return node.session()
+                .admin()
+                .describe(Patience.get(node.session().graphs(GraphFilter.ALL.withPrefix("listed/"))));
     }
 
     @Test
@@ -118,19 +122,42 @@ class GraphStatesTest {
             // This is what a build leaves that was broken off, or a release without the index.
             falsify(storage.journal());
             assertThat(node.objections()).hasSize(3).allMatch(Finding.State.class::isInstance);
-            new JournalRepair(storage.journal(), storage.snapshots()).keep("catalogue", CatalogueEventSchema.INSTANCE, 0);
+            new JournalRepair(storage.journal(), storage.snapshots())
+                    .keep("catalogue", CatalogueEventSchema.INSTANCE, 0);
             falsify(storage.journal());
         });
 
         assertThat(node.session().admin().ids(false)).containsExactly(new GraphId("old/open"));
-        assertThat(node.session().admin().ids(true)).contains(new GraphId("old/done")).doesNotContain(new GraphId("gone"));
+        assertThat(node.session().admin().ids(true))
+                .contains(new GraphId("old/done"))
+                .doesNotContain(new GraphId("gone"));
         Patience.get(node.session().attach("old/open").cancel("enough"));
         node.restart(node.settings, () -> assertThat(node.objections()).isEmpty());
     }
 
+    @Test
+    void aGraphThatTheJournalHasLostIsListedAsDamaged() {
+        Path marks = HighWaterMark.directoryBeside(node.settings.storage().journal());
+        node.restart(node.settings, () -> {
+            try (HighWaterMark mark = HighWaterMark.open(marks, GraphHistories.idOf("lost"))) {
+                mark.reset(new ChainPosition(4, 1));
+            }
+        });
+
+        assertThat(Patience.get(node.session().graphs(GraphFilter.ALL.withPrefix("lost"))))
+                .extracting(GraphStatus::state)
+                .containsExactly(GraphStatus.State.DAMAGED);
+
+        node.restart(node.settings, () -> assertThatNoException()
+                .isThrownBy(() -> HighWaterMark.delete(marks, GraphHistories.idOf("lost"))));
+    }
+
     private static void falsify(Path journal) {
         try (DB db = JniDBFactory.factory.open(journal.toFile(), new Options())) {
-            byte[] open = ByteBuffer.allocate(12).putLong(0).put("OPEN".getBytes(StandardCharsets.US_ASCII)).array();
+            byte[] open = ByteBuffer.allocate(12)
+                    .putLong(0)
+                    .put("OPEN".getBytes(StandardCharsets.US_ASCII))
+                    .array();
             db.delete(stateKey("old/open"));
             db.put(stateKey("old/done"), open);
             db.put(stateKey("gone"), open);
@@ -142,6 +169,10 @@ class GraphStatesTest {
     /** As docs/journal-format.md describes it. */
     private static byte[] stateKey(String graph) {
         byte[] key = new GraphId(graph).key().getBytes(StandardCharsets.US_ASCII);
-        return ByteBuffer.allocate(20 + key.length).putInt(5).position(20).put(key).array();
+        return ByteBuffer.allocate(20 + key.length)
+                .putInt(5)
+                .position(20)
+                .put(key)
+                .array();
     }
 }

@@ -1,31 +1,21 @@
 package io.akkord.actors.index;
 
-import io.akkord.actors.worker.WorkerHost;
-import io.akkord.actors.node.NodeSettings;
-import java.util.List;
-import io.akkord.persistence.verify.JournalCheck;
-import io.akkord.persistence.store.GraphIndex;
-import io.akkord.api.GraphId;
-import java.time.Duration;
-import io.akkord.actors.client.ClusterSession;
-import java.util.ArrayList;
-import org.fusesource.leveldbjni.JniDBFactory;
-import org.iq80.leveldb.Options;
-import org.iq80.leveldb.DB;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
-import io.akkord.actors.statistics.Statistics;
-import io.akkord.persistence.verify.Finding;
-import akka.actor.typed.ActorRef;
-import akka.actor.typed.ActorSystem;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.akkord.actors.node.TestEnvironments;
-import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
-import io.akkord.actors.node.TestNode;
-import io.akkord.actors.node.TestSettings;
-import io.akkord.actors.node.Ops;
+import akka.actor.typed.ActorSystem;
+import io.akkord.actors.client.ClusterSession;
+import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.Patience;
+import io.akkord.actors.node.TestNode;
+import io.akkord.actors.statistics.Statistics;
+import io.akkord.actors.worker.WorkerHost;
+import io.akkord.api.GraphId;
+import io.akkord.persistence.store.GraphIndex;
+import io.akkord.persistence.verify.Finding;
+import io.akkord.persistence.verify.JournalCheck;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
 /** A node with a worker that tests of the index crash and start again on the same files. */
 final class IndexedNode implements AutoCloseable {
 

@@ -1,9 +1,5 @@
 package io.akkord.actors.index;
 
-import io.akkord.persistence.store.Tombstone;
-import io.akkord.api.Results;
-import io.akkord.persistence.chain.JournalRecord;
-import io.akkord.persistence.store.JournalEntry;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -26,11 +22,13 @@ import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.Results;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
 import io.akkord.core.name.NameRecord;
 import io.akkord.core.space.RetentionPolicy;
+import io.akkord.persistence.chain.JournalRecord;
 import io.akkord.persistence.checkpoint.CheckpointStore;
 import io.akkord.persistence.index.IndexCodec;
 import io.akkord.persistence.manage.Backup;
@@ -38,7 +36,9 @@ import io.akkord.persistence.manage.Housekeeping;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.GraphIndex;
+import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.StoredName;
+import io.akkord.persistence.store.Tombstone;
 import io.akkord.persistence.verify.Finding;
 import io.akkord.persistence.verify.JournalCheck;
 import java.nio.file.Path;
@@ -219,7 +219,10 @@ class PrunedNamesTest {
         NameRecord kept =
                 IndexCodec.decode(Patience.get(index.name(new GraphId("old"))).orElseThrow());
         long ended = kept.endedMillis() - Duration.ofDays(31).toMillis();
-        keepName(index, IndexCodec.encode(new NameRecord(kept.status(), ended, kept.content(), kept.provenance(), kept.outputs())));
+        keepName(
+                index,
+                IndexCodec.encode(
+                        new NameRecord(kept.status(), ended, kept.content(), kept.provenance(), kept.outputs())));
 
         session().compute("old", payment("long ago"));
         assertThat(Ops.runs("long ago")).isEqualTo(2);
@@ -233,7 +236,9 @@ class PrunedNamesTest {
 
     @Test
     void aDamagedRecordRunsNothingAndCanBeDeleted() {
-        keepName(JournalIndex.of(node.system()), new StoredName("rotten", System.currentTimeMillis(), new byte[] {1, 2, 3, 4, 5}));
+        keepName(
+                JournalIndex.of(node.system()),
+                new StoredName("rotten", System.currentTimeMillis(), new byte[] {1, 2, 3, 4, 5}));
 
         assertThatThrownBy(() -> session().compute("rotten", payment("rot")))
                 .isInstanceOf(GraphDamagedException.class)

@@ -1,29 +1,28 @@
 package io.akkord.actors.index;
 
-import io.akkord.actors.node.TestEnvironments;
+import io.akkord.api.GraphFilter;
+import io.akkord.actors.supervisor.AbandonedGraphs;
+import io.akkord.actors.statistics.Statistics;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
 import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
-import io.akkord.actors.errand.CheckpointOperations;
+import akka.actor.typed.ActorSystem;
+import io.akkord.actors.NodeRuntime;
+import io.akkord.actors.client.ClusterSession;
 import io.akkord.actors.membership.ClusterVersions;
-import io.akkord.actors.membership.LatestWorkers;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.Ops;
 import io.akkord.actors.node.Patience;
-import io.akkord.actors.node.SpaceGauge;
+import io.akkord.actors.node.TestEnvironments;
 import io.akkord.actors.node.TestNode;
 import io.akkord.actors.node.TestSettings;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.GraphCommand;
-import io.akkord.actors.supervisor.AbandonedGraphs;
-import io.akkord.actors.supervisor.Environment;
 import io.akkord.actors.supervisor.GraphSupervisor;
-import io.akkord.actors.supervisor.IdleSupervisorRetention;
-import io.akkord.actors.supervisor.SupersededEpochs;
-import io.akkord.actors.supervisor.UnreadableJournals;
 import io.akkord.actors.worker.WorkerHost;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
@@ -37,7 +36,6 @@ import io.akkord.core.name.RestingGraph;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.operation.OperationEncoder;
 import io.akkord.execution.value.ValueCodec;
-import io.akkord.persistence.checkpoint.CheckpointStore;
 import io.akkord.persistence.index.IndexCodec;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.GraphIndex;
@@ -45,6 +43,7 @@ import io.akkord.persistence.store.HistoryChangedException;
 import io.akkord.persistence.store.StoredVersion;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,8 +65,13 @@ class RestingGraphsTest {
         TestProbe<CatalogueCommand> catalogue = kit.createTestProbe();
         ActorRef<GraphCommand> supervisor = kit.spawn(GraphSupervisor.create(
                 ID.value(),
-                TestEnvironments.of(node.system(), settings, catalogue.ref(), Duration.ofMillis(40), JournalIndex.of(node.system()))));
-ValueCodec codec = new ValueCodec(AllowList.everything(), RestingGraphsTest.class.getClassLoader());
+                TestEnvironments.of(
+                        node.system(),
+                        settings,
+                        catalogue.ref(),
+                        Duration.ofMillis(40),
+                        JournalIndex.of(node.system()))));
+        ValueCodec codec = new ValueCodec(AllowList.everything(), RestingGraphsTest.class.getClassLoader());
         byte[] segment = SegmentCodec.encode(new GraphCompiler(new OperationEncoder(codec), GraphOptions.DEFAULT)
                 .extend(Map.of("result", Task.awaiting("go", String.class))));
         supervisor.tell(new GraphCommand.SubmitGraph(
@@ -128,6 +132,70 @@ ValueCodec codec = new ValueCodec(AllowList.everything(), RestingGraphsTest.clas
         }
     }
 
+    @Test
+    void aRunningCatalogueChangesToTheIndexWhenTheVersionIsRaised() {
+        NodeSettings settings = TestSettings.in(directory).get();
+        ActorSystem<Void> system = TestNode.startSystem(settings.storage());
+        ClusterVersions.get(system).follow(new OldJournal());
+        try (NodeRuntime runtime = NodeRuntime.start(system, settings, Optional.empty());
+                ClusterSession session = runtime.session()) {
+            session.submit("before", Task.awaiting("go", String.class));
+            Patience.get(
+                    session.submit("ended", Task.awaiting("go", String.class)).cancel("enough"));
+            assertThat(catalogueTypes(session)).contains("GraphOpened").doesNotContain("CatalogueIndexed");
+
+            ClusterVersions.get(system).raise();
+            session.submit("meanwhile", Task.awaiting("go", String.class));
+            TestProbe.create(system)
+                    .awaitAssert(PATIENCE, Duration.ofMillis(50), () -> assertThat(catalogueTypes(session))
+                            .containsExactly("CatalogueRestated", "CatalogueIndexed"));
+            session.submit("after", Task.awaiting("go", String.class));
+
+            assertThat(catalogueTypes(session)).hasSize(2);
+            assertThat(session.admin().ids(false))
+                    .extracting(GraphId::value)
+                    .containsExactly("after", "before", "meanwhile");
+            assertThat(session.admin().ids(true)).hasSize(4);
+        } finally {
+            system.terminate();
+            Patience.get(system.getWhenTerminated());
+        }
+    }
+
+    @Test
+    void whatAnEndedProgramLeftIsFoundAndDescribedWithoutASupervisor() {
+        NodeSettings settings = TestSettings.in(directory).get();
+        try (TestNode node = TestNode.startWithoutWorker(settings)) {
+            node.session().submit("running", Task.call(Ops::constant));
+            passivate(node, settings);
+        }
+        ActorSystem<Void> system = TestNode.startSystem(settings.storage());
+        AbandonedGraphs leftovers = AbandonedGraphs.thatWait();
+        try (NodeRuntime runtime = NodeRuntime.start(system, settings, Optional.empty(), leftovers);
+                ClusterSession session = runtime.session()) {
+            assertThat(Patience.get(leftovers.found())).containsExactly(ID.value(), "running");
+            assertThat(session.admin().describe(Patience.get(session.graphs(GraphFilter.ALL))))
+                    .hasSize(2)
+                    .allSatisfy(graph -> {
+                        assertThat(graph.word()).isEqualTo("PAUSED");
+                        assertThat(graph.submittedMillis()).isPositive();
+                        assertThat(graph.status().message().orElseThrow()).contains("left it unfinished");
+                    });
+            assertThat(Statistics.get(system).supervisorsStarted()).isZero();
+        } finally {
+            system.terminate();
+            Patience.get(system.getWhenTerminated());
+        }
+    }
+
+    private static List<String> catalogueTypes(ClusterSession session) {
+        List<String> types = new ArrayList<>();
+        assertThatNoException().isThrownBy(() -> session.admin()
+                .journal()
+                .forEach("catalogue", event -> types.add(event.record().type())));
+        return types;
+    }
+
     private static final class OldJournal implements StoredVersion {
         @Override
         public int read() {
@@ -135,9 +203,7 @@ ValueCodec codec = new ValueCodec(AllowList.everything(), RestingGraphsTest.clas
         }
 
         @Override
-        public void raise() {
-            throw new AssertionError("nobody asked for that");
-        }
+        public void raise() {}
 
         @Override
         public boolean isShared() {

@@ -1,16 +1,16 @@
 package io.akkord.actors.node;
 
-import io.akkord.persistence.store.Tombstone;
-import java.util.Set;
-import io.akkord.persistence.store.IndexedState;
-import io.akkord.persistence.store.HistoryPage;
 import io.akkord.api.GraphId;
 import io.akkord.persistence.store.GraphIndex;
+import io.akkord.persistence.store.HistoryPage;
 import io.akkord.persistence.store.IndexUnusableException;
+import io.akkord.persistence.store.IndexedState;
 import io.akkord.persistence.store.StoredName;
+import io.akkord.persistence.store.Tombstone;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 

@@ -1,20 +1,21 @@
 package io.akkord.actors.node;
 
-import io.akkord.actors.supervisor.UnreadableJournals;
-import java.util.function.Supplier;
-import io.akkord.actors.supervisor.SupersededEpochs;
-import io.akkord.actors.membership.LatestWorkers;
-import io.akkord.actors.supervisor.IdleSupervisorRetention;
-import io.akkord.actors.index.GraphPruner;
-import io.akkord.persistence.store.GraphIndex;
-import io.akkord.actors.supervisor.Environment;
-import java.time.Duration;
-import io.akkord.persistence.checkpoint.CheckpointStore;
-import io.akkord.actors.errand.CheckpointOperations;
-import io.akkord.actors.protocol.CatalogueCommand;
-import io.akkord.actors.supervisor.AbandonedGraphs;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import io.akkord.actors.errand.CheckpointOperations;
+import io.akkord.actors.index.GraphPruner;
+import io.akkord.actors.membership.LatestWorkers;
+import io.akkord.actors.protocol.CatalogueCommand;
+import io.akkord.actors.supervisor.AbandonedGraphs;
+import io.akkord.actors.supervisor.Environment;
+import io.akkord.actors.supervisor.IdleSupervisorRetention;
+import io.akkord.actors.supervisor.SupersededEpochs;
+import io.akkord.actors.supervisor.UnreadableJournals;
+import io.akkord.persistence.checkpoint.CheckpointStore;
+import io.akkord.persistence.store.GraphIndex;
+import java.time.Duration;
+import java.util.function.Supplier;
+
 /** What a supervisor needs that a test starts by itself. */
 public final class TestEnvironments {
 

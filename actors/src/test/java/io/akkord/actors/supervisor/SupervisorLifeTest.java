@@ -1,7 +1,5 @@
 package io.akkord.actors.supervisor;
 
-import io.akkord.actors.index.JournalIndex;
-import io.akkord.actors.node.TestEnvironments;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -10,7 +8,7 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
-import io.akkord.actors.errand.CheckpointOperations;
+import io.akkord.actors.index.JournalIndex;
 import io.akkord.actors.inline.InlineResults;
 import io.akkord.actors.link.Payload;
 import io.akkord.actors.membership.LatestWorkers;
@@ -18,6 +16,7 @@ import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.Ops;
 import io.akkord.actors.node.Patience;
 import io.akkord.actors.node.SpaceGauge;
+import io.akkord.actors.node.TestEnvironments;
 import io.akkord.actors.node.TestNode;
 import io.akkord.actors.node.TestSettings;
 import io.akkord.actors.protocol.CatalogueCommand;
@@ -31,7 +30,6 @@ import io.akkord.api.GraphStatus;
 import io.akkord.api.Task;
 import io.akkord.core.space.SpaceLimits;
 import io.akkord.core.supervisor.event.GraphEvent;
-import io.akkord.persistence.checkpoint.CheckpointStore;
 import io.akkord.persistence.schema.EventSchema;
 import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.persistence.schema.StoredBody;
@@ -113,7 +111,7 @@ class SupervisorLifeTest {
                 AbandonedGraphs.thatGoOn(),
                 new SpaceGauge(free::get, "the test", new SpaceLimits(256 << 20, 64 << 20)),
                 TestEnvironments.chores(kit.system(), settings),
- TestEnvironments.pruner(kit.system(), settings, () -> JournalIndex.of(kit.system())));
+                TestEnvironments.pruner(kit.system(), settings, () -> JournalIndex.of(kit.system())));
     }
 
     private ActorRef<GraphCommand> supervisor(String id, Duration clientLease, Duration linger) {

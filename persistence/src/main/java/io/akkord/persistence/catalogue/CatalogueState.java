@@ -1,12 +1,12 @@
 package io.akkord.persistence.catalogue;
 
-import java.util.OptionalLong;
-import java.util.Iterator;
 import io.akkord.persistence.schema.CatalogueEvent;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.IntStream;
 

@@ -1,6 +1,5 @@
 package io.akkord.persistence.chain;
 
-import java.util.function.LongSupplier;
 import akka.persistence.typed.SnapshotAdapter;
 import io.akkord.persistence.schema.EventSchema;
 import java.io.UncheckedIOException;
@@ -10,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 

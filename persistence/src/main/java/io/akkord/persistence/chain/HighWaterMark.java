@@ -1,7 +1,5 @@
 package io.akkord.persistence.chain;
 
-import java.util.List;
-import java.util.Collection;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -15,8 +13,11 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -99,6 +100,11 @@ public final class HighWaterMark implements AutoCloseable {
      * @throws UncheckedIOException if the directory cannot be listed
      */
     public static Set<String> ids(Path directory) {
+        return new TreeSet<>(unsortedIds(directory));
+    }
+
+    /** As {@link #ids}, in no particular order, which is much quicker for many. */
+    public static Set<String> unsortedIds(Path directory) {
         try (HighWaterMarkFiles books = HighWaterMarkFiles.use(directory);
                 Stream<Path> files = Files.list(directory)) {
             Set<String> ids = books.ids();
@@ -129,10 +135,12 @@ public final class HighWaterMark implements AutoCloseable {
         }
     }
 
-/** Removes this mark. */
+    /** Removes this mark. */
     void delete() {
         closeChannel();
-        try { delete(books, List.of(persistenceId)); } catch (IOException e) {
+        try {
+            delete(books, List.of(persistenceId));
+        } catch (IOException e) {
             throw new UncheckedIOException("the mark " + path() + " cannot be deleted", e);
         }
         place = null;

@@ -108,7 +108,7 @@ final class HighWaterMarkFile implements AutoCloseable {
         write(ByteBuffer.allocate(PAGE), page * PAGE);
     }
 
-private void write(ByteBuffer bytes, long at) throws IOException {
+    private void write(ByteBuffer bytes, long at) throws IOException {
         FileChannel file = open();
         for (long next = at; bytes.hasRemaining(); ) {
             next += file.write(bytes, next);

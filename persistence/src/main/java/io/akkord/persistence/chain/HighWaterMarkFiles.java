@@ -1,6 +1,5 @@
 package io.akkord.persistence.chain;
 
-import java.util.Collection;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -9,14 +8,15 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
@@ -128,7 +128,7 @@ public final class HighWaterMarkFiles implements AutoCloseable {
     }
 
     synchronized Set<String> ids() {
-        return new TreeSet<>(places.keySet());
+        return new HashSet<>(places.keySet());
     }
 
     /** The page of an id, which gets one if it has none. */
@@ -176,7 +176,7 @@ public final class HighWaterMarkFiles implements AutoCloseable {
         }
     }
 
-@Override
+    @Override
     public void close() {
         synchronized (OPEN) {
             if (--users == 0) {

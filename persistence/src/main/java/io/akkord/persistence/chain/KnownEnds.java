@@ -28,7 +28,7 @@ public final class KnownEnds {
     private record End(long number, long incarnation) {}
 
     private final Map<String, End> ends = new LinkedHashMap<>(16, 0.75f, true) {
-private static final long serialVersionUID = 1L;
+        private static final long serialVersionUID = 1L;
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, End> eldest) {

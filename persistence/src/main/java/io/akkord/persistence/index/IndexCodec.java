@@ -75,8 +75,7 @@ public final class IndexCodec {
             PackedReader in = checked(stored.key(), stored.endedMillis(), stored.record());
             GraphStatus status = status(in, GraphId.ofKey(stored.key()));
             SubmissionHash content = new SubmissionHash(in.fixedLong(), in.fixedLong());
-            Optional<Provenance> provenance =
-                    provenance(in);
+            Optional<Provenance> provenance = provenance(in);
             Optional<Map<String, Output>> outputs = in.oneByte() == 0 ? Optional.empty() : Optional.of(outputs(in));
             return new NameRecord(status, stored.endedMillis(), content, provenance, outputs);
         } catch (IllegalArgumentException | SchemaException e) {

@@ -1,16 +1,17 @@
 package io.akkord.persistence.index;
 
-import java.util.stream.Stream;
 import io.akkord.api.StandingGraphs;
-import java.util.Set;
-import io.akkord.persistence.schema.SchemaException;
-import io.akkord.persistence.chain.RecordDecoder;
-import java.util.Optional;
-import java.util.List;
-import io.akkord.persistence.chain.JournalRecord;
-import io.akkord.persistence.store.IndexedState;
-import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.persistence.chain.JournalRecord;
+import io.akkord.persistence.chain.RecordDecoder;
+import io.akkord.persistence.schema.GraphEventSchema;
+import io.akkord.persistence.schema.SchemaException;
+import io.akkord.persistence.store.IndexedState;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
 /**
  * Derives the state of a graph from the records of its history. The journal plugins, the migration and the tools all
  * use these rules, so the index is a function of the histories. Only {@code GraphCompleted} is decoded; of other records

@@ -1,19 +1,16 @@
 package io.akkord.persistence.leveldb;
 
-import java.util.TreeSet;
-import io.akkord.persistence.store.Tombstone;
-import java.util.Set;
-import io.akkord.persistence.store.IndexedState;
-import io.akkord.persistence.store.HistoryPage;
-import java.util.stream.Collectors;
 import akka.actor.ActorRef;
 import akka.actor.NoSerializationVerificationNeeded;
 import io.akkord.api.GraphId;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.GraphIndex;
 import io.akkord.persistence.store.HistoryChangedException;
+import io.akkord.persistence.store.HistoryPage;
 import io.akkord.persistence.store.IndexUnusableException;
+import io.akkord.persistence.store.IndexedState;
 import io.akkord.persistence.store.StoredName;
+import io.akkord.persistence.store.Tombstone;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -21,9 +18,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.iq80.leveldb.DBException;
 import org.iq80.leveldb.WriteBatch;
 import org.iq80.leveldb.WriteOptions;
@@ -98,7 +98,8 @@ final class LevelDbIndex implements GraphIndex {
     @Override
     public CompletionStage<Void> freeName(GraphId graph, long endedUntilMillis) {
         return run((journal, keys) -> {
-                    Optional<StoredName> name = keys.name(graph.key()).filter(it -> it.endedMillis() <= endedUntilMillis);
+                    Optional<StoredName> name =
+                            keys.name(graph.key()).filter(it -> it.endedMillis() <= endedUntilMillis);
                     return name.isPresent()
                             && write(journal, true, batch -> {
                                 IndexKeys.delete(batch, name.get());
@@ -108,7 +109,7 @@ final class LevelDbIndex implements GraphIndex {
                 .thenRun(() -> {});
     }
 
-@Override
+    @Override
     public CompletionStage<Integer> expireNames(long beforeMillis, int most) {
         return run((journal, keys) -> write(journal, false, batch -> keys.expire(batch, beforeMillis, most)));
     }
@@ -144,7 +145,7 @@ final class LevelDbIndex implements GraphIndex {
                         .filter(entry -> entry.lastEvent() == journal.numbers().lastEvent(GraphHistories.idOfKey(key)))
                         .ifPresent(entry -> found.put(graph, entry.bytes()));
             }
-return found;
+            return found;
         });
     }
 
@@ -162,7 +163,8 @@ return found;
     public CompletionStage<Set<GraphId>> giveUp(List<Tombstone> graphs) {
         return run((journal, keys) -> {
             StoredHistories histories = histories(journal);
-            List<Tombstone> unchanged = graphs.stream().filter(histories::canTake).toList();
+            List<Tombstone> unchanged =
+                    graphs.stream().filter(histories::canTake).toList();
             return write(journal, true, batch -> {
                 for (Tombstone each : unchanged) {
                     histories.append(batch, each);
@@ -179,7 +181,9 @@ return found;
         return run((journal, keys) -> {
                     StoredHistories histories = histories(journal);
                     return write(journal, true, batch -> {
-                        graphs.stream().filter(histories::endsWith).forEach(each -> histories.deleteBefore(batch, each));
+                        graphs.stream()
+                                .filter(histories::endsWith)
+                                .forEach(each -> histories.deleteBefore(batch, each));
                         return graphs;
                     });
                 })
@@ -189,7 +193,8 @@ return found;
     @Override
     public CompletionStage<Void> forget(List<Tombstone> graphs) {
         return run((journal, keys) -> {
-                    for (Tombstone each : graphs.stream().filter(histories(journal)::endsWith).toList()) {
+                    for (Tombstone each :
+                            graphs.stream().filter(histories(journal)::endsWith).toList()) {
                         forget(journal, each.graph(), each.event().sequenceNumber(), !each.stays());
                     }
                     return graphs;
@@ -219,7 +224,9 @@ return found;
     public CompletionStage<Boolean> build() {
         return run((journal, keys) -> {
                     Set<String> all = new TreeSet<>();
-                    journal.numbers().ids().stream().filter(GraphHistories::isGraph).forEach(all::add);
+                    journal.numbers().ids().stream()
+                            .filter(GraphHistories::isGraph)
+                            .forEach(all::add);
                     keys.states("", (key, state) -> {
                         all.add(GraphHistories.idOfKey(key));
                         return true;

@@ -1,10 +1,5 @@
 package io.akkord.persistence.leveldb;
 
-import java.util.stream.IntStream;
-import io.akkord.persistence.chain.JournalRecord;
-import io.akkord.persistence.index.IndexedStates;
-import io.akkord.persistence.store.GraphHistories;
-import org.iq80.leveldb.WriteBatch;
 import akka.actor.typed.ActorSystem;
 import akka.japi.pf.ReceiveBuilder;
 import akka.persistence.AtomicWrite;
@@ -13,6 +8,9 @@ import akka.persistence.PersistentRepr;
 import akka.persistence.journal.leveldb.LeveldbJournal;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.akkord.persistence.chain.JournalRecord;
+import io.akkord.persistence.index.IndexedStates;
+import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.GraphIndex;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +18,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.stream.IntStream;
 import org.iq80.leveldb.DBIterator;
+import org.iq80.leveldb.WriteBatch;
 import org.jspecify.annotations.Nullable;
 import scala.Function1;
 import scala.PartialFunction;
@@ -170,7 +170,7 @@ public final class LevelDbJournal extends LeveldbJournal {
         List<AtomicWrite> all = new ArrayList<>();
         batch.forEach(each -> all.addAll(CollectionConverters.asJava(each.messages())));
         Try<Seq<Try<BoxedUnit>>> written = write(all);
-int from = 0;
+        int from = 0;
         for (Waiting each : batch) {
             int end = from + each.messages().size();
             each.written().complete(part(written, from, end));
@@ -210,12 +210,13 @@ int from = 0;
         for (PersistentRepr event : CollectionConverters.asJava(write.payload())) {
             if (event.payload() instanceof JournalRecord record) {
                 IndexedStates.enteredWith(record)
-                        .ifPresent(state -> IndexKeys.put(batch::put, GraphHistories.keyOf(write.persistenceId()), state));
+                        .ifPresent(
+                                state -> IndexKeys.put(batch::put, GraphHistories.keyOf(write.persistenceId()), state));
             }
         }
     }
 
-/** A failure is everybody's: it is the disk's, or LevelDB's. */
+    /** A failure is everybody's: it is the disk's, or LevelDB's. */
     private static Try<Seq<Try<BoxedUnit>>> part(Try<Seq<Try<BoxedUnit>>> written, int from, int end) {
         if (written.isFailure()) {
             return written;

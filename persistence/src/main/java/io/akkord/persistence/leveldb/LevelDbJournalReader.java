@@ -1,8 +1,7 @@
 package io.akkord.persistence.leveldb;
 
-import io.akkord.persistence.store.IndexedState;
-import java.util.HashMap;
 import akka.protobufv3.internal.InvalidProtocolBufferException;
+import io.akkord.persistence.store.IndexedState;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.JournalStore;
 import io.akkord.persistence.store.JournalUnavailableException;
@@ -11,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;

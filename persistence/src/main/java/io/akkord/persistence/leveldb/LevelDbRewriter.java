@@ -1,9 +1,9 @@
 package io.akkord.persistence.leveldb;
 
-import io.akkord.persistence.index.IndexedStates;
-import io.akkord.persistence.store.IndexedState;
 import akka.protobufv3.internal.InvalidProtocolBufferException;
+import io.akkord.persistence.index.IndexedStates;
 import io.akkord.persistence.store.GraphHistories;
+import io.akkord.persistence.store.IndexedState;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.Series;
@@ -173,7 +173,8 @@ public final class LevelDbRewriter {
         try (Batch batch = new Batch(db)) {
             batch.enter(persistenceId, number, reader.highestSequenceNumber(persistenceId));
             reader.forEachStored(
-                    persistenceId, (sequenceNumber, value) -> batch.copy(LevelDbKey.event(number, sequenceNumber), value));
+                    persistenceId,
+                    (sequenceNumber, value) -> batch.copy(LevelDbKey.event(number, sequenceNumber), value));
             batch.index(persistenceId, usedMillis(reader, persistenceId));
         }
     }
@@ -197,7 +198,8 @@ public final class LevelDbRewriter {
             batch.enter(persistenceId, number, Math.min(last, counter(reader, persistenceId)));
             try {
                 reader.forEachStored(persistenceId, (sequenceNumber, value) -> {
-                    if (sequenceNumber <= last) { batch.copy(LevelDbKey.event(number, sequenceNumber), value);
+                    if (sequenceNumber <= last) {
+                        batch.copy(LevelDbKey.event(number, sequenceNumber), value);
                     }
                 });
             } catch (UncheckedIOException e) {

@@ -1,19 +1,20 @@
 package io.akkord.persistence.leveldb;
 
-import java.io.UncheckedIOException;
-import io.akkord.persistence.store.Tombstone;
-import java.util.Optional;
-import java.util.List;
-import io.akkord.persistence.store.JournalEntry;
+import akka.protobufv3.internal.InvalidProtocolBufferException;
 import io.akkord.persistence.index.IndexedStates;
-import io.akkord.persistence.store.IndexedState;
-import io.akkord.persistence.store.HistoryPage;
 import io.akkord.persistence.store.GraphHistories;
+import io.akkord.persistence.store.HistoryPage;
+import io.akkord.persistence.store.IndexedState;
+import io.akkord.persistence.store.JournalEntry;
+import io.akkord.persistence.store.Tombstone;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import akka.protobufv3.internal.InvalidProtocolBufferException;
-import org.iq80.leveldb.WriteBatch;
+import java.util.List;
+import java.util.Optional;
 import org.iq80.leveldb.DB;
+import org.iq80.leveldb.WriteBatch;
+
 /**
  * Reads and changes the events of graphs in a running journal, for its index. Nothing may be waiting to be written. For
  * the journal's thread.

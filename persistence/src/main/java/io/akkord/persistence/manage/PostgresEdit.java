@@ -1,6 +1,5 @@
 package io.akkord.persistence.manage;
 
-import io.akkord.persistence.postgres.StateTable;
 import io.akkord.api.GraphId;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.postgres.FoundingLock;
@@ -8,6 +7,7 @@ import io.akkord.persistence.postgres.IndexTables;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.postgres.PostgresProblems;
 import io.akkord.persistence.postgres.PostgresSchema;
+import io.akkord.persistence.postgres.StateTable;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.JournalEntry;

@@ -1,11 +1,11 @@
 package io.akkord.persistence.postgres;
 
-import io.akkord.persistence.store.IndexedState;
-import io.akkord.persistence.store.HistoryChangedException;
-import io.akkord.persistence.store.GraphHistories;
 import akka.persistence.jdbc.journal.dao.JournalTables.JournalAkkaSerializationRow;
 import io.akkord.persistence.chain.JournalRecord;
 import io.akkord.persistence.chain.JournalRecordSerializer;
+import io.akkord.persistence.store.GraphHistories;
+import io.akkord.persistence.store.HistoryChangedException;
+import io.akkord.persistence.store.IndexedState;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -60,7 +60,7 @@ final class ChainedInsert {
               ON CONFLICT (graph) DO UPDATE SET state = excluded.state, ended_millis = excluded.ended_millis)
             SELECT persistence_id FROM appended""";
 
-private static final String SELECT =
+    private static final String SELECT =
             "SELECT writer, event_payload FROM %s.event_journal WHERE persistence_id = ? AND sequence_number = ?";
 
     private final IndexTables tables;
@@ -93,13 +93,14 @@ private static final String SELECT =
         return INSERT.formatted(schema, JournalRecordSerializer.IDENTIFIER, JournalRecordSerializer.EVENT, condition);
     }
 
-/**
+    /**
      * Appends those that follow what their writers wrote last.
      *
      * @return the ids whose records were appended
      */
     Set<String> together(Connection connection, List<ChainedWrite> writes) throws SQLException {
-        boolean concernsIndex = writes.stream().anyMatch(write -> write.first() == 1 || write.state().isPresent());
+        boolean concernsIndex = writes.stream()
+                .anyMatch(write -> write.first() == 1 || write.state().isPresent());
         return append(connection, writes, ChainedWrite::writer, concernsIndex);
     }
 
@@ -137,7 +138,10 @@ private static final String SELECT =
     }
 
     private Set<String> append(
-            Connection connection, List<ChainedWrite> writes, Function<ChainedWrite, String> follows, boolean concernsIndex)
+            Connection connection,
+            List<ChainedWrite> writes,
+            Function<ChainedWrite, String> follows,
+            boolean concernsIndex)
             throws SQLException {
         if (!concernsIndex) {
             return execute(connection, plain, writes, follows);
@@ -156,7 +160,7 @@ private static final String SELECT =
             Connection connection, String sql, List<ChainedWrite> writes, Function<ChainedWrite, String> follows)
             throws SQLException {
         try (PreparedStatement statement = connection.prepareStatement(sql)) {
-Columns columns = new Columns(statement, writes);
+            Columns columns = new Columns(statement, writes);
             columns.add("varchar", String[]::new, (write, row) -> row.persistenceId());
             columns.add("bigint", Long[]::new, (write, row) -> row.sequenceNumber());
             columns.add("varchar", String[]::new, (write, row) -> row.writer());
@@ -209,7 +213,8 @@ Columns columns = new Columns(statement, writes);
         void addStates() throws SQLException {
             List<ChainedWrite> changing =
                     writes.stream().filter(write -> write.state().isPresent()).toList();
-            List<String> ids = changing.stream().map(ChainedWrite::persistenceId).toList();
+            List<String> ids =
+                    changing.stream().map(ChainedWrite::persistenceId).toList();
             List<IndexedState> states =
                     changing.stream().flatMap(write -> write.state().stream()).toList();
             add("varchar", ids.toArray(String[]::new));

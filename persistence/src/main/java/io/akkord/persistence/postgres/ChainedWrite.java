@@ -1,16 +1,16 @@
 package io.akkord.persistence.postgres;
 
-import java.util.Optional;
-import io.akkord.persistence.index.IndexedStates;
-import io.akkord.persistence.store.IndexedState;
-import io.akkord.persistence.store.GraphHistories;
 import akka.persistence.jdbc.journal.dao.JournalTables.JournalAkkaSerializationRow;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.JournalRecord;
+import io.akkord.persistence.index.IndexedStates;
+import io.akkord.persistence.store.GraphHistories;
+import io.akkord.persistence.store.IndexedState;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Records of one id that are written together, in the order of their numbers; all of them or none.
@@ -25,7 +25,9 @@ record ChainedWrite(List<JournalAkkaSerializationRow> rows, Optional<IndexedStat
         Map<String, List<JournalAkkaSerializationRow>> byId = new LinkedHashMap<>();
         rows.forEach(row -> byId.computeIfAbsent(row.persistenceId(), id -> new ArrayList<>())
                 .add(row));
-        return byId.values().stream().map(ofOne -> new ChainedWrite(ofOne, stateAfter(ofOne))).toList();
+        return byId.values().stream()
+                .map(ofOne -> new ChainedWrite(ofOne, stateAfter(ofOne)))
+                .toList();
     }
 
     private static Optional<IndexedState> stateAfter(List<JournalAkkaSerializationRow> rows) {

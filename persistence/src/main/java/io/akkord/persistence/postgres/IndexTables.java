@@ -68,7 +68,8 @@ public record IndexTables(String schema) {
     }
 
     boolean areUsable(Connection connection) throws SQLException {
-        return query(connection, "SELECT " + ARE_USABLE, row -> row.getBoolean(1)).get(0);
+        return query(connection, "SELECT " + ARE_USABLE, row -> row.getBoolean(1))
+                .get(0);
     }
 
     Optional<StoredName> name(Connection connection, String key) throws SQLException {

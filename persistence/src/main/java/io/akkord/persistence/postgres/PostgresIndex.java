@@ -1,10 +1,5 @@
 package io.akkord.persistence.postgres;
 
-import io.akkord.persistence.store.Tombstone;
-import java.util.Set;
-import io.akkord.persistence.store.JournalEntry;
-import io.akkord.persistence.store.IndexedState;
-import io.akkord.persistence.store.HistoryPage;
 import akka.actor.typed.ActorSystem;
 import akka.persistence.jdbc.db.SlickExtension;
 import akka.persistence.jdbc.db.SlickExtensionImpl;
@@ -14,14 +9,19 @@ import io.akkord.api.internal.Redaction;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.GraphIndex;
 import io.akkord.persistence.store.HistoryChangedException;
+import io.akkord.persistence.store.HistoryPage;
 import io.akkord.persistence.store.IndexUnusableException;
+import io.akkord.persistence.store.IndexedState;
+import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.StoredName;
+import io.akkord.persistence.store.Tombstone;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -56,7 +56,7 @@ public final class PostgresIndex implements GraphIndex {
             FROM %1$s.event_journal WHERE persistence_id = ? AND sequence_number >= ? AND NOT deleted
             ORDER BY sequence_number LIMIT ?""";
 
-private static final String REST =
+    private static final String REST =
             """
             INSERT INTO %1$s.graph_index AS old SELECT ?, ?, ? FROM head WHERE is_current
             ON CONFLICT (graph) DO UPDATE SET sequence_number = excluded.sequence_number, entry = excluded.entry
@@ -67,7 +67,7 @@ private static final String REST =
             DELETE FROM %1$s.graph_state USING head WHERE is_current AND graph = ? AND state = 'DELETED'),
             entry AS (DELETE FROM %1$s.graph_index USING head WHERE is_current AND graph = ?""";
 
-/** The second condition spares a record that was replaced meanwhile. */
+    /** The second condition spares a record that was replaced meanwhile. */
     private static final String EXPIRE =
             """
             DELETE FROM %1$s.graph_name WHERE ended_millis < ? AND graph IN
@@ -169,7 +169,7 @@ private static final String REST =
         return runIfIndexed(connection -> new Tombstones(tables).forget(connection, graphs));
     }
 
-@Override
+    @Override
     public CompletionStage<Integer> expireNames(long beforeMillis, int most) {
         return run(connection -> tables.update(connection, EXPIRE, beforeMillis, beforeMillis, most), () -> 0);
     }

@@ -1,8 +1,6 @@
 package io.akkord.persistence.postgres;
 
-import java.util.Map;
 import io.akkord.persistence.store.IndexedState;
-import java.util.HashMap;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.JournalStore;
 import io.akkord.persistence.store.StoredName;
@@ -12,8 +10,10 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;

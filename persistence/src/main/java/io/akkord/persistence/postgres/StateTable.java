@@ -1,17 +1,18 @@
 package io.akkord.persistence.postgres;
 
-import java.nio.charset.StandardCharsets;
-import java.sql.SQLException;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
 import io.akkord.persistence.chain.JournalRecord;
 import io.akkord.persistence.index.IndexedStates;
-import io.akkord.persistence.store.IndexedState;
 import io.akkord.persistence.store.GraphHistories;
-import java.util.stream.Collectors;
+import io.akkord.persistence.store.IndexedState;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
 /** Reads the states of graphs in a schema, and derives them from the histories. */
 public record StateTable(IndexTables tables) {
 
@@ -115,9 +116,11 @@ public record StateTable(IndexTables tables) {
 
     /** Replaces the states of these histories by those that their events give. A scattered value counts as used now. */
     public void derive(Connection connection, List<String> persistenceIds) throws SQLException {
-        List<String> ids = persistenceIds.stream().filter(GraphHistories::isGraph).toList();
+        List<String> ids =
+                persistenceIds.stream().filter(GraphHistories::isGraph).toList();
         Map<String, IndexedState> states = read(connection, ids);
-        tables.update(connection, DELETE, (Object) ids.stream().map(GraphHistories::keyOf).toArray(String[]::new));
+        tables.update(connection, DELETE, (Object)
+                ids.stream().map(GraphHistories::keyOf).toArray(String[]::new));
         tables.update(
                 connection,
                 INSERT,
@@ -138,7 +141,14 @@ public record StateTable(IndexTables tables) {
             return IndexedStates.derived(key, last, row.getBoolean(3), now).map(state -> Map.entry(key, state));
         };
         return tables
-                .query(connection, LAST_SHOWN, reader, ids.toArray(String[]::new), JournalRecord.TYPE_AT + 1, TYPE_PREFIX, types)
+                .query(
+                        connection,
+                        LAST_SHOWN,
+                        reader,
+                        ids.toArray(String[]::new),
+                        JournalRecord.TYPE_AT + 1,
+                        TYPE_PREFIX,
+                        types)
                 .stream()
                 .flatMap(Optional::stream)
                 .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));

@@ -1,21 +1,22 @@
 package io.akkord.persistence.postgres;
 
-import io.akkord.persistence.store.Tombstone;
-import java.util.stream.Stream;
-import io.akkord.persistence.store.StoredName;
-import java.util.Set;
-import java.sql.SQLException;
-import java.util.Optional;
-import java.util.Map;
-import java.util.List;
-import io.akkord.persistence.chain.JournalRecordSerializer;
-import io.akkord.persistence.chain.JournalRecord;
 import io.akkord.api.GraphId;
-import io.akkord.persistence.store.GraphHistories;
-import java.util.stream.Collectors;
 import io.akkord.persistence.chain.ChainPosition;
-import java.util.Arrays;
+import io.akkord.persistence.chain.JournalRecord;
+import io.akkord.persistence.chain.JournalRecordSerializer;
+import io.akkord.persistence.store.GraphHistories;
+import io.akkord.persistence.store.StoredName;
+import io.akkord.persistence.store.Tombstone;
 import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /**
  * Prunes many histories at once. Each change is one statement, so a process that stands still holds no lock, and each
  * names the record that it expects, so a process that is late changes nothing of a later graph with the same name.
@@ -87,8 +88,9 @@ record Tombstones(IndexTables tables) {
 
     Set<GraphId> giveUp(Connection connection, List<Tombstone> graphs) throws SQLException {
         Map<String, String> writers = lastWriters(connection, graphs);
-        List<Tombstone> all =
-                graphs.stream().filter(each -> writers.containsKey(each.history())).toList();
+        List<Tombstone> all = graphs.stream()
+                .filter(each -> writers.containsKey(each.history()))
+                .toList();
         return Set.copyOf(tables.query(
                 connection,
                 GIVE_UP,
@@ -101,7 +103,8 @@ record Tombstones(IndexTables tables) {
                 all.stream().map(each -> each.event().writer()).toArray(String[]::new),
                 all.stream().mapToLong(each -> each.event().wallMillis()).toArray(),
                 all.stream()
-                        .mapToLong(each -> each.name().map(StoredName::endedMillis).orElse(0L))
+                        .mapToLong(
+                                each -> each.name().map(StoredName::endedMillis).orElse(0L))
                         .toArray(),
                 all.stream()
                         .map(each -> each.name().map(StoredName::record).orElse(new byte[0]))
@@ -113,7 +116,8 @@ record Tombstones(IndexTables tables) {
     /** Who wrote the records that the tombstones follow, by history; without histories that have another record there. */
     private Map<String, String> lastWriters(Connection connection, List<Tombstone> graphs) throws SQLException {
         Map<String, ChainPosition> expected = graphs.stream()
-                .collect(Collectors.toMap(Tombstone::history, each -> each.event().record().before()));
+                .collect(Collectors.toMap(
+                        Tombstone::history, each -> each.event().record().before()));
         IndexTables.Row<Optional<Map.Entry<String, String>>> reader = row -> {
             byte[] payload = row.getBytes(3);
             boolean isExpected =
@@ -135,7 +139,9 @@ record Tombstones(IndexTables tables) {
      * one transaction.
      */
     boolean forget(Connection connection, List<Tombstone> graphs) throws SQLException {
-        Object[] twice = Stream.of(buried(graphs), buried(graphs)).flatMap(Arrays::stream).toArray();
+        Object[] twice = Stream.of(buried(graphs), buried(graphs))
+                .flatMap(Arrays::stream)
+                .toArray();
         return tables.execute(connection, LOCK + "; " + FORGET, twice);
     }
 

@@ -1,6 +1,5 @@
 package io.akkord.persistence.replay;
 
-import io.akkord.persistence.store.IndexedState;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.Chain;
 import io.akkord.persistence.chain.ChainPosition;
@@ -13,6 +12,7 @@ import io.akkord.persistence.postgres.PostgresJournalReader;
 import io.akkord.persistence.schema.EventSchema;
 import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.persistence.store.HistoryChangedException;
+import io.akkord.persistence.store.IndexedState;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.JournalStore;
 import io.akkord.persistence.store.StoredName;

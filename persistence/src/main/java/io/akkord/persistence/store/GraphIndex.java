@@ -1,10 +1,10 @@
 package io.akkord.persistence.store;
 
-import java.util.Set;
 import io.akkord.api.GraphId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**

@@ -1,6 +1,7 @@
 package io.akkord.persistence.store;
 
 import java.util.List;
+
 /**
  * Consecutive events of a history, unverified.
  *

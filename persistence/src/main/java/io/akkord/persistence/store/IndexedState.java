@@ -1,6 +1,7 @@
 package io.akkord.persistence.store;
 
 import java.time.Instant;
+
 /**
  * What the index says of a graph that has a history. The journal writes it in the same commit as the event that
  * changes it.

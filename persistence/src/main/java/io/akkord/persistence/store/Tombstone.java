@@ -1,7 +1,8 @@
 package io.akkord.persistence.store;
 
-import java.util.Optional;
 import io.akkord.api.GraphId;
+import java.util.Optional;
+
 /**
  * The event {@code GraphPruned} with which a history is given up, and what stays of the graph.
  *

@@ -1,17 +1,18 @@
 package io.akkord.persistence.verify;
 
-import java.io.UncheckedIOException;
-import java.util.stream.Stream;
-import java.util.function.Predicate;
-import java.util.Optional;
-import io.akkord.persistence.index.IndexedStates;
-import io.akkord.persistence.store.IndexedState;
-import io.akkord.persistence.replay.GraphJournal;
-import io.akkord.persistence.store.GraphHistories;
-import io.akkord.persistence.schema.GraphEventSchema;
-import java.util.function.Consumer;
 import io.akkord.persistence.catalogue.CatalogueState;
+import io.akkord.persistence.index.IndexedStates;
+import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.schema.CatalogueEventSchema;
+import io.akkord.persistence.schema.GraphEventSchema;
+import io.akkord.persistence.store.GraphHistories;
+import io.akkord.persistence.store.IndexedState;
+import java.io.UncheckedIOException;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
 /** Compares the states in the index with the histories, once the catalogue relies on them. For one thread. */
 final class StateCheck {
 

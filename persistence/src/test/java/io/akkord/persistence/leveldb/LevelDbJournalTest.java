@@ -1,11 +1,5 @@
 package io.akkord.persistence.leveldb;
 
-import io.akkord.persistence.store.Tombstone;
-import java.util.Optional;
-import java.util.List;
-import io.akkord.persistence.chain.JournalRecord;
-import io.akkord.persistence.store.JournalEntry;
-import io.akkord.api.GraphId;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -22,10 +16,16 @@ import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.SignalHandler;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.akkord.api.GraphId;
 import io.akkord.api.Results;
+import io.akkord.persistence.chain.JournalRecord;
 import io.akkord.persistence.store.GraphIndex;
+import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.StoredName;
+import io.akkord.persistence.store.Tombstone;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;

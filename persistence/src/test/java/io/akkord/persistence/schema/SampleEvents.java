@@ -114,7 +114,7 @@ public final class SampleEvents {
                 new CatalogueEvent.GraphsCharged(List.of("a", "b"), List.of("ada", "bob"), new long[] {0, 1L << 33}),
                 new CatalogueEvent.CatalogueStarted(4, "akka://akkord@127.0.0.1:25520", 1_767_225_600_123L),
                 new CatalogueEvent.CatalogueIndexed(1_767_225_600_124L),
- new CatalogueEvent.CatalogueRestated(
+                new CatalogueEvent.CatalogueRestated(
                         1,
                         2,
                         4,

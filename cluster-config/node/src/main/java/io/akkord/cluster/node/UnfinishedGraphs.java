@@ -27,7 +27,7 @@ final class UnfinishedGraphs {
 
     private static final Logger LOG = LoggerFactory.getLogger(UnfinishedGraphs.class);
     private static final int PATIENCE_SECONDS = 3;
-    
+
     private static final int NAMED = 3;
 
     private final String resume;

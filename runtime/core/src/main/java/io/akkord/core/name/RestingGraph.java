@@ -1,16 +1,16 @@
 package io.akkord.core.name;
 
-import io.akkord.core.supervisor.status.Summaries;
-import io.akkord.core.graph.Provenance;
-import java.util.List;
-import io.akkord.core.admin.GraphSummary;
-import io.akkord.core.admin.Condition;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
+import io.akkord.core.admin.Condition;
+import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.graph.Provenance;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.StatusReport;
+import io.akkord.core.supervisor.status.Summaries;
 import io.akkord.core.supervisor.waits.Passivation;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -46,7 +46,9 @@ public record RestingGraph(GraphStatus status, long wakeMillis, long endedMillis
     public GraphSummary summary(String coordinator, Optional<String> pause) {
         Condition condition = pause.isPresent() ? Condition.PAUSED : Condition.WAITING;
         return new GraphSummary(
-                pause.filter(any -> !status.state().isFinal()).map(this::pausedBy).orElse(status),
+                pause.filter(any -> !status.state().isFinal())
+                        .map(this::pausedBy)
+                        .orElse(status),
                 status.state() == GraphStatus.State.RUNNING ? condition : Condition.NONE,
                 provenance,
                 0,

@@ -1,18 +1,5 @@
 package io.akkord.cluster.postgres;
 
-import io.akkord.persistence.store.Tombstone;
-import java.util.concurrent.TimeUnit;
-import io.akkord.persistence.postgres.PostgresSchema;
-import java.util.Optional;
-import java.util.Map;
-import io.akkord.persistence.chain.JournalRecord;
-import io.akkord.persistence.store.JournalEntry;
-import io.akkord.persistence.store.IndexedState;
-import io.akkord.api.GraphStatus;
-import io.akkord.api.GraphOptions;
-import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
-import java.sql.ResultSet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -29,27 +16,40 @@ import akka.stream.SystemMaterializer;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.api.GraphId;
+import io.akkord.api.GraphOptions;
+import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
 import io.akkord.cluster.settings.ConfigLayers;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.Chain;
 import io.akkord.persistence.chain.ChainPosition;
+import io.akkord.persistence.chain.JournalRecord;
 import io.akkord.persistence.chain.JournalRecordSerializer;
 import io.akkord.persistence.postgres.JournalDao;
 import io.akkord.persistence.postgres.LostEndException;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.postgres.PostgresIndex;
+import io.akkord.persistence.postgres.PostgresSchema;
 import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.GraphIndex;
 import io.akkord.persistence.store.HistoryChangedException;
+import io.akkord.persistence.store.IndexedState;
+import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.StoredName;
+import io.akkord.persistence.store.Tombstone;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -244,8 +244,8 @@ class JournalDaoTest {
 
         life.write(2).join();
         assertThat(Results.await(index.resting(List.of(id)))).isEmpty();
-        
-Results.await(index.rest(id, 2, new byte[] {2}));
+
+        Results.await(index.rest(id, 2, new byte[] {2}));
         assertThat(Results.await(index.resting(List.of(id))).get(id)).containsExactly(2);
         Results.await(index.erased(id, 2, true));
         assertThat(Results.await(index.resting(List.of(id)))).isEmpty();
@@ -257,7 +257,7 @@ Results.await(index.rest(id, 2, new byte[] {2}));
         prune(index, failed("earlier").tombstone(Optional.of(4L)));
         prune(index, failed("again").tombstone(Optional.of(5L)));
 
-assertThat(Results.await(index.expireNames(5, 10))).isEqualTo(1);
+        assertThat(Results.await(index.expireNames(5, 10))).isEqualTo(1);
         assertThat(Results.await(index.names("", 10)))
                 .extracting(StoredName::key)
                 .containsExactly("again");
@@ -301,7 +301,8 @@ assertThat(Results.await(index.expireNames(5, 10))).isEqualTo(1);
     void aGraphThatWasResumedIsLeftOutOfItsBatch() {
         GraphIndex index = new PostgresIndex(system);
         Life resumed = failed("resumed");
-        List<Tombstone> batch = List.of(resumed.tombstone(Optional.of(5L)), failed("other").tombstone(Optional.of(5L)));
+        List<Tombstone> batch =
+                List.of(resumed.tombstone(Optional.of(5L)), failed("other").tombstone(Optional.of(5L)));
         resumed.write(RESUMED).join();
 
         assertThat(Results.await(index.giveUp(batch))).containsExactly(new GraphId("other"));
@@ -309,9 +310,12 @@ assertThat(Results.await(index.expireNames(5, 10))).isEqualTo(1);
         Results.await(index.forget(batch));
 
         assertThat(states(index)).containsOnly(Map.entry("resumed", IndexedState.OPEN));
-        assertThat(Results.await(index.events(new GraphId("resumed"), 1, 10)).events()).hasSize(3);
+        assertThat(Results.await(index.events(new GraphId("resumed"), 1, 10)).events())
+                .hasSize(3);
         assertThat(lastEvent(index, "other")).isZero();
-        assertThat(Results.await(index.names("", 10))).extracting(StoredName::key).containsExactly("other");
+        assertThat(Results.await(index.names("", 10)))
+                .extracting(StoredName::key)
+                .containsExactly("other");
     }
 
     @Test
@@ -327,7 +331,8 @@ assertThat(Results.await(index.expireNames(5, 10))).isEqualTo(1);
         Results.await(index.forget(graph));
 
         assertThatThrownBy(() -> after.write(RESUMED).join()).hasCauseInstanceOf(LostEndException.class);
-        assertThatThrownBy(() -> begin("graph|nation").write(1).join()).hasCauseInstanceOf(HistoryChangedException.class);
+        assertThatThrownBy(() -> begin("graph|nation").write(1).join())
+                .hasCauseInstanceOf(HistoryChangedException.class);
         assertThat(lastEvent(index, "nation")).isZero();
         begin("coordination").write(1).join();
     }
@@ -346,7 +351,8 @@ assertThat(Results.await(index.expireNames(5, 10))).isEqualTo(1);
         Results.await(index.deleteEvents(List.of(first)));
         Results.await(index.forget(List.of(first)));
 
-        assertThat(Results.await(index.events(new GraphId("again"), 1, 10)).events()).hasSize(3);
+        assertThat(Results.await(index.events(new GraphId("again"), 1, 10)).events())
+                .hasSize(3);
         assertThat(states(index)).containsKey("again");
     }
 
@@ -356,7 +362,11 @@ assertThat(Results.await(index.expireNames(5, 10))).isEqualTo(1);
         Tombstone tombstone = failed("again").tombstone(Optional.empty());
         Results.await(index.giveUp(List.of(tombstone)));
         Results.await(index.deleteEvents(List.of(tombstone)));
-        Life next = new Life(dao, "graph|again", "next", following("graph|again", tombstone.event().record().place()));
+        Life next = new Life(
+                dao,
+                "graph|again",
+                "next",
+                following("graph|again", tombstone.event().record().place()));
 
         try (Connection blocker = journal.connect("a test");
                 Statement statement = blocker.createStatement()) {
@@ -372,7 +382,8 @@ assertThat(Results.await(index.expireNames(5, 10))).isEqualTo(1);
             Results.await(forgotten);
         }
 
-        assertThat(Results.await(index.events(new GraphId("again"), 1, 10)).events()).hasSize(2);
+        assertThat(Results.await(index.events(new GraphId("again"), 1, 10)).events())
+                .hasSize(2);
         assertThat(states(index)).containsOnly(Map.entry("again", IndexedState.OPEN));
     }
 
@@ -396,7 +407,8 @@ assertThat(Results.await(index.expireNames(5, 10))).isEqualTo(1);
         Life later = failed("later");
         failed("half-deleted").write(new GraphEvent.GraphPruned(3, 1, 9)).join();
         failed("deleted").write(new GraphEvent.GraphPruned(3, 1, 9)).join();
-        change("UPDATE %s.event_journal SET deleted = TRUE WHERE persistence_id = 'graph|deleted' AND sequence_number < 3");
+        change(
+                "UPDATE %s.event_journal SET deleted = TRUE WHERE persistence_id = 'graph|deleted' AND sequence_number < 3");
         assertThat(Results.await(index.build())).isFalse();
 
         new PostgresSchema(journal).create();

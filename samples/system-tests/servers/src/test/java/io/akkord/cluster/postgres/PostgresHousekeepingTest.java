@@ -112,7 +112,8 @@ class PostgresHousekeepingTest {
 
     @Test
     void aSchemaOfTheLastReleaseGetsItsIndexAndKeepsTheNamesOfPrunedGraphs() throws Exception {
-        execute("DROP TABLE %1$s.graph_state, %1$s.graph_name, %1$s.graph_index; UPDATE %1$s.journal_schema SET version = 1");
+        execute(
+                "DROP TABLE %1$s.graph_state, %1$s.graph_name, %1$s.graph_index; UPDATE %1$s.journal_schema SET version = 1");
         Task<Long> pay = Task.call(System::nanoTime).effect();
         GraphId id = new GraphId("order:7");
         try (AkkordNode node = node(0)) {

@@ -62,7 +62,9 @@ final class JournalVerifyCommand implements Callable<Integer> {
                 });
         if (!all
                 && findings.stream()
-                        .noneMatch(each -> each instanceof Finding.History || each instanceof Finding.Name || each instanceof Finding.State)) {
+                        .noneMatch(each -> each instanceof Finding.History
+                                || each instanceof Finding.Name
+                                || each instanceof Finding.State)) {
             throw new GraphNotFoundException(
                     "the journal " + journal + " has no graph \"" + name + "\"; \"akkord journal list\" shows all");
         }
