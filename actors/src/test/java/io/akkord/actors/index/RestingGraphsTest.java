@@ -61,6 +61,8 @@ class RestingGraphsTest {
 
     /** Submits the graph to a supervisor that passivates it at once. */
     private static void passivate(TestNode node, NodeSettings settings) {
+        // Once the node's own catalogue has read the index, it does not learn of the graph, and wakes no second supervisor.
+        Patience.get(node.session().graphs());
         ActorTestKit kit = ActorTestKit.create(node.system());
         TestProbe<CatalogueCommand> catalogue = kit.createTestProbe();
         ActorRef<GraphCommand> supervisor = kit.spawn(GraphSupervisor.create(
