@@ -1,8 +1,5 @@
 package io.akkord.actors.index;
 
-import io.akkord.api.GraphFilter;
-import io.akkord.actors.supervisor.AbandonedGraphs;
-import io.akkord.actors.statistics.Statistics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -22,8 +19,11 @@ import io.akkord.actors.node.TestNode;
 import io.akkord.actors.node.TestSettings;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.statistics.Statistics;
+import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.actors.supervisor.GraphSupervisor;
 import io.akkord.actors.worker.WorkerHost;
+import io.akkord.api.GraphFilter;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
@@ -61,7 +61,8 @@ class RestingGraphsTest {
 
     /** Submits the graph to a supervisor that passivates it at once. */
     private static void passivate(TestNode node, NodeSettings settings) {
-        // Once the node's own catalogue has read the index, it does not learn of the graph, and wakes no second supervisor.
+        // Once the node's own catalogue has read the index, it does not learn of the graph, and wakes no second
+        // supervisor.
         Patience.get(node.session().graphs());
         ActorTestKit kit = ActorTestKit.create(node.system());
         TestProbe<CatalogueCommand> catalogue = kit.createTestProbe();

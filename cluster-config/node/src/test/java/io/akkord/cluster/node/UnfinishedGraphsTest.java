@@ -8,10 +8,9 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.akkord.actors.statistics.Statistics;
 import io.akkord.api.GraphHandle;
-import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphId;
+import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
 import io.akkord.api.Stateful;
@@ -128,7 +127,7 @@ class UnfinishedGraphsTest {
                             .orElseThrow()
                             .word())
                     .isEqualTo("PAUSED");
-            
+
             assertThat(other.compute(Task.literal(3))).isEqualTo(3);
             assertThat(status(other).message().orElseThrow()).contains("goes on when it is submitted again");
             assertThat(RUNS).hasValue(before);
