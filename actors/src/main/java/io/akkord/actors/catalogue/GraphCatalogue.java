@@ -194,13 +194,15 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
             damage = Optional.of(Damage.unreadable(NAME, 0, lasting));
         }
         handleAgain(loading.release());
+        boolean hasRecordedGraphs = state.size() > 0;
         loaded.graphs().ifPresent(graphs -> take(state, graphs));
         start(state);
         if (state.isIndexed() || loaded.graphs().isEmpty()) {
             return Effect().none();
         }
-        state.note(new CatalogueEvent.CatalogueIndexed(System.currentTimeMillis()));
-        return restate(state, () -> {});
+        CatalogueEvent indexed = new CatalogueEvent.CatalogueIndexed(System.currentTimeMillis());
+        state.note(indexed);
+        return hasRecordedGraphs ? restate(state, () -> {}) : persist(List.of(indexed), recorded -> {});
     }
 
     /** A supervisor completes a deletion that was broken off as soon as it has read its history. */

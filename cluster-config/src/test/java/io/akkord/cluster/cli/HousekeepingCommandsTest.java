@@ -1,5 +1,6 @@
 package io.akkord.cluster.cli;
 
+import io.akkord.persistence.replay.GraphJournal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -117,7 +118,9 @@ class HousekeepingCommandsTest {
         assertThat(journal(there, "show", "travels").out())
                 .isEqualTo(journal(here, "show", "travels").out());
         assertThat(CommandRun.of("journal", "verify", there.toString()).code()).isZero();
-        assertThat(journal(there, "show", "catalogue").out()).contains("\"closedCount\":2");
+        try (GraphJournal histories = GraphJournal.open(there.resolve("journal"))) {
+            assertThat(histories.states().orElseThrow()).containsOnlyKeys("native", "travels");
+        }
         try (Session session = Akkord.local(there)) {
             GraphStatus status = session.attach(new GraphId("travels"))
                     .status()
