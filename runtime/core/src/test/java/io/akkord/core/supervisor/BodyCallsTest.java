@@ -98,4 +98,20 @@ class BodyCallsTest {
         bench.decide();
         assertThat(openTasks()).hasSize(5);
     }
+
+    @Test
+    void aWorkerThatComesBackExposesNoValueOfAnAttemptThatAnotherOneHasFollowed() {
+        bench.submit(NONE).join("a");
+        bench.leave("a");
+        bench.scheduler.received(bench.join("b"), new ToSupervisor.Exposed(0, 2, "state", new byte[] {2}));
+        bench.register("a", 1);
+
+        bench.scheduler.received(bench.number("a"), new ToSupervisor.Exposed(0, 1, "state", new byte[] {1}));
+        bench.completeAttempts("a", Completions.INLINE, new int[] {1}, 0);
+
+        assertThat(bench.scheduler.exposed("state").orElseThrow()).containsExactly(2);
+        assertThat(bench.view().tasks().isRecorded(0))
+                .as("its value would be missing")
+                .isFalse();
+    }
 }

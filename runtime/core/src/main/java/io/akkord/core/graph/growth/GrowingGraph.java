@@ -161,6 +161,9 @@ public final class GrowingGraph implements Vertices {
         long answer = numbers.task(segment.outputs()[0]);
         numbering.add(LateTask.output(answer, null, call), draft);
         answers.add(answer);
+        if (!calls.isSubmission(call)) {
+            numbering.constituents.add(id.task(), answer);
+        }
         return draft.toNext();
     }
 
@@ -211,6 +214,9 @@ public final class GrowingGraph implements Vertices {
     private void take(GraphSegment segment, SenderNumbers numbers, int parent, int call, SegmentDraft draft) {
         segment.operationTable().forEach(spec -> numbers.addOperation(draft.operation(spec, numbers)));
         segment.optionsTable().forEach(value -> numbers.addOptions(draft.options(value)));
+        if (segment.operationTable().stream().anyMatch(spec -> spec.kind().chooses())) {
+            numbering.constituents.keepFromNowOn();
+        }
         int keyed = 0;
         for (int i = 0; i < segment.taskCount(); i++) {
             boolean hasKey =

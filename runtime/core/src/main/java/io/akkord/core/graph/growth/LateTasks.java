@@ -14,6 +14,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /**
  * A view of the tasks that have no numbers yet, for who walks through a whole graph. A <i>vertex</i> is the number of a task, or,
@@ -29,13 +31,16 @@ public final class LateTasks {
     private final LongUnaryOperator follow;
 
     private final Map<Integer, Long> cleanUps;
+    private final Constituents constituents;
 
     LateTasks(
             Map<Integer, LateTask> late,
             IntColumn placed,
             IntList lastPlaced,
             LongUnaryOperator follow,
-            Map<Integer, Long> cleanUps) {
+            Map<Integer, Long> cleanUps,
+            Constituents constituents) {
+        this.constituents = constituents;
         this.cleanUps = cleanUps;
         this.late = late;
         this.placed = placed;
@@ -62,6 +67,24 @@ public final class LateTasks {
                 .map(follow)
                 .mapToInt(LateTasks::vertex)
                 .toArray();
+    }
+
+    /**
+     * The vertices that one was made of, although it may not read them: the inputs that a choice has dropped, the growing tasks for
+     * which its inputs stand, what it has returned, the tasks that it has called for, and its clean-up.
+     */
+    public IntStream constituents(int vertex) {
+        LongStream sources = vertex >= 0
+                ? constituents.of(vertex)
+                : LongStream.concat(
+                        Arrays.stream(of(vertex).inputs),
+                        Stream.ofNullable(cleanUps.get(~vertex)).mapToLong(Long::longValue));
+        return sources.mapToInt(LateTasks::vertex).map(each -> each < 0 && number(each) >= 0 ? number(each) : each);
+    }
+
+    /** The call that has brought it, as in {@link CallTable#of}. */
+    public int call(int vertex) {
+        return of(vertex).call;
     }
 
     /** Whether it is no task, but the request for the result of its only input. */

@@ -34,6 +34,8 @@ final class Numbering {
 
     private final LateReaders readers = new LateReaders();
 
+    final Constituents constituents = new Constituents();
+
     /** Where the results of clean-ups come from, by the ids of their cancelled choices. */
     private final Map<Integer, Long> cleanUps = new HashMap<>();
 
@@ -73,6 +75,7 @@ final class Numbering {
     /** A task has returned others, of which this one stands for its result. */
     void standIn(int task, long source, SegmentDraft draft) {
         standIns.put(task, source);
+        constituents.add(task, source);
         settle(ValueSource.growthOf(task), draft);
     }
 
@@ -130,6 +133,9 @@ final class Numbering {
             lateNames.remove(waited.name);
         }
         placed.set(id, place(task, draft));
+        if (task != waited) {
+            constituents.add(placed.get(id), waited.inputs);
+        }
         Arrays.stream(waited.inputs)
                 .map(this::follow)
                 .filter(ValueSource::isKnown)
@@ -156,6 +162,11 @@ final class Numbering {
         }
         int number = draft.task(task, inputs);
         merged.add(number, task.parent, task.merged);
+        constituents.add(
+                number,
+                Arrays.stream(task.inputs)
+                        .filter(input -> follow(input) != input)
+                        .toArray());
         growers.set(number, draft.kind(task.operation, graph).grows());
         if (task.call != CallTable.NONE) {
             calls.addTask(task.call, number);
@@ -281,7 +292,7 @@ final class Numbering {
     }
 
     LateTasks lateTasks() {
-        return new LateTasks(late, placed, lastPlaced, this::follow, cleanUps);
+        return new LateTasks(late, placed, lastPlaced, this::follow, cleanUps, constituents);
     }
 
     /** The late tasks and outputs that read a vertex, once for each time. */

@@ -109,13 +109,22 @@ public final class BodyCalls {
         }
     }
 
-    /** Before its inventory a worker also reports what attempts exposed that have completed since. */
+    /**
+     * Before its inventory a worker also reports what attempts exposed that have completed since, or that were given up. The value of
+     * an attempt that another one has followed may be out of date, so it does not count, and then that attempt's completion does not.
+     */
     public void exposed(WorkerSession session, ToSupervisor.Exposed report) {
         int task = report.task();
         boolean counts = task < state.tasks().count()
                 && !state.tasks().isFinal(task)
                 && (!session.adopted || state.attemptAt(task, session.worker) == report.attempt());
-        if (counts && !Arrays.equals(state.exposed().get(report.name()).orElse(null), report.value())) {
+        if (!counts || Arrays.equals(state.exposed().get(report.name()).orElse(null), report.value())) {
+            return;
+        }
+        if (report.attempt() < state.tasks().attempt(task)
+                && state.attemptAt(task, session.worker) != report.attempt()) {
+            reports.overtaken(task, report.attempt());
+        } else {
             state.exposed()
                     .refusal(report.name())
                     .ifPresentOrElse(
@@ -198,7 +207,7 @@ public final class BodyCalls {
     public void advance(int call) {
         int caller = state.calls().id(call).task();
         if (!state.calls().isSubmission(call)) {
-            if (state.tasks().isRecorded(caller)) {
+            if (state.tasks().isRecorded(caller) || state.failures().isContained(caller)) {
                 outcomes.giveUp(call);
             } else if (state.hasThrown(caller)) {
                 outcomes.cancel(call);

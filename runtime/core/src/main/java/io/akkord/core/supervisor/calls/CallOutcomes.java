@@ -19,6 +19,7 @@ import io.akkord.core.supervisor.state.TaskTable;
 import io.akkord.core.supervisor.status.ResultLookup;
 import io.akkord.core.supervisor.waits.WaitGate;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -75,17 +76,40 @@ final class CallOutcomes {
         }
     }
 
+    /** A call that an operator has abandoned is suspended although it has had effects. It cleans up when no try can ask for it any more. */
+    private boolean mustCleanUpLate(int call) {
+        int caller = state.calls().id(call).task();
+        return state.marks().isSuspended(call)
+                && (state.tasks().isRecorded(caller) || state.hasThrown(caller))
+                && effects.isBinding(call);
+    }
+
     /** The body goes on without the value of a call, so the signals that the call has not delivered are there for others. */
     void giveUp(int call) {
+        if (mustCleanUpLate(call)) {
+            resume(call);
+        }
         cancel(call);
         if (hasFailed(call) || state.halt(state.answerOf(call)) == TaskTable.CANCELLED) {
             waits.returnSignals(effects.undelivered(call));
+            Arrays.stream(callsOfThrowers(call)).forEach(this::giveUp);
         }
+    }
+
+    /** A body that has thrown keeps the signals of its failed calls for a retry, until its own failure is caught. */
+    private int[] callsOfThrowers(int call) {
+        return state.calls()
+                .tasks(call)
+                .filter(state::hasThrown)
+                .flatMap(state.calls()::computedBy)
+                .toArray();
     }
 
     /** A body has caught the failure of a call if it goes on after it. The waits of that call must not keep or take signals. */
     void passed(int call) {
-        if (hasFailed(call) && !state.calls().isSubmission(call) && effects.waitsForSignals(call)) {
+        if (hasFailed(call)
+                && !state.calls().isSubmission(call)
+                && (effects.waitsForSignals(call) || callsOfThrowers(call).length > 0)) {
             giveUp(call);
         }
     }

@@ -2,6 +2,7 @@ package io.akkord.core.supervisor.calls;
 
 import io.akkord.api.GraphHandle;
 import io.akkord.core.graph.growth.CallTable;
+import io.akkord.core.graph.growth.LateTasks;
 import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.CallFailure;
 import io.akkord.core.message.ToSupervisor;
@@ -84,7 +85,16 @@ public final class Divergences {
     private boolean isBinding(int call) {
         int task = state.calls().id(call).task();
         boolean isToThrow = state.cleanUps().isUntold(task) && state.calls().lastBy(task) == call;
-        return !state.marks().isAbandoned(call) && (isToThrow || effects.isBinding(call));
+        return !state.marks().isAbandoned(call) && (isToThrow || effects.isBinding(call) || hasCleanUp(call));
+    }
+
+    /** The tasks of a clean-up belong to the graph, but they are effects of the call that was cancelled. */
+    private boolean hasCleanUp(int call) {
+        LateTasks late = state.lateTasks();
+        return Arrays.stream(late.all())
+                .anyMatch(vertex -> late.call(vertex) == call
+                        && (late.cleanUpOf(vertex).isPresent()
+                                || state.cleanUps().due().contains(vertex)));
     }
 
     public boolean isStopped(int task) {

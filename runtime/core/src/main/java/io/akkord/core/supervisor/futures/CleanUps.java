@@ -220,7 +220,7 @@ public final class CleanUps {
         }
     }
 
-    /** Whether no effect and no clean-up is under way in what was given up behind these vertices. */
+    /** Whether no effect and no clean-up is under way in what has ended, or was given up, behind these vertices. */
     public boolean isQuiet(IntStream vertices) {
         Set<Integer> seen = new HashSet<>();
         IntList open = new IntList();
@@ -230,8 +230,10 @@ public final class CleanUps {
             if (isBusy(vertex)) {
                 return false;
             }
-            if (state.halt(vertex) != 0) {
-                needs(vertex).filter(seen::add).forEach(open::add);
+            if (state.halt(vertex) != 0 || (vertex >= 0 && state.tasks().isRecorded(vertex))) {
+                IntStream.concat(needs(vertex), state.lateTasks().constituents(vertex))
+                        .filter(seen::add)
+                        .forEach(open::add);
             }
         }
         return true;

@@ -112,7 +112,8 @@ final class Skipping {
 
     private void abandon(int vertex) {
         add(vertex);
-        boolean passes = isForGood || (vertex >= 0 && state.calls().of(vertex) != CallTable.NONE);
+        int call = vertex < 0 ? state.lateTasks().call(vertex) : state.calls().of(vertex);
+        boolean passes = isForGood || call != CallTable.NONE;
         if (passes && state.halt(vertex) != 0 && seen.add(vertex)) {
             halted.add(vertex);
         }

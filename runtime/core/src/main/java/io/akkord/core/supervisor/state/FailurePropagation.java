@@ -34,10 +34,13 @@ final class FailurePropagation {
         barDependents(task, lineage);
     }
 
-    /** Whether a failure stays where it is. A body that was told of its cancellation is expected to end with that. */
+    /**
+     * Whether a failure stays where it is. A body that was told of its cancellation is expected to end with that. One that throws
+     * before it is told has not begun to clean up, and nobody needs its result.
+     */
     private boolean isContained(int task, Failure failure) {
         if (truth.cleanUps.isInterrupted(task)) {
-            return FailureTypes.isCancellation(failure);
+            return truth.cleanUps.isUntold(task) || FailureTypes.isCancellation(failure);
         }
         if (!truth.hasChoices()) {
             return false;
