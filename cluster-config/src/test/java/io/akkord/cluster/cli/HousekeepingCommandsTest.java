@@ -1,6 +1,5 @@
 package io.akkord.cluster.cli;
 
-import io.akkord.persistence.replay.GraphJournal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -21,6 +20,7 @@ import io.akkord.cluster.node.FileTrees;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.manage.Housekeeping;
+import io.akkord.persistence.replay.GraphJournal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

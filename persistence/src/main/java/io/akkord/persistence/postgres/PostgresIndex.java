@@ -127,12 +127,14 @@ public final class PostgresIndex implements GraphIndex {
     }
 
     private <T> Supplier<T> refusal() {
- return () -> {
- throw new IndexUnusableException(
-                "the schema " + tables.schema() + " has no tables for the index of graphs; its owner can add them with:"
-                        + " akkord journal create-schema", null);
- };
- }
+        return () -> {
+            throw new IndexUnusableException(
+                    "the schema " + tables.schema()
+                            + " has no tables for the index of graphs; its owner can add them with:"
+                            + " akkord journal create-schema",
+                    null);
+        };
+    }
 
     @Override
     public CompletionStage<Void> used(GraphId graph, long millis) {
