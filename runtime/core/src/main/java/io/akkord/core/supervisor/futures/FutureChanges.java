@@ -156,7 +156,7 @@ public final class FutureChanges {
     public Optional<String> retryGraph(Runnable resumption) {
         Readers readers = new Readers(state);
         int[] origins = IntStream.range(0, state.tasks().count())
-                .filter(task -> state.halt(task) == TaskTable.FAILED && state.failsGraph(task))
+                .filter(task -> state.hasThrown(task) && state.failsGraph(task))
                 .toArray();
         if (origins.length == 0) {
             return Optional.of("no task of the graph has failed, so there is nothing to retry: " + state.message());
