@@ -148,6 +148,15 @@
                 <exclude>io/akkord/persistence/chain/HighWaterMark*</exclude>
                 <exclude>io/akkord/persistence/chain/Chained*</exclude>
                 <exclude>io/akkord/persistence/chain/KnownEnds*</exclude>
+                <exclude>io/akkord/persistence/postgres/StateTable*</exclude>
+                <exclude>io/akkord/persistence/postgres/Tombstones*</exclude>
+                <exclude>io/akkord/persistence/chain/Chain.class</exclude>
+                <exclude>io/akkord/persistence/chain/RecordDecoder*</exclude>
+                <exclude>io/akkord/persistence/schema/CborBodies*</exclude>
+                <exclude>io/akkord/persistence/schema/RecordFields*</exclude>
+                <exclude>io/akkord/persistence/store/Series*</exclude>
+                <exclude>io/akkord/persistence/store/Tombstone*</exclude>
+                <exclude>io/akkord/persistence/store/GraphIndex*</exclude>
                 <exclude>**/package-info.class</exclude>
               </excludes>
             </configuration>

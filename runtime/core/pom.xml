@@ -85,6 +85,9 @@
                 <exclude>io/akkord/core/replay/CallMarks*</exclude>
                 <exclude>io/akkord/core/message/ToWorker*</exclude>
                 <exclude>io/akkord/core/message/ToPeer*</exclude>
+                <exclude>io/akkord/core/collection/IntHeap*</exclude>
+                <exclude>io/akkord/core/collection/MinTree*</exclude>
+                <exclude>io/akkord/core/explain/OperationNames*</exclude>
                 <exclude>**/package-info.class</exclude>
               </excludes>
             </configuration>

@@ -94,6 +94,8 @@
                 <exclude>io/akkord/execution/task/SlotExecutor*</exclude>
                 <exclude>io/akkord/execution/task/TaskRun*</exclude>
                 <exclude>io/akkord/execution/instance/GatedTasks*</exclude>
+                <exclude>io/akkord/execution/task/Slot.class</exclude>
+                <exclude>io/akkord/execution/log/LoggedTry*</exclude>
                 <exclude>**/package-info.class</exclude>
               </excludes>
             </configuration>

@@ -123,17 +123,15 @@ public final class PostgresIndex implements GraphIndex {
 
     @Override
     public CompletionStage<List<Map.Entry<String, IndexedState>>> states(String behind, int most) {
-        return run(connection -> new StateTable(tables).page(connection, behind, most), refusal());
+        return run(connection -> new StateTable(tables).page(connection, behind, most), this::refuse);
     }
 
-    private <T> Supplier<T> refusal() {
-        return () -> {
-            throw new IndexUnusableException(
-                    "the schema " + tables.schema()
-                            + " has no tables for the index of graphs; its owner can add them with:"
-                            + " akkord journal create-schema",
-                    null);
-        };
+    @SuppressWarnings("TypeParameterUnusedInFormals") // it never returns
+    private <T> T refuse() {
+        throw new IndexUnusableException(
+                "the schema " + tables.schema() + " has no tables for the index of graphs; its owner can add them with:"
+                        + " akkord journal create-schema",
+                null);
     }
 
     @Override
@@ -154,12 +152,12 @@ public final class PostgresIndex implements GraphIndex {
                     List<JournalEntry> events = tables.query(connection, EVENTS, reader, history, history, from, most);
                     return new HistoryPage(events, last[0]);
                 },
-                refusal());
+                this::refuse);
     }
 
     @Override
     public CompletionStage<Set<GraphId>> giveUp(List<Tombstone> graphs) {
-        return run(connection -> new Tombstones(tables).giveUp(connection, graphs), refusal());
+        return run(connection -> new Tombstones(tables).giveUp(connection, graphs), this::refuse);
     }
 
     @Override
