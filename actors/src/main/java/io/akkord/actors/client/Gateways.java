@@ -5,6 +5,7 @@ import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
 import io.akkord.actors.membership.Members;
+import io.akkord.actors.membership.ReconnectProbe;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GatewayCommand;
 import io.akkord.api.ClusterUnavailableException;

@@ -1,8 +1,7 @@
-package io.akkord.actors.client;
+package io.akkord.actors.membership;
 
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
-import io.akkord.actors.membership.VersionAnnouncement;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -18,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * references: without this, a client whose coordinators all had to join anew would wait for ever. What it asks for is
  * whether their build fits its own. Safe for use by several threads.
  */
-final class ReconnectProbe {
+public final class ReconnectProbe {
 
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -33,7 +32,7 @@ final class ReconnectProbe {
      *
      * @param misfit is told why a coordinator must not be asked anything
      */
-    ReconnectProbe(ActorSystem<?> system, List<? extends ActorRef<?>> others, Consumer<String> misfit) {
+    public ReconnectProbe(ActorSystem<?> system, List<? extends ActorRef<?>> others, Consumer<String> misfit) {
         this.system = system;
         this.others = others.stream()
                 .filter(other -> other.path().address().hasGlobalScope())
@@ -42,7 +41,7 @@ final class ReconnectProbe {
     }
 
     /** Completes when it is known whether their build fits this one, or they have not answered for 3 s. */
-    synchronized CompletionStage<Void> met() {
+    public synchronized CompletionStage<Void> met() {
         if (met == null) {
             met = atAll();
         }
@@ -50,7 +49,7 @@ final class ReconnectProbe {
     }
 
     /** Knocks at all of them, at most once a second; completes as {@link #met}. */
-    CompletionStage<Void> atAll() {
+    public CompletionStage<Void> atAll() {
         long now = System.nanoTime();
         long before = last.get();
         if (now - before >= PAUSE_NANOS && last.compareAndSet(before, now)) {
