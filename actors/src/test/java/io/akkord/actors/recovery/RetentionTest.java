@@ -107,8 +107,8 @@ class RetentionTest {
         Housekeeping.Plan plan = housekeeping.plan(io.akkord.core.space.RetentionPolicy.EVERYTHING, 0);
         assertThat(plan.kept()).isEqualTo(KEPT);
         assertThat(plan.freeIds())
-                .as("the last ones may have been stopped half way")
-                .hasSizeLessThanOrEqualTo(2);
+                .as("only the last batch may have been stopped half way")
+                .hasSizeLessThanOrEqualTo(GRAPHS_A_ROUND);
     }
 
     @Test

@@ -36,24 +36,28 @@ class PostgresRepairTest {
             for (String id : List.of("one", "two", "three")) {
                 assertThat(run(node, id)).isEqualTo(7);
             }
+        }
+        // The second start gives the catalogue its third event.
+        try (AkkordNode node = node()) {
+            assertThat(run(node, "one")).isEqualTo(7);
             node.akkord().coordination().queue("q", String.class).put("kept");
             node.akkord().coordination().queue("q", String.class).put("given up");
             assertThat(command("repair", "two", "--keep", "3").code()).isEqualTo(ExitCode.NO_RESOURCES);
         }
-        delete("catalogue", 3);
+        delete("catalogue", 2);
         delete("coordination", 5);
         delete("graph|two", 4);
         CommandRun verify = command("verify");
         assertThat(verify.code()).isEqualTo(ExitCode.DAMAGED);
         assertThat(verify.out())
-                .contains("akkord journal repair catalogue --keep 2", "akkord journal repair graph|two --keep 3");
+                .contains("akkord journal repair catalogue --keep 1", "akkord journal repair graph|two --keep 3");
 
         CommandRun look = command("repair", "two", "--keep", "3", "--dry-run");
         assertThat(look.err()).contains("would give up", "behind event 3, with 1 completed tasks, which run again");
         assertThat(command("verify", "two").code()).isEqualTo(ExitCode.DAMAGED);
         assertThat(command("repair", "graph|two", "--keep", "3").err()).contains(journal.schema() + ".given_up_events");
         assertThat(command("repair", "coordination", "--keep", "4").code()).isZero();
-        assertThat(command("repair", "catalogue", "--keep", "2").code()).isZero();
+        assertThat(command("repair", "catalogue", "--keep", "1").code()).isZero();
 
         assertThat(command("verify").code()).isZero();
         assertThat(command("list").out()).contains("one", "two", "three");
