@@ -95,6 +95,7 @@ final class Chaos {
                     Trials trials = new Trials(directory);
                     GraphStream graphs = new GraphStream(access.session(), source, this::ended);
                     OrderStream workflows = new OrderStream(access, releases, directory, !clocks.isEmpty())) {
+                awaitOpening(workflows);
                 log.begin();
                 log.say("started " + COORDINATORS + " coordinators and " + WORKERS + " workers");
                 Stage stage = new Stage(
@@ -158,6 +159,14 @@ final class Chaos {
             plan = plan.withFlags(plan.flags().with(shifted.flag()));
         }
         return Releases.prepare(orders.fast() ? plan.withProfile("fast") : plan);
+    }
+
+    /** Otherwise the faults may keep every order from being placed. If the workflows never start, the verdict says so. */
+    private static void awaitOpening(OrderStream workflows) throws InterruptedException {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(LONG_PATIENCE_SECONDS);
+        while (!workflows.isOpen() && System.nanoTime() - deadline < 0) {
+            TimeUnit.MILLISECONDS.sleep(TICK_MILLIS);
+        }
     }
 
     private void strike(Stage stage, OrderStream workflows) throws InterruptedException {

@@ -68,9 +68,14 @@ public final class OrderStream implements AutoCloseable {
         return true;
     }
 
+    /** Whether the tally, the shared result and the schedule have been started, or have failed to start. */
+    public boolean isOpen() {
+        return opening.isDone();
+    }
+
     /** Places an order, unless enough of them are under way. */
     public void keep() {
-        if (opening.isDone()
+        if (isOpen()
                 && customers.values().stream().filter(each -> !each.isDone()).count() < ORDERS_AT_A_TIME) {
             Order order = new Order(customers.size());
             Customer customer = new Customer(cluster, order, releases.present().workflowOf(order, ledger), clocksJump);
