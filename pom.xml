@@ -68,6 +68,8 @@
 
     <!-- 2.8.5 is the newest Akka whose change date has passed: see docs/dependencies.md. -->
     <akka.version>2.8.5</akka.version>
+    <!-- For programs without the BOM. Later versions need jackson-core 2.18, and a program may bring 2.16. -->
+    <portable-cbor.version>2.17.3</portable-cbor.version>
     <scala.binary.version>2.13</scala.binary.version>
     <jmh.version>1.37</jmh.version>
     <asm.version>9.2</asm.version>

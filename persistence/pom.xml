@@ -73,6 +73,7 @@
     <dependency>
       <groupId>com.fasterxml.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-cbor</artifactId>
+      <version>${portable-cbor.version}</version>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -9,7 +9,7 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-      <version>2.17.2</version>
+      <version>2.16.2</version>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>

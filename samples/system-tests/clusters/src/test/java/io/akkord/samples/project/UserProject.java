@@ -114,16 +114,21 @@ final class UserProject {
         return sum;
     }
 
-    /** Akkord's classes that these name, also by way of others, and that the project does not have. */
-    List<String> missingBehind(List<String> roots) throws IOException {
+    /** Loads the libraries of the project, and nothing of this test's class path. */
+    URLClassLoader loader() throws IOException {
         List<URL> entries = new ArrayList<>();
         for (String entry : classPath.split(":")) {
             entries.add(Path.of(entry).toUri().toURL());
         }
+        return new URLClassLoader(entries.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
+    }
+
+    /** Akkord's classes that these name, also by way of others, and that the project does not have. */
+    List<String> missingBehind(List<String> roots) throws IOException {
         Map<String, String> namedBy = new HashMap<>();
         Deque<String> open = new ArrayDeque<>(roots);
         List<String> missing = new ArrayList<>();
-        try (URLClassLoader classes = new URLClassLoader(entries.toArray(URL[]::new), null)) {
+        try (URLClassLoader classes = loader()) {
             while (!open.isEmpty()) {
                 String name = open.pop().replace('.', '/');
                 try (InputStream file = classes.getResourceAsStream(name + ".class")) {

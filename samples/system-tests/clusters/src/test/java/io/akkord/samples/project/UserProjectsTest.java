@@ -10,6 +10,7 @@ import io.akkord.cluster.process.NodeProcess;
 import io.akkord.cluster.settings.SettingsReader;
 import io.akkord.execution.inline.InlineSession;
 import io.akkord.samples.project.UserProject.Run;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -144,12 +145,22 @@ final class UserProjectsTest {
     @Test
     void aProgramKeepsItsJacksonItsLogbackAndTheSettingsOfItsActorSystems() throws Exception {
         UserProject project = UserProject.resolve("own-choices", directory);
-        assertThat(project.libraries()).contains("jackson-databind-2.17.2.jar", "logback-classic-1.5.16.jar");
+        assertThat(project.libraries()).contains("jackson-databind-2.16.2.jar", "logback-classic-1.5.16.jar");
         Run run = project.run();
         assertThat(run.out())
                 .as(run.err())
                 .contains("INFO example.Program -- computed {\"me\":{\"customer\":\"sorted\",\"items\":[1,2,3]}}");
         assertThat(run.err()).isEmpty();
         assertThat(directory.resolve(".akkord/journal/CURRENT")).isNotEmptyFile();
+    }
+
+    @Test
+    void akkordCallsNothingThatTheOldestSupportedJacksonLacks() throws Exception {
+        try (URLClassLoader oldest =
+                UserProject.resolve("own-choices", directory).loader()) {
+            assertThat(JacksonCalls.missingIn(oldest))
+                    .as("only Numeral looks at the version first")
+                    .containsExactly("Numeral calls NumberInput.parseDouble");
+        }
     }
 }

@@ -1,6 +1,5 @@
 package io.akkord.table.source.cell;
 
-import com.fasterxml.jackson.core.io.NumberInput;
 import io.akkord.table.source.staging.ColumnBuffer;
 import java.math.BigDecimal;
 import java.util.Locale;
@@ -74,7 +73,7 @@ final class NumberReader implements CellReader {
         for (int i = from; i < to; i++) {
             characters[i - from] = text[i] == ',' ? '.' : (char) text[i];
         }
-        out.addDouble(NumberInput.parseDouble(characters, 0, to - from, true));
+        out.addDouble(Numeral.toDouble(characters, to - from));
         return true;
     }
 

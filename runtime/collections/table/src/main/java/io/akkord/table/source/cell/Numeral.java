@@ -1,10 +1,13 @@
 package io.akkord.table.source.cell;
 
 import com.fasterxml.jackson.core.io.NumberInput;
+import com.fasterxml.jackson.core.json.PackageVersion;
 import java.math.BigDecimal;
 
 /** Takes a number as people write it, such as {@code -1.234,5}, and holds it as Java does. */
 final class Numeral {
+
+    private static final int JACKSON_PARSES_ARRAYS = 18;
     /** As many as programs print of a double, with the zeros before them. */
     static final int MEASURED_DIGITS = 21;
 
@@ -73,7 +76,14 @@ final class Numeral {
     }
 
     double toDouble() {
-        return NumberInput.parseDouble(plain, 0, length, true);
+        return toDouble(plain, length);
+    }
+
+    /** A program may bring a Jackson before 2.18, which only parses strings. */
+    static double toDouble(char[] digits, int length) {
+        return PackageVersion.VERSION.getMinorVersion() >= JACKSON_PARSES_ARRAYS
+                ? NumberInput.parseDouble(digits, 0, length, true)
+                : NumberInput.parseDouble(new String(digits, 0, length), true);
     }
 
     BigDecimal toDecimal() {

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 
 /** Walks the tree of a query, and puts a table in the place of each file. Equal sources become one table. */
 final class FileFinder {
@@ -47,7 +48,7 @@ final class FileFinder {
         JsonNode common = node.path("cte_map").path("map");
         List<String> known = common.isEmpty()
                 ? outer
-                : Stream.concat(outer.stream(), common.valueStream().map(table -> table.path("key")
+                : Stream.concat(outer.stream(), elements(common).map(table -> table.path("key")
                                 .asText()))
                         .toList();
         String type = node.path("type").asText();
@@ -117,11 +118,12 @@ final class FileFinder {
         return path.matches("(?s).*[*?\\[].*") ? path : path.replaceFirst("(?s)^(?:.*/)?\\.*([^/.]+)[^/]*/*$", "$1");
     }
 
+    private static Stream<JsonNode> elements(JsonNode array) {
+        return StreamSupport.stream(array.spliterator(), false);
+    }
+
     private static List<String> parts(JsonNode named) {
-        return named.at("/qualified_name/path")
-                .valueStream()
-                .map(JsonNode::asText)
-                .toList();
+        return elements(named.at("/qualified_name/path")).map(JsonNode::asText).toList();
     }
 
     /** What follows DESCRIBE or TABLE has none, and can have no alias. */

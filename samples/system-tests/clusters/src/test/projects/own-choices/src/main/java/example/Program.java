@@ -21,8 +21,13 @@ public final class Program {
     }
 
     public static void main(String[] args) throws Exception {
+        Task<Map<String, Order>> task = Task.call(Program::sort, new Order("me", List.of(3, 1, 2)));
         try (Session akkord = Akkord.local()) {
-            Map<String, Order> sorted = akkord.compute(Task.call(Program::sort, new Order("me", List.of(3, 1, 2))));
+            akkord.compute("sorting", task);
+        }
+        // The second session reads the result from the journal.
+        try (Session akkord = Akkord.local()) {
+            Map<String, Order> sorted = akkord.compute("sorting", task);
             LOG.atInfo().log("computed {}", new ObjectMapper().writeValueAsString(sorted));
         }
     }
