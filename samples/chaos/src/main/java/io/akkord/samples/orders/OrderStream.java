@@ -1,6 +1,7 @@
 package io.akkord.samples.orders;
 
 import io.akkord.api.GraphFilter;
+import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
 import io.akkord.api.Schedule;
@@ -10,6 +11,7 @@ import io.akkord.cluster.node.ClusterAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -47,6 +49,7 @@ public final class OrderStream implements AutoCloseable {
     private final Map<Customer, Future<Boolean>> customers = new LinkedHashMap<>();
     private final Future<Boolean> opening;
     private @Nullable Future<Boolean> closing;
+    private volatile String awaited = "none";
 
     /** Starts the workflows that last for the whole run. */
     public OrderStream(ClusterAccess cluster, Releases releases, Path directory, boolean clocksJump) {
@@ -95,12 +98,33 @@ public final class OrderStream implements AutoCloseable {
         Session session = cluster.session();
         patience.ask(() -> Results.await(session.attach(REPORT).cancel("the run is over")));
         patience.tell(() -> session.signal(Customer.TALLY, "sold", -1, "the end"));
-        patience.ask(() -> session.attach(Customer.TALLY).await());
+        awaitEnd(session.attach(Customer.TALLY));
         for (GraphStatus run :
                 patience.ask(() -> Results.await(session.graphs(GraphFilter.ALL.withPrefix(REPORT + "."))))) {
-            patience.ask(() -> session.attach(run.id()).await());
+            if (clocksJump && isInTheFuture(run)) {
+                patience.ask(() -> Results.await(session.attach(run.id()).cancel("it is not due yet")));
+            } else {
+                awaitEnd(session.attach(run.id()));
+            }
         }
         return true;
+    }
+
+    /** A coordinator whose clock is ahead submits runs early, and they wait for their time. The names of runs sort by that time. */
+    private static boolean isInTheFuture(GraphStatus run) {
+        return run.id().value().compareTo(Schedule.runOf(REPORT, Instant.now()).value()) > 0;
+    }
+
+    private void awaitEnd(GraphHandle<?> graph) throws InterruptedException {
+        while (true) {
+            GraphStatus status = patience.ask(() -> Results.await(graph.status()));
+            awaited = status.toString();
+            if (status.state().isFinal()) {
+                patience.ask(graph::await);
+                return;
+            }
+            patience.pause();
+        }
     }
 
     /** Compares the results with the ledger. */
@@ -142,7 +166,8 @@ public final class OrderStream implements AutoCloseable {
     private List<String> troubles() throws InterruptedException {
         List<String> troubles = new ArrayList<>();
         if (closing == null || !closing.isDone()) {
-            troubles.add("the workflows have not all ended. " + patience.lastTrouble());
+            troubles.add("the workflows have not all ended; the last status seen is " + awaited + ". "
+                    + patience.lastTrouble());
         }
         for (Future<Boolean> client : Stream.concat(
                         Stream.concat(Stream.of(opening), Stream.ofNullable(closing)), customers.values().stream())
