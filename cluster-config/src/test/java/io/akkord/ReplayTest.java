@@ -12,6 +12,7 @@ import io.akkord.api.OpenGraph;
 import io.akkord.api.Operation0;
 import io.akkord.api.Results;
 import io.akkord.api.RetryPolicy;
+import io.akkord.api.Schedule;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import java.time.Instant;
@@ -218,6 +219,49 @@ class ReplayTest extends OnOneSlot {
         Results.await(graph.resolveDivergence(GraphHandle.Resolution.ABANDON_CALL, "ada"));
         assertThat(graph.await()).isEqualTo(2);
         assertThat(LEDGER).containsExactly("first", "second", "inserted");
+    }
+
+    /** An action that is interrupted in the first try, after its marker was recorded. */
+    private static void scheduleReports() {
+        Session.current().schedule("reports", Schedule.every("0 0 1 1 *"), time -> {
+            failOnce();
+            LEDGER.add("scheduled");
+            return time;
+        });
+    }
+
+    @Test
+    void aStepThatIsInsertedBeforeAnInterruptedActionDoesNotStandForIt() {
+        GraphHandle<Boolean> graph = node.akkord().submit(replayed(() -> {
+            if (!isFirstTry()) {
+                inside(charging("inserted"));
+            }
+            scheduleReports();
+            Session.current().delete(new GraphId("reports"));
+            return true;
+        }));
+        Statuses.awaitMessage(graph, "has diverged");
+        Results.await(graph.resolveDivergence(GraphHandle.Resolution.ABANDON_CALL, "ada"));
+        graph.await();
+        assertThat(LEDGER).containsExactly("inserted", "scheduled");
+    }
+
+    @Test
+    void anInterruptedActionThatTheNextTryHasCarriedOutIsNotRepeatedByTheThird() {
+        Task<Boolean> body = Task.call(() -> {
+                    scheduleReports();
+                    Session.current().delete(new GraphId("reports"));
+                    if (TRIES.incrementAndGet() == 3) {
+                        throw new IllegalStateException("twice");
+                    }
+                    return true;
+                })
+                .impure()
+                .withRetry(RetryPolicy.tries(3));
+        inEach(session -> {
+            session.compute(body);
+            assertThat(LEDGER).containsExactly("scheduled");
+        });
     }
 
     @Test

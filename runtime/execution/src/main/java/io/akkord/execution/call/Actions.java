@@ -110,6 +110,7 @@ record Actions(Caller caller, OwnGraph graph) {
                     replay,
                     "refusal " + name,
                     () -> action.accept(Optional.of(graph.uniqueName(marker.id().task()) + "-" + name)));
+            replay.carriedOut(marker);
         }
     }
 

@@ -28,6 +28,7 @@ public final class CallHistory {
     private final int attempt;
     private final ReplayCheck check;
     private final List<EarlierCall> calls = new ArrayList<>();
+    private final Map<Integer, Integer> lastNumberOfAttempt = new HashMap<>();
     private final RecordedValues values = new RecordedValues();
     private final Map<Question, CallId> questions = new HashMap<>();
     private int nextNumber;
@@ -44,9 +45,28 @@ public final class CallHistory {
                 byte[] block = LiteralBlock.decode(tasks.literalsOf(0)).get(0).value();
                 values.read((byte[]) Objects.requireNonNull(codec.decode(block)));
             } else {
-                calls.add(call);
+                keep(call);
             }
         }
+    }
+
+    private void keep(EarlierCall call) {
+        calls.add(call);
+        wasMade(call.id());
+    }
+
+    /** Notes that a call was made. That alone does not let a replay match it. */
+    public void wasMade(CallId call) {
+        lastNumberOfAttempt.merge(call.attempt(), call.nth(), Math::max);
+    }
+
+    /** Whether the attempt that made a call has made another one after it. */
+    boolean isFollowed(CallId call) {
+        return call.nth() < lastNumberOfAttempt.getOrDefault(call.attempt(), 0);
+    }
+
+    boolean isOfThisAttempt(CallId call) {
+        return call.attempt() == attempt;
     }
 
     /** Without the markers of values. */
@@ -75,7 +95,7 @@ public final class CallHistory {
     Call add(byte[] tasks) {
         CallId id = nextId();
         if (keepsOwnCalls) {
-            calls.add(new EarlierCall(id, tasks, new long[0]));
+            keep(new EarlierCall(id, tasks, new long[0]));
         }
         return new Call(id, tasks);
     }

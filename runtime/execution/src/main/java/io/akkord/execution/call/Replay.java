@@ -138,10 +138,25 @@ final class Replay {
         return unreported.nextSetBit(reached + 1) >= 0;
     }
 
-    /** Whether the action of a marker was carried out: a try has gone on to a later call, or has completed the task. */
+    /**
+     * Whether the action of a marker was carried out: a try has completed the task, the marker's own attempt has gone on to a later call,
+     * or another attempt has noted it. A call of another attempt proves nothing, as a deploy may have inserted it before the action.
+     */
     boolean hasCarriedOut(Call marker) {
         return history.check() == ReplayCheck.NEVER
-                || !calls.get(calls.size() - 1).id().equals(marker.id());
+                || history.isFollowed(marker.id())
+                || recorded(noteOf(marker), 0).isPresent();
+    }
+
+    /** The action of a marker has just been carried out. */
+    void carriedOut(Call marker) {
+        if (!history.isOfThisAttempt(marker.id())) {
+            remember(noteOf(marker), true);
+        }
+    }
+
+    private static String noteOf(Call marker) {
+        return "done " + marker.id().attempt() + "-" + marker.id().nth();
     }
 
     /** Whether a try from before markers were recorded has gone on beyond this point, and so has carried out what is done here. */

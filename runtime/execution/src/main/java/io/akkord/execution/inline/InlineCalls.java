@@ -97,7 +97,9 @@ final class InlineCalls implements OwnGraph {
                 .filter(call -> !dropped.get(call))
                 .mapToObj(call -> new EarlierCall(calls.id(call), calls.segment(call), new long[0]))
                 .toList();
-        return Optional.of(new CallHistory(task, ++runs, earlier, ReplayCheck.ONCE, world.codec));
+        CallHistory history = new CallHistory(task, ++runs, earlier, ReplayCheck.ONCE, world.codec);
+        calls.by(task).filter(dropped::get).mapToObj(calls::id).forEach(history::wasMade);
+        return Optional.of(history);
     }
 
     @Override

@@ -13,7 +13,6 @@ import io.akkord.core.worker.state.TaskRow;
 import io.akkord.simulation.check.Invariant;
 import io.akkord.simulation.check.JournalRules;
 import io.akkord.simulation.check.Value;
-import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -38,7 +37,6 @@ final class MethodRules {
 
     private final Map<String, Long> exposed = new HashMap<>();
     private final Map<Try, Long> lastExposed = new HashMap<>();
-    private final BitSet withAbandonedCalls = new BitSet();
     private boolean isDeployed;
 
     MethodRules(Workflow tasks, JournalRules journal, NamedGraphs graphs) {
@@ -72,8 +70,6 @@ final class MethodRules {
         } else if (event instanceof GraphEvent.TasksCalled called) {
             told.getOrDefault(new Try(called.call().task(), called.call().attempt()), Map.of())
                     .forEach(this::keep);
-        } else if (event instanceof GraphEvent.CallAbandoned abandoned) {
-            withAbandonedCalls.set(tasks.vertices().calls().id(abandoned.call()).task());
         } else if (event instanceof GraphEvent.GraphResumed) {
             answers.entrySet().removeIf(each -> each.getValue() instanceof String && !isCompensated(each.getKey()));
         }
@@ -146,7 +142,7 @@ final class MethodRules {
         if (isLeftOut) {
             require(
                     Invariant.ACTION_IS_ONCE,
-                    markers.containsKey(name) || withAbandonedCalls.get(marker.task()),
+                    markers.containsKey(name),
                     () -> name + " is left out, and no try has carried it out");
             return;
         }

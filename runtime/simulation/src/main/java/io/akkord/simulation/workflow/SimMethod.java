@@ -30,6 +30,7 @@ final class SimMethod implements BodyWait.Suspended {
     private final SimRandom dice;
     private final Deque<Statement> left;
     private final List<String> children = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
     private final Map<String, Long> drawn = new HashMap<>();
 
     /** The call of the first statement that is left; null if the method waits for the permission to diverge. */
@@ -62,7 +63,11 @@ final class SimMethod implements BodyWait.Suspended {
             return;
         }
         if (failure == null && statement.form().isAction()) {
-            rules.acts(statement, call, replay.hasCarriedOut(call), wallMillis);
+            boolean isLeftOut = replay.hasCarriedOut(call);
+            rules.acts(statement, call, isLeftOut, wallMillis);
+            if (!isLeftOut && call.attempt() != row.attempt()) {
+                notes.add(SimReplay.noteOf(call));
+            }
         }
         if (statement.form() == Statement.Form.SUBMIT) {
             children.add(statement.path());
@@ -118,6 +123,10 @@ final class SimMethod implements BodyWait.Suspended {
         ToSupervisor.Called called = (ToSupervisor.Called) message;
         if (drawn.remove(path) != null) {
             tell.accept(replay.submit(Steps.drawn(path, value)));
+        }
+        if (called.call().attempt() == row.attempt()) {
+            notes.forEach(note -> tell.accept(replay.submit(Steps.drawn(note, 1))));
+            notes.clear();
         }
         if (statement.form() == Statement.Form.LIMITED) {
             long millis =

@@ -93,11 +93,18 @@ public final class SimReplay {
         return unreported.nextSetBit(reached + 1) >= 0;
     }
 
-    /** Whether an earlier try has gone on from the action of a marker to a later call, or has completed the task. */
+    /** Whether the attempt of a marker has gone on to a later call, or another one has noted the action or completed the task. */
     boolean hasCarriedOut(CallId marker) {
         return check == ReplayCheck.NEVER
-                || earlier.stream().limit(Math.max(0, earlier.size() - 1)).anyMatch(call -> call.id()
-                        .equals(marker));
+                || drawn.containsKey(noteOf(marker))
+                || earlier.stream()
+                        .map(EarlierCall::id)
+                        .anyMatch(call -> call.attempt() == marker.attempt() && call.nth() > marker.nth());
+    }
+
+    /** The name of the value which says that a later attempt has carried out the action of a marker. */
+    static String noteOf(CallId marker) {
+        return "done " + marker.attempt() + "-" + marker.nth();
     }
 
     private int placeOf(byte[] call) {
