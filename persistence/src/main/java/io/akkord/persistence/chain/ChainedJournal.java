@@ -33,6 +33,9 @@ public final class ChainedJournal<E> implements AutoCloseable {
     private LongSupplier incarnation = () -> 0;
     private CompletableFuture<Void> markMade = CompletableFuture.completedFuture(null);
 
+    /** Whether replay has found no history, and no event has been given to the journal since. */
+    private boolean isUnused;
+
     private ChainedJournal(String persistenceId, EventSchema<E> schema, @Nullable HighWaterMark mark, KnownEnds ends) {
         this.chain = new Chain(persistenceId, mark == null ? null : mark.read().orElse(null));
         this.events = new ChainedEventAdapter<>(schema, chain, this::awaitMark);
@@ -112,6 +115,7 @@ public final class ChainedJournal<E> implements AutoCloseable {
             return file.objection(lastSequenceNumber).or(() -> damage);
         }
         compareOrMake(file, disk);
+        isUnused = lastSequenceNumber == 0 && chain.damage().isEmpty();
         return chain.damage();
     }
 
@@ -128,6 +132,7 @@ public final class ChainedJournal<E> implements AutoCloseable {
     }
 
     private void awaitMark() {
+        isUnused = false;
         try {
             markMade.join();
         } catch (CompletionException e) {
@@ -177,11 +182,17 @@ public final class ChainedJournal<E> implements AutoCloseable {
         return chain.damage();
     }
 
+    /** Deletes the mark of an entity that has recorded nothing, or each question for a pruned or unknown id would leave one. */
     @Override
     public void close() {
         if (mark != null) {
-            markMade.handle((made, failure) -> null).join();
-            mark.close();
+            try (HighWaterMark file = mark) {
+                markMade.handle((made, failure) -> null).join();
+                if (isUnused) {
+                    isUnused = false;
+                    file.delete();
+                }
+            }
         }
     }
 }

@@ -116,6 +116,24 @@ class ChainedJournalTest {
     }
 
     @Test
+    void anEntityThatRecordsNothingLeavesNoMark() {
+        try (ChainedJournal<GraphEvent> journal = ChainedJournal.open(ID, GraphEventSchema.INSTANCE, marks())) {
+            assertThat(journal.replayed(0, Runnable::run)).isEmpty();
+            assertThat(HighWaterMark.ids(marks())).containsExactly(ID);
+        }
+        assertThat(HighWaterMark.ids(marks())).isEmpty();
+    }
+
+    @Test
+    void theMarkStaysOnceAnEventWasGivenToTheJournalEvenIfItsCommitIsUnknown() {
+        try (ChainedJournal<GraphEvent> journal = ChainedJournal.open(ID, GraphEventSchema.INSTANCE, marks())) {
+            assertThat(journal.replayed(0, Runnable::run)).isEmpty();
+            journal.eventAdapter().toJournal(new GraphEvent.GraphPruned(1, 1, 1));
+        }
+        assertThat(HighWaterMark.ids(marks())).containsExactly(ID);
+    }
+
+    @Test
     void aMissingMarkIsNamedBeforeWhatElseSeemsToBeMissingWithoutIt() {
         try (ChainedJournal<GraphEvent> journal = ChainedJournal.open(ID, GraphEventSchema.INSTANCE, marks())) {
             assertThat(journal.mayHaveSnapshot()).isFalse();
