@@ -66,8 +66,12 @@ public final class GraphPruner {
         UNSURE
     }
 
-    private record Request(
-            GraphId graph, Supplier<CompletionStage<Optional<PruningPlan>>> plan, CompletableFuture<Outcome> done) {}
+    /** Gives no plan if the graph may not be pruned, or if its history exceeds the bounds. */
+    private interface Planner {
+        CompletionStage<Optional<PruningPlan>> within(HistoryReading.Bounds bounds);
+    }
+
+    private record Request(GraphId graph, Planner plan, CompletableFuture<Outcome> done) {}
 
     private record Step(Runnable action) implements NoSerializationVerificationNeeded {}
 
@@ -110,12 +114,12 @@ public final class GraphPruner {
 
     /** Prunes a graph whose supervisor has made the plan. */
     CompletableFuture<Outcome> prune(GraphId graph, CompletionStage<PruningPlan> plan) {
-        return request(graph, () -> plan.thenApply(Optional::of));
+        return request(graph, bounds -> plan.thenApply(Optional::of));
     }
 
-    /** Prunes a graph that has no supervisor, if it has ended. Histories are read one at a time, as they may be large. */
+    /** Prunes a graph that has no supervisor, if it has ended. */
     CompletableFuture<Outcome> prune(GraphId graph) {
-        return request(graph, () -> HistoryReading.of(index.get(), settings.storage(), graph, Long.MAX_VALUE, disk)
+        return request(graph, bounds -> HistoryReading.of(index.get(), settings.storage(), graph, bounds, disk)
                 .thenCompose(reading -> reading.filter(read -> mayGo(graph, read.state()))
                         .map(read -> PruningPlan.of(graph, read.state(), read.head(), settings, read::values)
                                 .thenApply(Optional::of))
@@ -133,8 +137,7 @@ public final class GraphPruner {
                 && StatusReport.of(state, graph, 0, Optional.empty()).dispatched() > 0;
     }
 
-    private synchronized CompletableFuture<Outcome> request(
-            GraphId graph, Supplier<CompletionStage<Optional<PruningPlan>>> plan) {
+    private synchronized CompletableFuture<Outcome> request(GraphId graph, Planner plan) {
         Request request = new Request(graph, plan, new CompletableFuture<>());
         waiting.add(request);
         if (!isBusy) {
@@ -165,20 +168,33 @@ public final class GraphPruner {
                 .whenCompleteAsync((gone, error) -> end(batch, gone == null ? List.of() : gone, error), disk);
     }
 
+    /**
+     * Small histories are read together: each read waits behind the commits of running graphs, so one at a time they would be pruned
+     * more slowly than a busy coordinator makes them. The others are read one at a time, which bounds the memory.
+     */
     private CompletionStage<List<PruningPlan>> plans(List<Request> batch) {
+        List<CompletableFuture<Optional<PruningPlan>>> small = batch.stream()
+                .map(request -> plan(request, HistoryReading.Bounds.SMALL))
+                .toList();
         Map<GraphId, PruningPlan> plans = new LinkedHashMap<>();
-        CompletionStage<?> all = CompletableFuture.allOf();
-        for (Request request : batch) {
-            all = all.thenComposeAsync(before -> request.plan().get(), disk).handle((plan, error) -> {
-                if (error == null) {
-                    plan.ifPresent(made -> plans.put(request.graph(), made));
-                } else {
-                    LOG.debug("graph {} is left to its supervisor", request.graph(), error);
-                }
-                return request;
-            });
+        CompletionStage<?> all = CompletableFuture.allOf(small.toArray(CompletableFuture<?>[]::new));
+        for (int place = 0; place < batch.size(); place++) {
+            Request request = batch.get(place);
+            CompletableFuture<Optional<PruningPlan>> first = small.get(place);
+            all = all.thenCompose(
+                            before -> first.join().isPresent() ? first : plan(request, HistoryReading.Bounds.NONE))
+                    .thenAccept(plan -> plan.ifPresent(made -> plans.put(request.graph(), made)));
         }
         return all.thenApply(done -> List.copyOf(plans.values()));
+    }
+
+    private CompletableFuture<Optional<PruningPlan>> plan(Request request, HistoryReading.Bounds bounds) {
+        return CompletableFuture.completedFuture(bounds)
+                .thenComposeAsync(request.plan()::within, disk)
+                .exceptionally(error -> {
+                    LOG.debug("graph {} is left to its supervisor", request.graph(), error);
+                    return Optional.empty();
+                });
     }
 
     private CompletionStage<List<PruningPlan>> giveUp(List<PruningPlan> plans, List<Request> batch) {

@@ -35,6 +35,23 @@ final class HistoryReading {
 
     private static final int EVENTS_A_PAGE = 64;
 
+    /**
+     * A history that exceeds these bounds gives no result.
+     *
+     * @param bytes of one event
+     */
+    record Bounds(long events, int bytes) {
+
+        static final Bounds NONE = ofEvents(Long.MAX_VALUE);
+
+        /** Half a megabyte at most, so that a whole batch of histories may be read at the same time. */
+        static final Bounds SMALL = new Bounds(EVENTS_A_PAGE, 8 * 1024);
+
+        static Bounds ofEvents(long events) {
+            return new Bounds(events, Integer.MAX_VALUE);
+        }
+    }
+
     private final GraphIndex index;
     private final GraphId id;
     private final Executor thread;
@@ -59,29 +76,29 @@ final class HistoryReading {
     /**
      * Reads the history of a graph that was submitted and not given up.
      *
-     * @param mostEvents a longer history gives no result
      * @param thread applies the events
      */
     static CompletionStage<Optional<HistoryReading>> of(
-            GraphIndex index, NodeSettings.Storage storage, GraphId id, long mostEvents, Executor thread) {
+            GraphIndex index, NodeSettings.Storage storage, GraphId id, Bounds bounds, Executor thread) {
         return CompletableFuture.supplyAsync(() -> new HistoryReading(index, storage, id, thread), thread)
                 .thenCompose(reading -> reading.needsMark && reading.mark.isEmpty()
                         ? CompletableFuture.completedFuture(Optional.empty())
-                        : reading.from(1, mostEvents));
+                        : reading.from(1, bounds));
     }
 
-    private CompletionStage<Optional<HistoryReading>> from(long number, long mostEvents) {
-        return index.events(id, number, EVENTS_A_PAGE).thenComposeAsync(page -> take(page, mostEvents), thread);
+    private CompletionStage<Optional<HistoryReading>> from(long number, Bounds bounds) {
+        return index.events(id, number, EVENTS_A_PAGE, bounds.bytes())
+                .thenComposeAsync(page -> take(page, bounds), thread);
     }
 
-    private CompletionStage<Optional<HistoryReading>> take(HistoryPage page, long mostEvents) {
-        if (page.events().isEmpty() || page.lastEvent() > mostEvents) {
+    private CompletionStage<Optional<HistoryReading>> take(HistoryPage page, Bounds bounds) {
+        if (page.events().isEmpty() || page.lastEvent() > bounds.events()) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
         lastPage = page.events();
         lastPage.forEach(entry -> verifier.next(entry).ifPresent(stored -> state.apply(stored.event())));
         if (verifier.damage().isEmpty() && head().number() < page.lastEvent()) {
-            return from(head().number() + 1, mostEvents);
+            return from(head().number() + 1, bounds);
         }
         boolean isWhole = verifier.end(page.lastEvent()).isEmpty();
         return CompletableFuture.completedFuture(

@@ -151,7 +151,7 @@ public final class RestingSupervisor {
                         index,
                         settings.storage(),
                         id,
-                        settings.coordinator().snapshotEvery(),
+                        HistoryReading.Bounds.ofEvents(settings.coordinator().snapshotEvery()),
                         system.executionContext())
                 .thenCompose(reading -> reading.map(history -> keep(index, history))
                         .orElseGet(() -> CompletableFuture.completedStage(Optional.empty())));

@@ -22,6 +22,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -113,6 +114,28 @@ class GraphPrunerTest {
         assertThat(Patience.get(first)).isEqualTo(GraphPruner.Outcome.GONE);
         assertThat(others).allMatch(each -> Patience.get(each) == GraphPruner.Outcome.GONE);
         assertThat(gate.calls).hasValue(2);
+    }
+
+    @Test
+    void theSmallHistoriesOfABatchAreReadTogetherAndALargeOneAfterThem() {
+        List<GraphId> graphs =
+                IntStream.range(0, 10).mapToObj(n -> new GraphId("read-" + n)).toList();
+        graphs.forEach(graph -> node.session().compute(graph.value(), payment(graph.value())));
+        node.session().compute("read-large", payment("x".repeat(20_000)));
+        Gate reads = new Gate("events");
+        GraphPruner pruner = reads.pruner();
+        List<CompletableFuture<GraphPruner.Outcome>> outcomes = new ArrayList<>();
+        // The pruner takes its next batch under this lock.
+        synchronized (pruner) {
+            graphs.forEach(graph -> outcomes.add(pruner.prune(graph)));
+            outcomes.add(pruner.prune(new GraphId("read-large")));
+        }
+
+        node.awaitAssert(() -> assertThat(reads.calls).hasValue(11));
+        reads.open.complete(null);
+
+        assertThat(outcomes).allMatch(each -> Patience.get(each) == GraphPruner.Outcome.GONE);
+        assertThat(reads.calls).as("the large history is read again").hasValueGreaterThan(11);
     }
 
     @Test

@@ -38,7 +38,7 @@ public final class EmptyIndex implements GraphIndex {
     }
 
     @Override
-    public CompletionStage<HistoryPage> events(GraphId graph, long from, int most) {
+    public CompletionStage<HistoryPage> events(GraphId graph, long from, int most, int mostBytes) {
         return refusal();
     }
 

@@ -150,8 +150,8 @@ final class LevelDbIndex implements GraphIndex {
     }
 
     @Override
-    public CompletionStage<HistoryPage> events(GraphId graph, long from, int most) {
-        return run((journal, keys) -> histories(journal).page(GraphHistories.idOf(graph), from, most));
+    public CompletionStage<HistoryPage> events(GraphId graph, long from, int most, int mostBytes) {
+        return run((journal, keys) -> histories(journal).page(GraphHistories.idOf(graph), from, most, mostBytes));
     }
 
     private static StoredHistories histories(LevelDbJournal journal) {

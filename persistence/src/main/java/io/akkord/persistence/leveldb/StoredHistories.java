@@ -24,10 +24,13 @@ record StoredHistories(DB db, HistoryNumbers numbers) {
     /** Keeps the memory of a page in bounds, because an event has up to a megabyte. */
     private static final int PAGE_BYTES = 4 << 20;
 
-    HistoryPage page(String history, long from, int most) {
+    HistoryPage page(String history, long from, int most, int mostBytes) {
         List<JournalEntry> events = new ArrayList<>();
         long[] bytes = new long[1];
         scan(history, from, (key, value) -> {
+            if (value.length > mostBytes) {
+                return false;
+            }
             events.add(entry(value, key.sequenceNumber()));
             bytes[0] += value.length;
             return events.size() < most && bytes[0] < PAGE_BYTES;

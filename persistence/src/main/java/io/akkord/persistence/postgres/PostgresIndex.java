@@ -54,6 +54,7 @@ public final class PostgresIndex implements GraphIndex {
             SELECT sequence_number, event_ser_id, event_payload, writer, write_timestamp,
               (SELECT max(sequence_number) FROM %1$s.event_journal WHERE persistence_id = ?)
             FROM %1$s.event_journal WHERE persistence_id = ? AND sequence_number >= ? AND NOT deleted
+              AND octet_length(event_payload) <= ?
             ORDER BY sequence_number LIMIT ?""";
 
     private static final String REST =
@@ -140,7 +141,7 @@ public final class PostgresIndex implements GraphIndex {
     }
 
     @Override
-    public CompletionStage<HistoryPage> events(GraphId graph, long from, int most) {
+    public CompletionStage<HistoryPage> events(GraphId graph, long from, int most, int mostBytes) {
         String history = GraphHistories.idOf(graph);
         return run(
                 connection -> {
@@ -149,7 +150,8 @@ public final class PostgresIndex implements GraphIndex {
                         last[0] = row.getLong(6);
                         return PostgresJournalReader.entry(row);
                     };
-                    List<JournalEntry> events = tables.query(connection, EVENTS, reader, history, history, from, most);
+                    List<JournalEntry> events =
+                            tables.query(connection, EVENTS, reader, history, history, from, mostBytes, most);
                     return new HistoryPage(events, last[0]);
                 },
                 this::refuse);

@@ -50,7 +50,12 @@ public interface GraphIndex {
     CompletionStage<Map<GraphId, byte[]>> resting(List<GraphId> graphs);
 
     /** At most so many of the events of a graph that are still stored, beginning with a number. */
-    CompletionStage<HistoryPage> events(GraphId graph, long from, int most);
+    default CompletionStage<HistoryPage> events(GraphId graph, long from, int most) {
+        return events(graph, from, most, Integer.MAX_VALUE);
+    }
+
+    /** The same, but events that are stored in more than so many bytes are left out, and perhaps those after them. */
+    CompletionStage<HistoryPage> events(GraphId graph, long from, int most, int mostBytes);
 
     /**
      * The first step of pruning: one durable write appends the tombstones, stores the names, and marks the graphs as

@@ -312,6 +312,8 @@ class JournalDaoTest {
         assertThat(states(index)).containsOnly(Map.entry("resumed", IndexedState.OPEN));
         assertThat(Results.await(index.events(new GraphId("resumed"), 1, 10)).events())
                 .hasSize(3);
+        assertThat(Results.await(index.events(new GraphId("resumed"), 1, 10, 1)).events())
+                .isEmpty();
         assertThat(lastEvent(index, "other")).isZero();
         assertThat(Results.await(index.names("", 10)))
                 .extracting(StoredName::key)
