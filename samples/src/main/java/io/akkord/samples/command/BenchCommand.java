@@ -8,6 +8,7 @@ import io.akkord.samples.bench.ImageBenchCommand;
 import io.akkord.samples.bench.LatencyCommand;
 import io.akkord.samples.bench.MemoryCommand;
 import io.akkord.samples.bench.MergeCommand;
+import io.akkord.samples.bench.NamesCommand;
 import io.akkord.samples.bench.RsdsCommand;
 import io.akkord.samples.bench.SpillCommand;
 import io.akkord.samples.bench.StartupCommand;
@@ -57,6 +58,7 @@ final class BenchCommand implements Runnable {
                 .add("memory", () -> new MemoryCommand(terminal))
                 .add("startup", () -> new StartupCommand(terminal))
                 .add("waiting", () -> new WaitingCommand(terminal))
+                .add("names", () -> new NamesCommand(terminal))
                 .add("images", () -> new ImageBenchCommand(terminal))
                 .add("first-result", FirstResultCommand::new)
                 .add("guard", () -> new GuardCommand(terminal))

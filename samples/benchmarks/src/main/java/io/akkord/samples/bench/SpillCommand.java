@@ -17,9 +17,6 @@ import io.akkord.samples.support.Place;
 import io.akkord.samples.support.Progress;
 import io.akkord.samples.support.RunDirectory;
 import io.akkord.samples.support.RunOptions;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -28,7 +25,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -143,33 +139,13 @@ public final class SpillCommand implements Callable<Integer> {
     private static long watch(CompletableFuture<Long> result, Path spill) throws Exception {
         long most = 0;
         while (true) {
-            most = Math.max(most, bytesBelow(spill));
+            most = Math.max(most, DiskBytes.of(spill));
             try {
                 result.get(LOOK_MILLIS, TimeUnit.MILLISECONDS);
                 return most;
             } catch (TimeoutException e) {
                 // It runs still.
             }
-        }
-    }
-
-    private static long bytesBelow(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) {
-            return 0;
-        }
-        try (Stream<Path> files = Files.walk(directory)) {
-            return files.mapToLong(SpillCommand::size).sum();
-        } catch (UncheckedIOException e) {
-            // A file that went meanwhile: the next look counts what is left.
-            return 0;
-        }
-    }
-
-    private static long size(Path file) {
-        try {
-            return Files.isRegularFile(file) ? Files.size(file) : 0;
-        } catch (IOException e) {
-            return 0;
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.akkord.samples.bench;
 
 import io.akkord.api.AkkordException;
-import io.akkord.api.GraphId;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.cluster.cli.output.ExitCode;
@@ -20,11 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -117,17 +112,8 @@ public final class WaitingCommand implements Callable<Integer> {
     }
 
     private void fill(ProcessCluster cluster) throws Exception {
-        ExecutorService submitters = Executors.newFixedThreadPool(SUBMITTERS);
         try (Session akkord = cluster.connect()) {
-            List<Callable<GraphId>> submissions = IntStream.range(0, graphs)
-                    .<Callable<GraphId>>mapToObj(number ->
-                            () -> akkord.submit(name(number), waiting()).id())
-                    .toList();
-            for (Future<GraphId> submitted : submitters.invokeAll(submissions)) {
-                submitted.get();
-            }
-        } finally {
-            submitters.shutdownNow();
+            Submitters.run(SUBMITTERS, graphs, number -> akkord.submit(name(number), waiting()));
         }
         terminal.say("submitted; they are passivated in a moment");
         TimeUnit.SECONDS.sleep(UNTIL_PASSIVATED.toSeconds());
