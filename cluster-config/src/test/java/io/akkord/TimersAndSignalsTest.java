@@ -89,6 +89,26 @@ class TimersAndSignalsTest extends InEverySession {
 
     @ParameterizedTest
     @MethodSource("all")
+    void aNameWithSpacesOrOfAnyLengthWorksWhereverANameIsTaken(Session session) {
+        String prefix = name + " Invoice\t";
+        List<String> names = List.of(prefix + "7", prefix + "7 ", prefix + "ü".repeat(1000));
+        names.forEach(each -> session.submit(each, Task.awaiting("word", String.class)));
+
+        names.forEach(each -> session.signal(each, "word", each));
+
+        for (String each : names) {
+            assertThat(session.attach(each, String.class).await()).isEqualTo(each);
+            assertThat(session.compute(each, Task.awaiting("word", String.class)))
+                    .isEqualTo(each);
+        }
+        assertThat(Results.await(session.graphs(GraphFilter.ALL.withPrefix(prefix))))
+                .extracting(GraphStatus::id)
+                .containsExactlyInAnyOrderElementsOf(
+                        names.stream().map(GraphId::of).toList());
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
     void aBodyWaitsForTimersAndForSignalsThatCameBeforeItAsked(Session session) {
         GraphHandle<String> graph = session.submit(name, Task.call(TimersAndSignalsTest::twoWords));
 

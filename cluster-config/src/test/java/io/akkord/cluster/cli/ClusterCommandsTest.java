@@ -110,9 +110,9 @@ class ClusterCommandsTest {
 
     @Test
     void anImpossibleGraphIdIsAUsageError() {
-        CommandRun run = run("status", "x".repeat(121));
+        CommandRun run = run("status", "");
         assertThat(run.code()).isEqualTo(ExitCode.USAGE);
-        assertThat(run.err()).contains("121 bytes");
+        assertThat(run.err()).contains("0 bytes");
     }
 
     @Test

@@ -15,9 +15,9 @@ public final class GraphFilter {
         this.states = Set.copyOf(states);
     }
 
-    /** Only those whose id begins with this. */
+    /** Only those whose id begins with this. Spaces and control characters are escaped as {@link GraphId#of} escapes them. */
     public GraphFilter withPrefix(String value) {
-        return new GraphFilter(value, states);
+        return new GraphFilter(GraphId.escapeBlanks(value, Integer.MAX_VALUE), states);
     }
 
     /** Only those in one of these states. */

@@ -3,18 +3,22 @@ package io.akkord.api;
 import io.akkord.api.internal.UnicodeText;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /**
- * The name of a graph: its unit of journal, cancel and recovery. It is any text without spaces and control characters,
- * of at most 120 bytes in UTF-8. Names are compared exactly. A leading {@code ~} marks a graph of durability {@link
+ * The id of a graph: its unit of journal, cancel and recovery. It has no spaces or control characters, and at most 120
+ * bytes in UTF-8; {@link #of} gives the id for any other name. Ids are compared exactly. A leading {@code ~} marks a graph of durability {@link
  * Durability#NONE}; sessions add it themselves.
  */
 public record GraphId(String value) implements Comparable<GraphId> {
 
     private static final int MOST_BYTES = 120;
+    private static final int HASH_BYTES = 16;
+    private static final HexFormat PERCENT = HexFormat.of().withPrefix("%").withUpperCase();
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
     private static final String ESCAPED = "_";
     private static final String BASE64 = "_-";
@@ -24,14 +28,61 @@ public record GraphId(String value) implements Comparable<GraphId> {
         String name = withoutMark(value);
         int bytes = UnicodeText.toUtf8("the graph's name", name).length;
         if (bytes == 0 || bytes > MOST_BYTES) {
-            throw new IllegalArgumentException("the graph's name has " + bytes + " bytes in UTF-8; use 1 to "
-                    + MOST_BYTES + ", for example a hash of a longer text");
+            throw new IllegalArgumentException("the graph's id has " + bytes + " bytes in UTF-8; use 1 to " + MOST_BYTES
+                    + (bytes == 0 ? "" : ", or GraphId.of for a longer name"));
         }
         for (int i = 0; i < name.length(); i++) {
-            if (Character.isISOControl(name.charAt(i)) || Character.isSpaceChar(name.charAt(i))) {
-                throw new IllegalArgumentException(
-                        "the graph's name has a space or a control character at index " + i + "; leave it out");
+            if (isBlank(name.charAt(i))) {
+                throw new IllegalArgumentException("the graph's id has a space or a control character at index " + i
+                        + "; GraphId.of gives the id for such a name");
             }
+        }
+    }
+
+    /**
+     * The id of the graph with this name, as every method that takes a name forms it. A name that is a valid id is its own id.
+     * Any other name gives its first 87 bytes, with spaces and control characters escaped as in a URL, then {@code #} and a hash
+     * of the whole name. Such an id may be given wherever its name may.
+     *
+     * @throws IllegalArgumentException if the name is empty or has half of a surrogate pair
+     */
+    public static GraphId of(String name) {
+        String text = withoutMark(name);
+        byte[] bytes = UnicodeText.toUtf8("the graph's name", text);
+        if (bytes.length <= MOST_BYTES && text.chars().noneMatch(GraphId::isBlank)) {
+            return new GraphId(name);
+        }
+        String hash = "#" + HexFormat.of().formatHex(sha256(bytes), 0, HASH_BYTES);
+        return new GraphId((name.startsWith("~") ? "~" : "") + escapeBlanks(text, MOST_BYTES - hash.length()) + hash);
+    }
+
+    /** The longest start of the text that has at most so many bytes after its spaces and control characters are escaped. */
+    static String escapeBlanks(String text, int mostBytes) {
+        StringBuilder escaped = new StringBuilder();
+        int bytes = 0;
+        for (int codePoint : text.codePoints().toArray()) {
+            String character = Character.toString(codePoint);
+            if (isBlank(codePoint)) {
+                character = PERCENT.formatHex(character.getBytes(StandardCharsets.UTF_8));
+            }
+            bytes += character.getBytes(StandardCharsets.UTF_8).length;
+            if (bytes > mostBytes) {
+                break;
+            }
+            escaped.append(character);
+        }
+        return escaped.toString();
+    }
+
+    private static boolean isBlank(int codePoint) {
+        return Character.isISOControl(codePoint) || Character.isSpaceChar(codePoint);
+    }
+
+    private static byte[] sha256(byte[] bytes) {
+        try {
+            return MessageDigest.getInstance("SHA-256").digest(bytes);
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JVM has SHA-256", e);
         }
     }
 

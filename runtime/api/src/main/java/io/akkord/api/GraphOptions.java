@@ -54,7 +54,7 @@ public record GraphOptions(
 
     public GraphOptions withId(String value) {
         return new GraphOptions(
-                Optional.of(new GraphId(value)),
+                Optional.of(GraphId.of(value)),
                 sharding,
                 ordering,
                 durability,

@@ -42,7 +42,7 @@ public record Schedule(String cron, ZoneId zone) {
 
     /** The graph of the run of a schedule that is due at a time: {@code nightly.20270301T030000Z}. */
     public static GraphId runOf(String name, Instant due) {
-        return new GraphId(name + "." + STAMP.format(due));
+        return new GraphId(GraphId.of(name) + "." + STAMP.format(due));
     }
 
     /** The first time behind this one. */

@@ -117,7 +117,7 @@ public interface Session extends AutoCloseable {
 
     /** As {@link #attach(GraphId)}. */
     default GraphHandle<Map<String, Object>> attach(String name) {
-        return attach(new GraphId(name));
+        return attach(GraphId.of(name));
     }
 
     /**
@@ -130,7 +130,7 @@ public interface Session extends AutoCloseable {
 
     /** As {@link #attach(GraphId, Class)}. */
     default <T> GraphHandle<T> attach(String name, Class<T> type) {
-        return attach(new GraphId(name), type);
+        return attach(GraphId.of(name), type);
     }
 
     /** All graphs: see {@link #graphs(GraphFilter)}. */
@@ -176,12 +176,12 @@ public interface Session extends AutoCloseable {
 
     /** As {@link #signal(GraphId, String, Object, String)}. */
     default void signal(String graph, String name, Object value, String idempotencyKey) {
-        signal(new GraphId(graph), name, value, idempotencyKey);
+        signal(GraphId.of(graph), name, value, idempotencyKey);
     }
 
     /** As {@link #signal(GraphId, String, Object)}. */
     default void signal(String graph, String name, Object value) {
-        signal(new GraphId(graph), name, value);
+        signal(GraphId.of(graph), name, value);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.akkord.api;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -22,10 +23,13 @@ public final class StandingGraphs {
     private static final Pattern ROUND = Pattern.compile(Pattern.quote(STREAM) + "([^.]+)\\.\\d{10}");
     private static final int LONGEST_SCHEDULE = 80;
 
+    /** The id of a run is that of its schedule and a time. */
+    private static final int MOST_SCHEDULE_BYTES = 96;
+
     private StandingGraphs() {}
 
     static GraphId published(String name) {
-        return new GraphId(PUBLISHED + name);
+        return GraphId.of(PUBLISHED + name);
     }
 
     public static boolean isPublished(String graph) {
@@ -33,7 +37,7 @@ public final class StandingGraphs {
     }
 
     static GraphId entity(String name) {
-        return new GraphId(ENTITY + name);
+        return GraphId.of(ENTITY + name);
     }
 
     public static boolean isEntity(String graph) {
@@ -103,11 +107,16 @@ public final class StandingGraphs {
 
     /** Sees to it that the graph of a schedule is there. */
     public static GraphHandle<Void> openSchedule(Session session, String name) {
-        if (name.length() > LONGEST_SCHEDULE || new GraphId(name).isTransient()) {
+        if (name.length() > LONGEST_SCHEDULE || GraphId.of(name).isTransient()) {
             throw new IllegalArgumentException("the schedule's name is \"" + name + "\"; give at most "
                     + LONGEST_SCHEDULE + " characters, and no ~ first");
         }
-        return open(session, new GraphId(name), () -> session.submit(name, Task.<Void>awaiting(new Awaited.Runs())));
+        int bytes = GraphId.of(name).value().getBytes(StandardCharsets.UTF_8).length;
+        if (bytes > MOST_SCHEDULE_BYTES) {
+            throw new IllegalArgumentException("the schedule's id " + GraphId.of(name) + " has " + bytes
+                    + " bytes in UTF-8; give a shorter name, so that it has at most " + MOST_SCHEDULE_BYTES);
+        }
+        return open(session, GraphId.of(name), () -> session.submit(name, Task.<Void>awaiting(new Awaited.Runs())));
     }
 
     static void publish(Session session, String name, Task<?> task) {

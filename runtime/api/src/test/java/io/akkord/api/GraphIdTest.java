@@ -53,7 +53,36 @@ class GraphIdTest {
     }
 
     @Test
-    void aNameThatIsEmptyTooLongOrNoTextIsRefusedWithTheReason() {
+    void anyTextHasAnIdOfItsOwnThatStandsForIt() {
+        List<String> names = List.of(
+                "Order 7",
+                "Order%207",
+                "Order  7",
+                "Order 7 ",
+                "Order\u00a07",
+                "a\nb",
+                " ",
+                "~ a",
+                "x".repeat(121),
+                "x".repeat(122),
+                "😀".repeat(5000),
+                " ".repeat(200));
+        List<GraphId> ids = names.stream().map(GraphId::of).toList();
+
+        assertThat(ids).doesNotHaveDuplicates();
+        assertThat(ids).allSatisfy(id -> assertThat(GraphId.of(id.value())).isEqualTo(id));
+        assertThat(ids).filteredOn(GraphId::isTransient).containsExactly(GraphId.of("~ a"));
+        assertThat(NAMES)
+                .allSatisfy(name -> assertThat(GraphId.of(name).value()).isEqualTo(name));
+    }
+
+    @Test
+    void theIdOfANameNeverChangesBecauseJournalsHoldIt() {
+        assertThat(GraphId.of("Order 7").value()).isEqualTo("Order%207#918e62d2014d0c5dfc450537745c4b64");
+    }
+
+    @Test
+    void anIdThatIsEmptyTooLongOrNoTextIsRefusedWithTheReason() {
         assertThatThrownBy(() -> new GraphId("")).hasMessageContaining("use 1 to 120");
         assertThatThrownBy(() -> new GraphId("ä".repeat(61))).hasMessageContaining("122 bytes");
         assertThatThrownBy(() -> new GraphId("a\nb")).hasMessageContaining("control character");

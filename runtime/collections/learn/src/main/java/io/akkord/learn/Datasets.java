@@ -55,7 +55,7 @@ public final class Datasets {
      * named trainings go on. If files of a table or images have changed meanwhile, that is an error. Rows of Java arrays need no name.
      */
     public Datasets named(String graph) {
-        return new Datasets(session, Optional.of(new GraphId(graph)), partitionBytes);
+        return new Datasets(session, Optional.of(GraphId.of(graph)), partitionBytes);
     }
 
     /** About so much of a worker's heap takes one partition. Default: 32 MiB. */

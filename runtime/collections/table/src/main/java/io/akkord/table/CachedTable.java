@@ -17,7 +17,7 @@ public final class CachedTable extends Table implements AutoCloseable {
 
     private CachedTable(KeptPartitions<Partition> stored, TableFacts facts, Optional<String> plan) {
         super(stored.runner().unnamed(), new Relation.Computed(facts, stored.results()));
-        this.graphs = Stream.concat(Stream.of(stored.graph()), plan.map(GraphId::new).stream())
+        this.graphs = Stream.concat(Stream.of(stored.graph()), plan.map(GraphId::of).stream())
                 .toList();
     }
 

@@ -36,11 +36,11 @@ public sealed class Table extends TableActions permits CachedTable {
      * done. A name is for one action, on the files as they first were. Its plan is the graph {@code NAME.plan}.
      */
     public Table named(String graph) {
-        if (new GraphId(graph).value().length() > Runner.LONGEST_NAME) {
+        if (graph.length() > Runner.LONGEST_NAME) {
             throw new IllegalArgumentException(
                     "the name is \"" + graph + "\"; give at most " + Runner.LONGEST_NAME + " characters");
         }
-        return new Table(runner.named(Optional.of(graph)), relation, heading);
+        return new Table(runner.named(Optional.of(GraphId.of(graph).value())), relation, heading);
     }
 
     /** The rows for which the condition is true, not false or NULL. */

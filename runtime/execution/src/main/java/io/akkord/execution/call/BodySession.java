@@ -181,7 +181,7 @@ public final class BodySession implements Session {
     @Override
     @SuppressWarnings("NullAway") // a schedule has no result
     public GraphHandle<Void> schedule(String name, Schedule times, Function<Task<Instant>, Task<?>> run) {
-        GraphId id = new GraphId(name);
+        GraphId id = GraphId.of(name);
         actions.on(id, "schedule", () -> outer().schedule(name, times, run));
         return new OtherGraphHandle<>(actions, id, this::outer, () -> List.of(StandingGraphs.VALUE), outputs -> null);
     }

@@ -190,7 +190,7 @@ class ConsoleTest {
                 .isEqualTo(403);
         assertThat(get(server.address().resolve("/")).body())
                 .doesNotContain(server.address().getQuery().substring(4));
-        assertThat(get("moment?graph=no%0Aid").statusCode()).isEqualTo(400);
+        assertThat(get("moment?graph=~").statusCode()).isEqualTo(400);
         awaitRead("rows");
         assertThat(get("task?graph=rows&task=row-400").body()).contains("Maybe you mean");
     }

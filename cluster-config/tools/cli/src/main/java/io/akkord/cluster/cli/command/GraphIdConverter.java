@@ -10,7 +10,7 @@ public final class GraphIdConverter implements ITypeConverter<GraphId> {
     @Override
     public GraphId convert(String text) {
         try {
-            return new GraphId(text);
+            return GraphId.of(text);
         } catch (IllegalArgumentException e) {
             throw new TypeConversionException(String.valueOf(e.getMessage()));
         }

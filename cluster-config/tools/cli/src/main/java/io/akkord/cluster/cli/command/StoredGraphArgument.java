@@ -5,7 +5,11 @@ import picocli.CommandLine.Parameters;
 /** The graph, or whatever else a journal has by that name, that a command looks for in a journal. */
 public final class StoredGraphArgument {
 
-    @Parameters(index = "0", paramLabel = "GRAPH", description = "Id of the graph.")
+    @Parameters(
+            index = "0",
+            paramLabel = "GRAPH",
+            converter = StoredGraphConverter.class,
+            description = "Id of the graph.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private String name;
 

@@ -2,6 +2,7 @@ package io.akkord.cluster.cli.journal;
 
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.JournalOptions;
+import io.akkord.cluster.cli.command.StoredGraphConverter;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.persistence.replay.GraphJournal;
@@ -30,11 +31,19 @@ public final class DiffCommand implements Callable<Integer> {
     @Mixin
     private final JournalOptions options = new JournalOptions();
 
-    @Parameters(index = "0", paramLabel = "GRAPH", description = "The first run.")
+    @Parameters(
+            index = "0",
+            paramLabel = "GRAPH",
+            converter = StoredGraphConverter.class,
+            description = "The first run.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private String first;
 
-    @Parameters(index = "1", paramLabel = "GRAPH", description = "The second run.")
+    @Parameters(
+            index = "1",
+            paramLabel = "GRAPH",
+            converter = StoredGraphConverter.class,
+            description = "The second run.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private String second;
 

@@ -2,6 +2,7 @@ package io.akkord.cluster.cli.journal;
 
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.JournalOptions;
+import io.akkord.cluster.cli.command.StoredGraphConverter;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.persistence.manage.DatabaseRepair;
@@ -32,7 +33,10 @@ final class JournalRepairCommand implements Callable<Integer> {
     @Mixin
     private final JournalOptions options = new JournalOptions();
 
-    @Parameters(paramLabel = "GRAPH", description = "Id of the graph, catalogue, or coordination.")
+    @Parameters(
+            paramLabel = "GRAPH",
+            converter = StoredGraphConverter.class,
+            description = "Id of the graph, catalogue, or coordination.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private String graph;
 

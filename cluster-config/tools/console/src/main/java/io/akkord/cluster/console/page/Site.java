@@ -77,7 +77,7 @@ public final class Site implements ConsoleRoutes {
     }
 
     private static GraphId graph(Query query) {
-        return new GraphId(query.text("graph"));
+        return GraphId.of(query.text("graph"));
     }
 
     private Json run(Query query) {
