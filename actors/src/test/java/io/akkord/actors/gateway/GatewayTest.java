@@ -75,7 +75,7 @@ class GatewayTest {
             gateway.tell(new GatewayCommand.ToGraph(name, new GraphCommand.GetStatus(client.ref())));
             assertThat(client.expectMessageClass(ClientReply.Refused.class, PATIENCE)
                             .message())
-                    .contains("the graph's name");
+                    .contains("the graph's id");
         }
         gateway.tell(new GatewayCommand.ToGraph("good", new GraphCommand.GetStatus(client.ref())));
         assertThat(client.expectMessageClass(ClientReply.Status.class, PATIENCE)
