@@ -178,6 +178,7 @@ class TimersAndSignalsTest extends InEverySession {
     @ParameterizedTest
     @MethodSource("all")
     void aScheduleIsReplacedUnderItsNameAndItsRunsAreGraphs(Session session) throws InterruptedException {
+        String name = this.name + " report";
         Results.await(session.schedule(name, Schedule.every("@yearly"), Task.literal(0))
                 .cancel("not yet"));
         session.schedule(name, Schedule.every("@yearly"), Task.literal(1));
@@ -191,7 +192,7 @@ class TimersAndSignalsTest extends InEverySession {
         assertThat(Results.await(schedule.status()).message().orElseThrow()).contains("its next run is due at");
         Results.await(schedule.cancel("enough"));
         assertThat(session.attach(run, Boolean.class).await()).isTrue();
-        assertThat(Results.await(session.graphs(GraphFilter.ALL.withPrefix(name + "."))))
+        assertThat(Results.await(session.graphs(GraphFilter.ALL.withPrefix(schedule.id() + "."))))
                 .map(GraphStatus::id)
                 .contains(run);
     }

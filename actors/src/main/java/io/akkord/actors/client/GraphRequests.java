@@ -57,10 +57,10 @@ record GraphRequests(Session session, GatewayClient gateway, Submitter submitter
         expect(
                 ClientReply.Accepted.class,
                 gateway.ask(
-                        name,
+                        schedule.id().value(),
                         client -> new GraphCommand.SetSchedule(
                                 times.cron(), times.zone().getId(), run, client)));
-        new StaleRuns(session, submitter).replace(name, run);
+        new StaleRuns(session, submitter).replace(schedule.id().value(), run);
         return schedule;
     }
 

@@ -60,6 +60,18 @@ class JournalCommandsTest {
     }
 
     @Test
+    void aGraphIsFoundByANameWithSpaces(@TempDir Path own) {
+        try (Session session = Akkord.local(own)) {
+            session.compute("Order 7", Task.call(Math::abs, -7));
+        }
+
+        for (String command : List.of("show", "verify")) {
+            CommandRun run = CommandRun.of("journal", command, "Order 7", "--directory", own.toString());
+            assertThat(run.code()).as(run.err()).isZero();
+        }
+    }
+
+    @Test
     void showPrintsEveryEventInAGapFreeSequence() throws IOException {
         CommandRun run = journal("show", "sum", "--json");
         assertThat(run.code()).isZero();

@@ -3,6 +3,7 @@ package io.akkord.cluster.cli.journal;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.JournalOptions;
+import io.akkord.cluster.cli.command.StoredGraphConverter;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.persistence.chain.Damage;
@@ -87,8 +88,9 @@ final class JournalVerifyCommand implements Callable<Integer> {
     }
 
     private static Predicate<String> named(String name) {
+        String graph = new StoredGraphConverter().convert(name);
         return id -> id.equals(name)
-                || (JournalOptions.isGraph(id) && JournalOptions.graphOf(id).equals(name));
+                || (JournalOptions.isGraph(id) && JournalOptions.graphOf(id).equals(graph));
     }
 
     private void print(Finding finding) {
