@@ -109,6 +109,22 @@ class TimersAndSignalsTest extends InEverySession {
 
     @ParameterizedTest
     @MethodSource("all")
+    void aPrefixLongerThanAnIdKeepsIsAnErrorOnlyWhereItCannotDecide(Session session) {
+        String start = (name + "x".repeat(100)).substring(0, 100);
+        GraphFilter filter = GraphFilter.ALL.withPrefix(start).withStates(GraphStatus.State.COMPLETED);
+        session.compute(start + "-short", Task.literal(1));
+        session.compute(start.substring(0, 99) + "y", Task.literal(2));
+        assertThat(Results.await(session.graphs(filter)))
+                .extracting(GraphStatus::id)
+                .containsExactly(new GraphId(start + "-short"));
+
+        session.compute(start + "-long".repeat(10), Task.literal(3));
+
+        assertThatThrownBy(() -> Results.await(session.graphs(filter))).hasMessageContaining("give a shorter prefix");
+    }
+
+    @ParameterizedTest
+    @MethodSource("all")
     void aBodyWaitsForTimersAndForSignalsThatCameBeforeItAsked(Session session) {
         GraphHandle<String> graph = session.submit(name, Task.call(TimersAndSignalsTest::twoWords));
 

@@ -18,6 +18,11 @@ public record GraphId(String value) implements Comparable<GraphId> {
 
     private static final int MOST_BYTES = 120;
     private static final int HASH_BYTES = 16;
+
+    /** So much of a name stands before the hash in its id. */
+    static final int KEPT_BYTES = MOST_BYTES - 1 - 2 * HASH_BYTES;
+
+    private static final Pattern HASH = Pattern.compile("#[0-9a-f]{" + 2 * HASH_BYTES + "}");
     private static final HexFormat PERCENT = HexFormat.of().withPrefix("%").withUpperCase();
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
     private static final String ESCAPED = "_";
@@ -53,7 +58,7 @@ public record GraphId(String value) implements Comparable<GraphId> {
             return new GraphId(name);
         }
         String hash = "#" + HexFormat.of().formatHex(sha256(bytes), 0, HASH_BYTES);
-        return new GraphId((name.startsWith("~") ? "~" : "") + escapeBlanks(text, MOST_BYTES - hash.length()) + hash);
+        return new GraphId((name.startsWith("~") ? "~" : "") + escapeBlanks(text, KEPT_BYTES) + hash);
     }
 
     /** The longest start of the text that has at most so many bytes after its spaces and control characters are escaped. */
@@ -72,6 +77,12 @@ public record GraphId(String value) implements Comparable<GraphId> {
             escaped.append(character);
         }
         return escaped.toString();
+    }
+
+    /** Whether this id is that text followed by a hash, as {@link #of} forms it. */
+    boolean hasHashAfter(String text) {
+        return value.startsWith(text)
+                && HASH.matcher(value.substring(text.length())).matches();
     }
 
     private static boolean isBlank(int codePoint) {
