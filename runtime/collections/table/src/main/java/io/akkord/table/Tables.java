@@ -74,7 +74,7 @@ public final class Tables {
     }
 
     public Table parquet(String url, ParquetOptions options) {
-        return from(new ParquetSource(List.of(url), options));
+        return from(ParquetSource.of(List.of(url), options));
     }
 
     /** CSV or TSV, perhaps compressed, by a URL as for {@link #parquet(String)}. How it is written is {@linkplain Table#guesses guessed}. */

@@ -8,19 +8,33 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** Reads options by their names, and refuses those for which nobody has asked. For one thread. */
 public final class GivenOptions {
+    private final Map<String, Option> all = new TreeMap<>();
     private final Map<String, Option> left = new TreeMap<>();
+    private final Map<String, Option> additional = new TreeMap<>();
     private final Set<String> known = new TreeSet<>();
 
     private GivenOptions() {}
 
+    /** For options that were checked before. */
+    public static GivenOptions of(List<Option> given) {
+        GivenOptions options = new GivenOptions();
+        given.forEach(option -> options.all.put(option.name(), option));
+        options.left.putAll(options.all);
+        return options;
+    }
+
+    public static GivenOptions none() {
+        return new GivenOptions();
+    }
+
     /** What a reader makes of options, all of which it must know. */
     public static <T> T read(List<Option> given, Function<GivenOptions, T> reader) {
-        GivenOptions options = new GivenOptions();
-        given.forEach(option -> options.left.put(option.name(), option));
+        GivenOptions options = of(given);
         T settings = reader.apply(options);
         if (!options.left.isEmpty()) {
             throw new TableException("There is no option %s here; there are: %s"
@@ -29,9 +43,21 @@ public final class GivenOptions {
         return settings;
     }
 
+    /** Lets a reader check its options now, and keeps them for the worker: see {@link ConfiguredSource}. */
+    public void additional(Consumer<GivenOptions> reader) {
+        additional.putAll(left);
+        reader.accept(this);
+        additional.keySet().removeAll(left.keySet());
+    }
+
+    List<Option> additional() {
+        return List.copyOf(additional.values());
+    }
+
     public List<String> list(String name) {
         known.add(name);
-        Option option = left.remove(name);
+        left.remove(name);
+        Option option = all.get(name);
         return option == null ? List.of() : option.values();
     }
 

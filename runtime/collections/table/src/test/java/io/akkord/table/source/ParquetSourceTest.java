@@ -31,7 +31,7 @@ class ParquetSourceTest {
 
     @Test
     void aLargeFileIsCutByRowGroupsAndItsFooterGivesStatistics() throws Exception {
-        TableSource source = new ParquetSource(
+        TableSource source = ParquetSource.of(
                 write("a.parquet", MANY, "ROW_GROUP_SIZE 2048").toString());
         TableSource.Listing listing = list(source, 100_000);
 
@@ -79,7 +79,7 @@ class ParquetSourceTest {
     void twoFilesThatDisagreeAreNamed() throws Exception {
         write("a.parquet", "SELECT 1 AS n");
         write("b.parquet", "SELECT 2 AS m");
-        TableSource union = new ParquetSource(
+        TableSource union = ParquetSource.of(
                 List.of(folder.toString()), ParquetOptions.defaults().unionByName(true));
 
         assertThatThrownBy(() -> facts(new ParquetSource(folder.toString())))
@@ -93,7 +93,7 @@ class ParquetSourceTest {
     @Test
     void aFileWithoutRowsHasItsColumns() throws Exception {
         TableSource.Listing listing = list(
-                new ParquetSource(
+                ParquetSource.of(
                         write("a.parquet", "SELECT 1 AS n WHERE false").toString()),
                 100);
 

@@ -2,6 +2,7 @@ package io.akkord.table.source.csv;
 
 import io.akkord.api.Task;
 import io.akkord.table.format.CsvOptions;
+import io.akkord.table.source.ConfiguredSource;
 import io.akkord.table.source.GivenOptions;
 import io.akkord.table.source.TableSource;
 import io.akkord.table.source.cell.Convention;
@@ -16,12 +17,12 @@ import java.util.Optional;
 
 /** A table of CSV or TSV files. */
 public record CsvSource(FileSet files, TextSettings text, CsvSettings settings, Typing typing, boolean allVarchar)
-        implements TableSource {
+        implements ConfiguredSource.Configurable {
     private static final int MAX_ROW_BYTES = 2 << 20;
 
     /** @param patterns files, folders or patterns; relative paths become absolute here */
-    public static CsvSource of(List<String> patterns, CsvOptions options) {
-        return GivenOptions.read(options.given(), given -> {
+    public static TableSource of(List<String> patterns, CsvOptions options) {
+        return ConfiguredSource.of(options.given(), given -> {
             TextSettings text = TextSettings.of(given, MAX_ROW_BYTES);
             return new CsvSource(
                     FileSet.of(patterns, given),
@@ -38,7 +39,12 @@ public record CsvSource(FileSet files, TextSettings text, CsvSettings settings, 
     }
 
     public static TableSource.Listing listCsv(CsvSource source, long partitionBytes) throws IOException, SQLException {
-        return new TextListing(source.files, source.text).list(new CsvSampler(source), partitionBytes);
+        return source.listWith(GivenOptions.none(), partitionBytes);
+    }
+
+    @Override
+    public Listing listWith(GivenOptions additional, long partitionBytes) throws IOException, SQLException {
+        return new TextListing(files, text, additional).list(new CsvSampler(this), partitionBytes);
     }
 
     private static Optional<Convention> decimalMark(GivenOptions given) {

@@ -4,6 +4,7 @@ import io.akkord.storage.StoredFile;
 import io.akkord.table.engine.Partition;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
+import io.akkord.table.source.GivenOptions;
 import io.akkord.table.source.TableFacts;
 import io.akkord.table.source.TableSource;
 import java.net.URLDecoder;
@@ -34,7 +35,7 @@ public final class PathColumns {
     private final List<TableFacts.Statistics> statistics = new ArrayList<>();
 
     /** @param inFiles columns that the files have themselves; a folder of such a name adds nothing */
-    public PathColumns(FileSet set, List<StoredFile> files, List<Column> inFiles) {
+    public PathColumns(FileSet set, GivenOptions additional, List<StoredFile> files, List<Column> inFiles) {
         Set<String> taken =
                 inFiles.stream().map(column -> ColumnNames.key(column.name())).collect(Collectors.toSet());
         Set<String> names = new LinkedHashSet<>();

@@ -2,6 +2,7 @@ package io.akkord.table.source.json;
 
 import io.akkord.api.Task;
 import io.akkord.table.format.JsonOptions;
+import io.akkord.table.source.ConfiguredSource;
 import io.akkord.table.source.GivenOptions;
 import io.akkord.table.source.TableSource;
 import io.akkord.table.source.cell.Convention;
@@ -15,12 +16,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** A table of JSON files, each one array of rows, or rows one after the other. */
-public record JsonSource(FileSet files, TextSettings text, Typing typing) implements TableSource {
+public record JsonSource(FileSet files, TextSettings text, Typing typing) implements ConfiguredSource.Configurable {
     private static final int MAX_ROW_BYTES = 16 << 20;
 
     /** @param patterns files, folders or patterns; relative paths become absolute here */
-    public static JsonSource of(List<String> patterns, JsonOptions options) {
-        return GivenOptions.read(
+    public static TableSource of(List<String> patterns, JsonOptions options) {
+        return ConfiguredSource.of(
                 options.given(),
                 given -> new JsonSource(
                         FileSet.of(patterns, given),
@@ -35,7 +36,12 @@ public record JsonSource(FileSet files, TextSettings text, Typing typing) implem
 
     public static TableSource.Listing listJson(JsonSource source, long partitionBytes)
             throws IOException, SQLException {
-        return new TextListing(source.files, source.text)
-                .list(new JsonSampler(source.typing, source.text.maxRowBytes()), partitionBytes);
+        return source.listWith(GivenOptions.none(), partitionBytes);
+    }
+
+    @Override
+    public Listing listWith(GivenOptions additional, long partitionBytes) throws IOException, SQLException {
+        return new TextListing(files, text, additional)
+                .list(new JsonSampler(typing, text.maxRowBytes()), partitionBytes);
     }
 }

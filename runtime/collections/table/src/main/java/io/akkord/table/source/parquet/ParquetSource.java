@@ -4,6 +4,7 @@ import io.akkord.api.Task;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.table.format.ParquetOptions;
+import io.akkord.table.source.ConfiguredSource;
 import io.akkord.table.source.GivenOptions;
 import io.akkord.table.source.TableSource;
 import io.akkord.table.source.file.FileSet;
@@ -12,14 +13,14 @@ import java.sql.SQLException;
 import java.util.List;
 
 /** A table of Parquet files. Listing reads every footer. */
-public record ParquetSource(FileSet files) implements TableSource {
+public record ParquetSource(FileSet files) implements ConfiguredSource.Configurable {
     /** @param pattern a file, folder or pattern; a relative path becomes absolute here */
     public ParquetSource(String pattern) {
-        this(List.of(pattern), ParquetOptions.defaults());
+        this(FileSet.of(List.of(pattern), GivenOptions.none()));
     }
 
-    public ParquetSource(List<String> patterns, ParquetOptions options) {
-        this(GivenOptions.<FileSet>read(options.given(), given -> FileSet.of(patterns, given)));
+    public static TableSource of(List<String> patterns, ParquetOptions options) {
+        return ConfiguredSource.of(options.given(), given -> new ParquetSource(FileSet.of(patterns, given)));
     }
 
     @Override
@@ -28,11 +29,16 @@ public record ParquetSource(FileSet files) implements TableSource {
     }
 
     public static Listing listParquet(FileSet set, long partitionBytes) throws IOException, SQLException {
+        return new ParquetSource(set).listWith(GivenOptions.none(), partitionBytes);
+    }
+
+    @Override
+    public Listing listWith(GivenOptions additional, long partitionBytes) throws IOException, SQLException {
         Storage storage = Storage.guarded();
-        ParquetSurvey survey = new ParquetSurvey(set, partitionBytes);
-        for (StoredFile file : set.list(storage)) {
+        ParquetSurvey survey = new ParquetSurvey(files, partitionBytes);
+        for (StoredFile file : files.list(storage)) {
             survey.add(file, Footer.read(storage, file));
         }
-        return survey.listing();
+        return survey.listing(additional);
     }
 }

@@ -5,6 +5,7 @@ import io.akkord.storage.StoredFile;
 import io.akkord.table.engine.Partition;
 import io.akkord.table.engine.Workspace;
 import io.akkord.table.schema.Column;
+import io.akkord.table.source.GivenOptions;
 import io.akkord.table.source.TableFacts;
 import io.akkord.table.source.TableSource;
 import io.akkord.table.source.file.ColumnNames;
@@ -70,9 +71,9 @@ final class ParquetSurvey {
         }
     }
 
-    TableSource.Listing listing() throws IOException {
+    TableSource.Listing listing(GivenOptions additional) throws IOException {
         List<Column> columns = columns();
-        PathColumns paths = new PathColumns(set, files, columns);
+        PathColumns paths = new PathColumns(set, additional, files, columns);
         List<Integer> all = IntStream.range(0, columns.size()).boxed().toList();
         Function<Cut, ParquetPartition.Run> run = cut -> new ParquetPartition.Run(
                 paths.piece(cut.file, cut.from, cut.to),

@@ -62,7 +62,7 @@ enum FileFormat {
 
     TableSource source(List<String> patterns, List<Option> options) {
         return switch (this) {
-            case PARQUET -> new ParquetSource(patterns, new ParquetOptions(options));
+            case PARQUET -> ParquetSource.of(patterns, new ParquetOptions(options));
             case CSV -> CsvSource.of(patterns, new CsvOptions(options));
             case JSON -> JsonSource.of(patterns, new JsonOptions(options));
         };

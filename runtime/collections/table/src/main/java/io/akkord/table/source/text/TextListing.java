@@ -5,6 +5,7 @@ import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.table.engine.Partition;
 import io.akkord.table.schema.TableException;
+import io.akkord.table.source.GivenOptions;
 import io.akkord.table.source.TableFacts;
 import io.akkord.table.source.TableSource;
 import io.akkord.table.source.file.ColumnNames;
@@ -30,11 +31,13 @@ public final class TextListing {
 
     private final FileSet set;
     private final TextSettings settings;
+    private final GivenOptions additional;
     private final Map<Charset, String> encodingGuesses = new LinkedHashMap<>();
     private long sampledRows;
     private long sampledBytes;
 
-    public TextListing(FileSet set, TextSettings settings) {
+    public TextListing(FileSet set, TextSettings settings, GivenOptions additional) {
+        this.additional = additional;
         this.set = set;
         this.settings = settings;
     }
@@ -56,7 +59,7 @@ public final class TextListing {
                             ? " is empty: there is not even the name of a column"
                             : " has " + ColumnNames.TOO_MANY));
         }
-        PathColumns paths = new PathColumns(set, files, own.columns());
+        PathColumns paths = new PathColumns(set, additional, files, own.columns());
         List<Piece> pieces = new ArrayList<>();
         for (StoredFile file : files) {
             long count = pieceCount(file, guess.format(), partitionBytes);
