@@ -31,7 +31,7 @@ class ParquetSourceTest {
 
     @Test
     void aLargeFileIsCutByRowGroupsAndItsFooterGivesStatistics() throws Exception {
-        TableSource source = ParquetSource.of(
+        TableSource source = new ParquetSource(
                 write("a.parquet", MANY, "ROW_GROUP_SIZE 2048").toString());
         TableSource.Listing listing = list(source, 100_000);
 
@@ -93,7 +93,7 @@ class ParquetSourceTest {
     @Test
     void aFileWithoutRowsHasItsColumns() throws Exception {
         TableSource.Listing listing = list(
-                ParquetSource.of(
+                new ParquetSource(
                         write("a.parquet", "SELECT 1 AS n WHERE false").toString()),
                 100);
 
