@@ -22,6 +22,7 @@
     <module>storage-testkit</module>
     <module>storage</module>
     <module>storage-hadoop</module>
+    <module>formats</module>
     <module>collections/array</module>
     <module>collections/image</module>
     <module>collections/bag</module>

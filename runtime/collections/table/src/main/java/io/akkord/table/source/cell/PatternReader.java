@@ -1,5 +1,6 @@
 package io.akkord.table.source.cell;
 
+import io.akkord.formats.time.TimeParser;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.source.GivenOptions;
 import io.akkord.table.source.staging.ColumnBuffer;
@@ -34,9 +35,9 @@ final class PatternReader implements CellReader {
             boolean hasOffset = parsed.isSupported(ChronoField.OFFSET_SECONDS);
             boolean hasTime =
                     parsed.isSupported(ChronoField.HOUR_OF_AMPM) || parsed.isSupported(ChronoField.MINUTE_OF_HOUR);
-            long micros = Math.multiplyExact(parsed.getLong(ChronoField.EPOCH_DAY), DateTimeReader.DAY)
+            long micros = Math.multiplyExact(parsed.getLong(ChronoField.EPOCH_DAY), TimeParser.DAY)
                     + (hasTime ? parsed.getLong(ChronoField.MICRO_OF_DAY) : 0)
-                    - (hasOffset ? parsed.getLong(ChronoField.OFFSET_SECONDS) * DateTimeReader.SECOND : 0);
+                    - (hasOffset ? parsed.getLong(ChronoField.OFFSET_SECONDS) * TimeParser.SECOND : 0);
             return hasOffset == (kind == CellType.Kind.INSTANT) && DateTimeReader.add(kind, micros, out);
         } catch (DateTimeException | ArithmeticException e) {
             return false;

@@ -4,33 +4,20 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
+import io.akkord.formats.json.JsonSyntax;
 import io.akkord.table.source.file.ColumnNames;
 import io.akkord.table.source.text.BadRow;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.regex.Pattern;
 
 /** The rows of JSON text: the elements of its one array, or else the values that follow each other. */
 final class JsonRows {
     /** The column of rows that are no objects. */
     static final String VALUE = "json";
 
-    static final JsonFactory FACTORY = JsonFactory.builder()
-            .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS, JsonReadFeature.ALLOW_TRAILING_COMMA)
-            .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
-            .streamReadConstraints(StreamReadConstraints.builder()
-                    .maxNestingDepth(ColumnNames.MAX_DEPTH)
-                    .maxStringLength(Integer.MAX_VALUE)
-                    .build())
-            .build();
-
-    /** What the parser says about itself. */
-    private static final Pattern ASIDE = Pattern.compile(
-            ", from `[^`]*`| \\((start marker|for \\w+ starting|not recognized).*|: enable `.*|: expected a valid value.*");
+    static final JsonFactory FACTORY = JsonSyntax.newFactory(ColumnNames.MAX_DEPTH, Integer.MAX_VALUE);
 
     /** Is shown the fields of each row. */
     interface Visitor {
@@ -79,18 +66,14 @@ final class JsonRows {
         } catch (StreamConstraintsException e) {
             throw new BadRow(count + 1, beyondLimit(e));
         } catch (JsonProcessingException e) {
-            throw new BadRow(count + 1, "it cannot be read as JSON: " + plain(e));
+            throw new BadRow(count + 1, "it cannot be read as JSON: " + JsonSyntax.describe(e));
         }
     }
 
     private static String beyondLimit(StreamConstraintsException e) {
         return e.getOriginalMessage().contains("nesting depth")
                 ? "it is nested more than " + ColumnNames.MAX_DEPTH + " deep, which is the limit; write it flatter"
-                : "it is beyond a limit: " + plain(e);
-    }
-
-    private static String plain(JsonProcessingException e) {
-        return ASIDE.matcher(e.getOriginalMessage().replaceAll("\\p{Cc}", "?")).replaceAll("");
+                : "it is beyond a limit: " + JsonSyntax.describe(e);
     }
 
     private void readRow(JsonParser parser, Visitor visitor) throws IOException {

@@ -1,4 +1,4 @@
-package io.akkord.table.source.cell;
+package io.akkord.formats.time;
 
 import java.time.LocalDate;
 import java.time.Month;
@@ -26,7 +26,7 @@ final class IsoTimes {
                 ? OTHER
                 : epochDay(100 * century + year, pair(text, from + 5), pair(text, from + 8));
         int second = hasTime ? secondOfDay(text, from + DATE_BYTES) : 0;
-        return day == OTHER || second < 0 ? OTHER : day * DateTimeReader.DAY + second * DateTimeReader.SECOND;
+        return day == OTHER || second < 0 ? OTHER : day * TimeParser.DAY + second * TimeParser.SECOND;
     }
 
     static long epochDay(int year, int month, int day) {
@@ -50,6 +50,8 @@ final class IsoTimes {
     }
 
     private static int pair(byte[] text, int at) {
-        return Cells.isDigit(text[at]) && Cells.isDigit(text[at + 1]) ? 10 * (text[at] - '0') + text[at + 1] - '0' : -1;
+        return Cursor.isDigit(text[at]) && Cursor.isDigit(text[at + 1])
+                ? 10 * (text[at] - '0') + text[at + 1] - '0'
+                : -1;
     }
 }

@@ -1,4 +1,6 @@
-package io.akkord.table.source.cell;
+package io.akkord.formats.time;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.Locale;
 
@@ -35,7 +37,7 @@ final class Cursor {
 
     int digitsAhead() {
         int i = at;
-        while (i < end && Cells.isDigit(text[i])) {
+        while (i < end && isDigit(text[i])) {
             i++;
         }
         return i - at;
@@ -44,7 +46,7 @@ final class Cursor {
     int number(int minDigits, int maxDigits) {
         int start = at;
         int value = 0;
-        while (at - start < maxDigits && Cells.isDigit(peek())) {
+        while (at - start < maxDigits && isDigit(peek())) {
             value = 10 * value + text[at++] - '0';
         }
         require(at - start >= minDigits);
@@ -57,7 +59,7 @@ final class Cursor {
         while (peek() < 0 || Character.isLetter(peek())) {
             at++;
         }
-        return at == start ? "" : Cells.text(text, start, at).toLowerCase(Locale.ROOT);
+        return at == start ? "" : new String(text, start, at - start, UTF_8).toLowerCase(Locale.ROOT);
     }
 
     /** Whether this holds, and all before did. */
@@ -68,5 +70,9 @@ final class Cursor {
 
     boolean isAtEnd() {
         return at == end;
+    }
+
+    static boolean isDigit(int character) {
+        return character >= '0' && character <= '9';
     }
 }
