@@ -109,6 +109,7 @@
     <snappy-java.version>1.1.10.12</snappy-java.version>
     <avro.version>1.12.1</avro.version>
     <aircompressor.version>2.0.3</aircompressor.version>
+    <zstd-jni.version>1.5.7-17</zstd-jni.version>
     <!-- Set by the profiles of platforms below. -->
     <native.platform>linux-x86_64</native.platform>
     <pytorch.platform>${native.platform}</pytorch.platform>
@@ -447,6 +448,11 @@
         <groupId>io.airlift</groupId>
         <artifactId>aircompressor</artifactId>
         <version>${aircompressor.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.github.luben</groupId>
+        <artifactId>zstd-jni</artifactId>
+        <version>${zstd-jni.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.guava</groupId>
@@ -910,6 +916,7 @@
                 <exclude>io/akkord/learn/search/Round.java</exclude>
                 <exclude>io/akkord/learn/search/SearchState.java</exclude>
                 <exclude>io/akkord/storage/TableFormats.java</exclude>
+                <exclude>io/akkord/stream/file/FileLines.java</exclude>
               </sourceFileExcludes>
               <!-- This source path has no sources. The javadoc of JDK 17 crashes on some internal types unless it reads their class files. -->
               <additionalOptions>

@@ -26,11 +26,20 @@ final class Codecs {
                     .setInputStream(in)
                     .setDecompressConcatenated(true)
                     .get();
-            case ZSTD -> new ZstdFrames(in);
+            case ZSTD -> zstdDecoder(in);
             case BZIP2 -> new BZip2CompressorInputStream(in, true);
             case XZ -> new XZInputStream(in, XZ_MEMORY_KIB);
             case ZIP -> new ZippedFile(in);
         };
+    }
+
+    /** The decoder in Java serves where zstd-jni is absent or cannot load. It reads no long windows and no skippable frames. */
+    private static InputStream zstdDecoder(InputStream in) throws IOException {
+        try {
+            return NativeZstd.decoder(in);
+        } catch (LinkageError unavailable) {
+            return new ZstdFrames(in);
+        }
     }
 
     static OutputStream encoder(Compression kind, OutputStream out) throws IOException {

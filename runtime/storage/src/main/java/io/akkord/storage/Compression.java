@@ -47,8 +47,13 @@ public enum Compression {
 
     /** By the first bytes, else by the ending. */
     public static Compression of(Storage storage, StoredFile file) throws IOException {
-        String head = HexFormat.of().formatHex(storage.read(file, 0, HEAD_BYTES));
-        return first(kind -> kind.magic.matcher(head).lookingAt()).orElseGet(() -> ofName(file.name()));
+        return of(storage.read(file, 0, HEAD_BYTES), file.name());
+    }
+
+    /** By the first bytes of a file, of which ten are enough, else by the ending of its name. */
+    public static Compression of(byte[] head, String name) {
+        String hex = HexFormat.of().formatHex(head, 0, Math.min(head.length, HEAD_BYTES));
+        return first(kind -> kind.magic.matcher(hex).lookingAt()).orElseGet(() -> ofName(name));
     }
 
     /** {@code a.csv} for {@code a.csv.gz}. */

@@ -32,7 +32,8 @@ final class DecompressedStream extends BlockStream {
         } catch (FileSystemException | InterruptedIOException e) {
             throw e;
         } catch (IOException | RuntimeException e) {
-            String why = e instanceof EOFException ? "it is cut off" : e.getMessage();
+            boolean isCut = e instanceof EOFException || "Truncated source".equals(e.getMessage());
+            String why = isCut ? "it is cut off" : e.getMessage();
             throw new IOException(name + " cannot be read as " + kind.name().toLowerCase(Locale.ROOT) + ": " + why, e);
         } catch (NoClassDefFoundError e) {
             throw kind.librariesMissing(e);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.github.luben.zstd.ZstdOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
@@ -43,6 +45,17 @@ class CompressionTest {
                         .hasMessageStartingWith("cut cannot be read as");
             }
         }
+    }
+
+    @Test
+    void zstdMayHaveSkippableFramesAndALongWindow() throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        bytes.write(HexFormat.of().parseHex("502a4d180400000001020304"));
+        try (OutputStream out = new ZstdOutputStream(bytes).setLong(27)) {
+            out.write(TEXT);
+        }
+
+        assertThat(read("a", twice(bytes.toByteArray()))).isEqualTo(twice(TEXT));
     }
 
     @Test

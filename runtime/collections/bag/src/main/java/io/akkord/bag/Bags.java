@@ -64,19 +64,23 @@ public final class Bags {
         return new Bags(session, partitionBytes, bytes);
     }
 
-    /** The lines of text files, compressed or not, without their LF, CRLF or CR. UTF-8, unless a byte order mark says otherwise. */
+    /**
+     * The lines of text files, compressed or not, without their LF, CRLF or CR. The encoding of each file is detected as for tables: UTF-8,
+     * UTF-16 or, with a warning in the worker's log, windows-1252.
+     */
     public Bag<String> lines(String pattern) {
         return lines(pattern, UTF_8);
     }
 
-    /** As {@link #lines(String)}, with another encoding for files without a byte order mark. */
+    /** As {@link #lines(String)}, with another encoding than UTF-8 for files without a byte order mark. */
     public Bag<String> lines(String pattern, Charset charset) {
         return read(pattern, new TextLines(charset.name()));
     }
 
     /**
      * A record for each line that is not blank. No value is converted to fit; a component may be missing only if it is an {@link
-     * java.util.Optional}; fields that the type does not have are left out.
+     * java.util.Optional}; fields that the type does not have are left out. Names match as in tables, so {@code coupon_code} fills
+     * {@code couponCode}.
      *
      * @param type a record, or {@code Map.class}
      */

@@ -119,7 +119,7 @@ class JsonFilesTest extends InlineBags {
             {"items": [{"id": 1.5}]}         | field items[0].id
             {"items": [{"id": null}]}        | field items[0].id
             {"items": [{"id": 3000000000}]}  | field items[0].id
-            {"items": [{"ID": 1}]}           | field items[0].id: it is missing
+            {"items": [{"no": 1}]}           | field items[0].id: it is missing
             {"text": "a", "text": "b"}       | Duplicate field
             {"price": NaN}                   | field price
             {} {}                            | a second value

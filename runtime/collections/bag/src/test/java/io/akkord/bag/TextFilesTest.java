@@ -51,15 +51,14 @@ class TextFilesTest extends InlineBags {
 
     @Test
     void badBytesAreNamedWithFileAndLine() throws IOException {
-        String latin = file("latin", ("tea\r\n".repeat(99) + "café\n").getBytes(ISO_8859_1));
+        String latin = file("latin", ("tea\r\n".repeat(19_999) + "café\n").getBytes(ISO_8859_1));
         String cut = file("cut", Arrays.copyOf("\uFEFFa\nbc".getBytes(UTF_16LE), 9));
 
-        assertThat(failureOf(bags.withPartitionBytes(64).lines(latin)))
-                .hasMessageStartingWith(latin + ", line 100: character 4 is not UTF-8");
+        assertThat(failureOf(bags.withPartitionBytes(30_000).lines(latin)))
+                .hasMessageStartingWith(latin + ", line 20000: character 4 is not UTF-8");
         assertThat(bags.lines(latin, ISO_8859_1).toList()).endsWith("café");
         assertThat(failureOf(bags.lines(cut))).hasMessageContaining("line 2: character 2 is not UTF-16LE");
-        assertThat(failureOf(bags.lines(file("wide", "tea".getBytes(UTF_16LE)))))
-                .hasMessageContaining("UTF-16 without a byte order mark");
+        assertThat(failureOf(bags.lines(file("zeros", new byte[9])))).hasMessageContaining("is not text");
     }
 
     @Test

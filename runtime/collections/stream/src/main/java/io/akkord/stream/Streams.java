@@ -27,7 +27,7 @@ public final class Streams {
         return new Streams(session);
     }
 
-    /** Records in UTF-8, whose time is that at which they are read. */
+    /** Records of text, whose time is that at which they are read. Files are decoded as bags decode them, other sources as UTF-8. */
     public RecordStream<String> text(Source source) {
         return of(new Head.Read(source, new Decoders.Text(), Optional.empty()));
     }

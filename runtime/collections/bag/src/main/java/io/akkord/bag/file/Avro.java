@@ -1,10 +1,13 @@
 package io.akkord.bag.file;
 
+import io.akkord.bag.flow.Feed;
 import io.akkord.bag.flow.StageScope;
+import io.akkord.formats.avro.AvroReader;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import java.io.IOException;
 import java.util.Iterator;
+import org.jspecify.annotations.Nullable;
 
 /** Avro's object container files. The library is loaded only where one is read. */
 public record Avro<T>(RecordType<T> type) implements Format<T> {
@@ -16,7 +19,18 @@ public record Avro<T>(RecordType<T> type) implements Format<T> {
     @Override
     public Iterator<T> read(Storage storage, FileSplit split, StageScope scope) throws IOException {
         try {
-            return AvroRecords.of(storage, split, type, scope);
+            AvroReader reader =
+                    scope.closing(new AvroReader(split.file(), split.from(), split.to(), scope.largestRecord()));
+            return new Feed<>() {
+                @Override
+                protected @Nullable T advance() throws IOException {
+                    if (reader.next()) {
+                        return reader.read(type.javaClass());
+                    }
+                    scope.release(reader);
+                    return end();
+                }
+            };
         } catch (NoClassDefFoundError e) {
             throw new IOException("for Avro files add the dependency org.apache.avro:avro", e);
         }

@@ -1,12 +1,18 @@
 package io.akkord.bag.file;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.akkord.formats.text.StoredText;
+import io.akkord.formats.text.UnreadableText;
 import io.akkord.storage.Compression;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.storage.store.Location;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
 
 /**
@@ -15,6 +21,9 @@ import java.util.stream.LongStream;
  * @param to {@link Long#MAX_VALUE} for the last range, as a compressed file has more bytes than its size
  */
 public record FileSplit(StoredFile file, long from, long to) {
+    static final String ENCODING_ADVICE =
+            "; save the file as UTF-8, or read it by lines() with its charset, such as windows-1250";
+
     /** Opening a file has its cost too. */
     private static final int MOST_FILES = 256;
 
@@ -51,6 +60,24 @@ public record FileSplit(StoredFile file, long from, long to) {
     private long plainBytes() {
         return (Math.min(to, file.size()) - from)
                 * (Compression.ofName(file.name()) == Compression.NONE ? 1 : EXPANSION);
+    }
+
+    /** @param charset UTF-8 stands for the default, with which the encoding is detected */
+    static StoredText text(Storage storage, StoredFile file, Charset charset) throws IOException {
+        try {
+            return new StoredText(storage, file, charset.equals(UTF_8) ? Optional.empty() : Optional.of(charset));
+        } catch (UnreadableText e) {
+            throw new IOException(e.describe(Location.of(file.url()).toString(), ENCODING_ADVICE));
+        }
+    }
+
+    /** The text of this split's file. The first split of a file reports a guess. */
+    StoredText text(Storage storage, Charset charset) throws IOException {
+        StoredText text = text(storage, file, charset);
+        if (from == 0) {
+            text.encoding().logGuess(Location.of(file.url()).toString());
+        }
+        return text;
     }
 
     /** @param where such as {@code line 3}; may be empty */

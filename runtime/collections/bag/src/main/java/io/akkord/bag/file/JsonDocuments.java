@@ -7,9 +7,13 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import io.akkord.bag.flow.Feed;
 import io.akkord.bag.flow.StageScope;
+import io.akkord.formats.json.JsonText;
+import io.akkord.formats.text.StoredText;
+import io.akkord.formats.text.TextEncoding;
 import io.akkord.storage.Storage;
 import java.io.CharConversionException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.Iterator;
 import org.jspecify.annotations.Nullable;
 
@@ -17,19 +21,23 @@ import org.jspecify.annotations.Nullable;
 public record JsonDocuments<T>(RecordType<T> type) implements Format<T> {
     @Override
     public Iterator<T> read(Storage storage, FileSplit split, StageScope scope) throws IOException {
-        Text text = Text.open(storage, split, UTF_8, scope);
-        JsonParser parser = type.reader().createParser(text.bytes());
+        StoredText file = split.text(storage, UTF_8);
+        TextEncoding encoding = file.encoding();
+        InputStream text =
+                scope.closing(encoding.toUtf8(file.open(0, split.file().size()), "it is not " + encoding.charset()));
+        JsonParser parser = JsonText.reader(type.javaClass()).createParser(text);
         return new Feed<>() {
             @Override
             protected @Nullable T advance() throws IOException {
                 try {
                     if (findRecord(parser)) {
-                        return type.read(parser);
+                        return JsonText.read(type.javaClass(), parser);
                     }
                 } catch (JsonProcessingException e) {
-                    throw split.fault("line " + parser.currentLocation().getLineNr(), StrictJson.describe(e));
+                    throw split.fault("line " + parser.currentLocation().getLineNr(), JsonText.describe(e));
                 } catch (CharConversionException e) {
-                    throw split.fault("line " + parser.currentLocation().getLineNr(), e.getMessage() + Text.ADVICE);
+                    throw split.fault(
+                            "line " + parser.currentLocation().getLineNr(), e.getMessage() + FileSplit.ENCODING_ADVICE);
                 }
                 parser.close();
                 scope.release(text);

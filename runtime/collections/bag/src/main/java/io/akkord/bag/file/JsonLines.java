@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import io.akkord.bag.flow.Feed;
 import io.akkord.bag.flow.StageScope;
+import io.akkord.formats.json.JsonText;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import java.io.IOException;
@@ -17,24 +18,24 @@ public record JsonLines<T>(RecordType<T> type) implements Format<T> {
 
     @Override
     public boolean canCut(Storage storage, StoredFile file) throws IOException {
-        return Text.canCut(storage, file, UTF_8);
+        return FileSplit.text(storage, file, UTF_8).isSeekable();
     }
 
     @Override
     public Iterator<T> read(Storage storage, FileSplit split, StageScope scope) throws IOException {
-        LineReader lines = new LineReader(storage, split, UTF_8, scope);
+        LineReader lines = new LineReader(split.text(storage, UTF_8), split, scope);
         return Feed.map(Feed.filter(lines, line -> !line.isBlank()), line -> parse(line, lines));
     }
 
     private T parse(String line, LineReader lines) throws IOException {
-        try (JsonParser parser = type.reader().createParser(line)) {
-            T record = type.read(parser);
+        try (JsonParser parser = JsonText.reader(type.javaClass()).createParser(line)) {
+            T record = JsonText.read(type.javaClass(), parser);
             if (parser.nextToken() != null) {
                 throw lines.fault("a second value follows the first" + ADVICE);
             }
             return record;
         } catch (JsonProcessingException e) {
-            throw lines.fault(StrictJson.describe(e) + (line.strip().endsWith("}") ? "" : ADVICE));
+            throw lines.fault(JsonText.describe(e) + (line.strip().endsWith("}") ? "" : ADVICE));
         }
     }
 }

@@ -6,6 +6,7 @@ import io.akkord.api.internal.UnicodeText;
 import io.akkord.bag.flow.Ending;
 import io.akkord.bag.flow.Feed;
 import io.akkord.bag.flow.StageScope;
+import io.akkord.formats.json.JsonText;
 import io.akkord.storage.Compression;
 import io.akkord.storage.OutputFolder;
 import java.io.BufferedWriter;
@@ -32,7 +33,7 @@ public record LineWriter<T>(Syntax syntax, Compression compression, int firstPar
         String name = nameOf(firstPartition + scope.partition());
         Iterator<String> lines = syntax == Syntax.TEXT
                 ? Feed.map(records, LineWriter::textOf)
-                : Feed.map(records, StrictJson.newMapper()::writeValueAsString);
+                : Feed.map(records, JsonText.newWriter()::writeValueAsString);
         return List.of(scope.broadcast(OutputFolder.class).write(name, file -> {
             try (Writer out =
                     new BufferedWriter(new OutputStreamWriter(compression.compress(file), UTF_8.newEncoder()))) {

@@ -11,11 +11,11 @@ import java.util.Iterator;
 public record TextLines(String charset) implements Format<String> {
     @Override
     public boolean canCut(Storage storage, StoredFile file) throws IOException {
-        return Text.canCut(storage, file, Charset.forName(charset));
+        return FileSplit.text(storage, file, Charset.forName(charset)).isSeekable();
     }
 
     @Override
     public Iterator<String> read(Storage storage, FileSplit split, StageScope scope) throws IOException {
-        return new LineReader(storage, split, Charset.forName(charset), scope);
+        return new LineReader(split.text(storage, Charset.forName(charset)), split, scope);
     }
 }

@@ -5,6 +5,9 @@ import io.akkord.api.Operation3;
 import io.akkord.api.Parts;
 import io.akkord.api.Portable;
 import io.akkord.bag.flow.RecordFunction;
+import io.akkord.stream.file.FileLines;
+import io.akkord.stream.file.Folder;
+import io.akkord.stream.plan.Decoders;
 import io.akkord.stream.plan.Head;
 import io.akkord.stream.plan.Rules;
 import io.akkord.stream.value.SetAside;
@@ -16,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,30 +70,44 @@ public record Reading(Head.Read head, int number, Rules rules, Incarnation life,
             latest = slice.latest();
             long firstNew = life.firstNew(slice);
             String split = head.source().describe(slice.range());
-            head.source()
-                    .read(
-                            slice.range(),
-                            (offset, bytes) -> take(
-                                    bytes,
-                                    offset >= firstNew,
-                                    (kind, reason) -> new SetAside(
-                                            kind,
-                                            split,
-                                            offset,
-                                            bytes == null
-                                                    ? ""
-                                                    : RecordPipeline.text(new String(bytes, StandardCharsets.UTF_8)),
-                                            reason)));
+            if (head.source() instanceof Folder folder && !(head.decoder() instanceof Decoders.Own)) {
+                FileLines.read(
+                        folder,
+                        slice.range(),
+                        (offset, line, file) ->
+                                take(line, file::toUtf8, offset >= firstNew, origin(split, offset, line)));
+            } else {
+                head.source()
+                        .read(
+                                slice.range(),
+                                (offset, bytes) -> take(
+                                        bytes,
+                                        UnaryOperator.identity(),
+                                        offset >= firstNew,
+                                        origin(split, offset, bytes)));
+            }
             return new Batch.Past(slice.past().records() + records - before, latest);
         }
 
-        void take(byte @Nullable [] bytes, boolean isNew, RecordPipeline.Origin origin) throws Exception {
+        RecordPipeline.Origin origin(String split, long offset, byte @Nullable [] bytes) {
+            return (kind, reason) -> new SetAside(
+                    kind,
+                    split,
+                    offset,
+                    bytes == null ? "" : RecordPipeline.text(new String(bytes, StandardCharsets.UTF_8)),
+                    reason);
+        }
+
+        void take(
+                byte @Nullable [] bytes, UnaryOperator<byte[]> transcoder, boolean isNew, RecordPipeline.Origin origin)
+                throws Exception {
             records++;
             Object record;
             long time;
             try {
                 record = Objects.requireNonNull(
-                        decoder.apply(Objects.requireNonNull(bytes, "it has no value")), "it is null");
+                        decoder.apply(transcoder.apply(Objects.requireNonNull(bytes, "it has no value"))),
+                        "it is null");
                 time = timeOf(record);
             } catch (Exception e) {
                 passage.poison(origin, e);

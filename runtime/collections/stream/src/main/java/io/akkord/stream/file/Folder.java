@@ -7,14 +7,11 @@ import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
 import io.akkord.stream.value.StreamException;
 import java.io.BufferedInputStream;
-import java.io.ByteArrayOutputStream;
-import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -27,9 +24,6 @@ import java.util.stream.Collectors;
  * @param batchBytes of all files in one batch, about
  */
 public record Folder(String path, String glob, long batchBytes) implements Source {
-
-    private static final byte[] BYTE_ORDER_MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
-    private static final int BLOCK = 64 * 1024;
 
     public Folder {
         if (Storage.isUrl(path)) {
@@ -94,19 +88,21 @@ public record Folder(String path, String glob, long batchBytes) implements Sourc
 
     @Override
     public void read(Range range, Receiver each) throws Exception {
+        readLines(range, (offset, line, file) -> each.accept(offset, line));
+    }
+
+    void readLines(Range range, FileLines.LineReceiver each) throws Exception {
         Memo memo = Memo.parse(range.memo());
         List<LogFile> files = new ArrayList<>(files());
         files.sort(Comparator.comparing(file -> !file.name().equals(memo.name())));
         for (LogFile file : files) {
-            if (file.size() > 0 && (file.isCompressed() || file.size() >= range.to())) {
-                try (InputStream in = new BufferedInputStream(file.open(), BLOCK)) {
+            if (file.size() > 0 && (file.size() >= range.to() || file.isCompressed())) {
+                try (InputStream in = new BufferedInputStream(file.open())) {
                     in.mark(LogFile.HEAD_BYTES);
                     byte[] head = in.readNBytes(LogFile.HEAD_BYTES);
                     if (memo.begins(head)) {
-                        requireUtf8(file, head);
                         in.reset();
-                        in.skipNBytes(range.from());
-                        lines(in, range, each);
+                        FileLines.scan(file, in, range, each);
                         return;
                     }
                 }
@@ -115,47 +111,5 @@ public record Folder(String path, String glob, long batchBytes) implements Sourc
         requireNoRotation(files);
         throw new StreamException(describe(range) + " is gone, and its bytes " + range.from() + " to " + range.to()
                 + " are still needed; put it back, and start the stream again");
-    }
-
-    private static void requireUtf8(LogFile file, byte[] head) {
-        if (head.length >= 2 && (head[0] & 0xFE) == 0xFE && (head[0] ^ head[1]) == 1) {
-            throw new StreamException(file.path() + " is in UTF-16; save it as UTF-8");
-        }
-    }
-
-    private static void lines(InputStream in, Range range, Receiver each) throws Exception {
-        ByteArrayOutputStream line = new ByteArrayOutputStream();
-        long start = range.from();
-        for (long at = range.from(); at < range.to(); at += BLOCK) {
-            int count = (int) Math.min(BLOCK, range.to() - at);
-            byte[] block = in.readNBytes(count);
-            if (block.length < count) {
-                throw new EOFException("a file was emptied while it was read");
-            }
-            int from = 0;
-            for (int i = 0; i < count; i++) {
-                if (block[i] == '\n') {
-                    line.write(block, from, i - from);
-                    give(line, start, each);
-                    from = i + 1;
-                    start = at + from;
-                }
-            }
-            line.write(block, from, count - from);
-        }
-        give(line, start, each);
-    }
-
-    private static void give(ByteArrayOutputStream line, long offset, Receiver each) throws Exception {
-        byte[] bytes = line.toByteArray();
-        line.reset();
-        int from = offset == 0 && Arrays.equals(bytes, 0, Math.min(bytes.length, 3), BYTE_ORDER_MARK, 0, 3) ? 3 : 0;
-        int to = bytes.length > from && bytes[bytes.length - 1] == '\r' ? bytes.length - 1 : bytes.length;
-        for (int i = from; i < to; i++) {
-            if (bytes[i] != ' ' && bytes[i] != '\t') {
-                each.accept(offset, to - from == bytes.length ? bytes : Arrays.copyOfRange(bytes, from, to));
-                return;
-            }
-        }
     }
 }

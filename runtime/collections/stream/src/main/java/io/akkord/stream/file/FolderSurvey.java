@@ -59,7 +59,7 @@ final class FolderSurvey {
     private boolean isInPlace(Range range) throws IOException {
         Memo memo = Memo.parse(range.memo());
         LogFile file = unclaimed.get(memo.name());
-        if (file != null && file.version().equals(memo.version()) && (file.isCompressed() || !isFinal)) {
+        if (file != null && file.version().equals(memo.version()) && (!isFinal || file.isCompressed())) {
             unclaimed.remove(file.name());
             found.add(new Found(range.split(), file, range.to(), range.end(), range.memo()));
             return true;

@@ -1,6 +1,6 @@
 package io.akkord.stream.file;
 
-import io.akkord.bag.file.JsonText;
+import io.akkord.formats.json.JsonText;
 import io.akkord.storage.Storage;
 import io.akkord.storage.TableFormats;
 import io.akkord.stream.connect.BatchId;

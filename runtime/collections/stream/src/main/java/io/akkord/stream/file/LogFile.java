@@ -1,7 +1,11 @@
 package io.akkord.stream.file;
 
+import io.akkord.formats.text.BinaryFormat;
+import io.akkord.formats.text.LineEnds;
+import io.akkord.formats.text.TextEncoding;
 import io.akkord.storage.Compression;
 import io.akkord.storage.Storage;
+import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -50,14 +54,23 @@ record LogFile(Path path, long size, String version) {
         return nameOf(path);
     }
 
-    boolean isCompressed() {
-        return Compression.ofName(name()) != Compression.NONE;
+    boolean isCompressed() throws IOException {
+        try (InputStream file = new BufferedInputStream(Files.newInputStream(path), HEAD_BYTES)) {
+            return compression(file) != Compression.NONE;
+        }
+    }
+
+    private Compression compression(InputStream file) throws IOException {
+        file.mark(HEAD_BYTES);
+        byte[] head = file.readNBytes(HEAD_BYTES);
+        file.reset();
+        return BinaryFormat.compression(head, name());
     }
 
     InputStream open() throws IOException {
-        InputStream file = Files.newInputStream(path);
+        InputStream file = new BufferedInputStream(Files.newInputStream(path), HEAD_BYTES);
         try {
-            return Compression.ofName(name()).decompress(file, name());
+            return compression(file).decompress(file, name());
         } catch (IOException | RuntimeException e) {
             file.close();
             throw e;
@@ -95,14 +108,15 @@ record LogFile(Path path, long size, String version) {
 
     /** The offset behind the first line end at or behind one; -1 if there is none before the limit. */
     long lineEndFrom(long from, long limit) throws IOException {
+        LineEnds ends = lineEnds();
+        long start = Math.min(limit, ends.aligned(from));
         try (InputStream in = open()) {
-            in.skipNBytes(from);
-            for (long at = from; at < limit; at += BLOCK) {
+            in.skipNBytes(start);
+            for (long at = start; at < limit; at += BLOCK) {
                 byte[] block = in.readNBytes((int) Math.min(BLOCK, limit - at));
-                for (int i = 0; i < block.length; i++) {
-                    if (block[i] == '\n') {
-                        return at + i + 1;
-                    }
+                int end = ends.first(block, 0, block.length) + ends.width();
+                if (end <= block.length) {
+                    return at + end;
                 }
             }
             return -1;
@@ -111,18 +125,21 @@ record LogFile(Path path, long size, String version) {
 
     /** The offset behind the last line end of a file that is not compressed; the first offset if there is none behind it. */
     long lastLineEnd(long from) throws IOException {
-        for (long end = size; end > from; end -= BLOCK) {
-            long start = Math.max(from, end - BLOCK);
+        LineEnds ends = lineEnds();
+        for (long end = size - size % ends.width(); end > from; end -= BLOCK) {
+            long start = Math.max(ends.aligned(from), end - BLOCK);
             try (InputStream in = open()) {
                 in.skipNBytes(start);
-                byte[] block = in.readNBytes((int) (end - start));
-                for (int i = block.length - 1; i >= 0; i--) {
-                    if (block[i] == '\n') {
-                        return start + i + 1;
-                    }
+                int after = ends.afterLast(in.readNBytes((int) (end - start)));
+                if (after > 0) {
+                    return start + after;
                 }
             }
         }
         return from;
+    }
+
+    private LineEnds lineEnds() throws IOException {
+        return LineEnds.of(TextEncoding.ofUnicode(head()));
     }
 }

@@ -2,7 +2,7 @@ package io.akkord.stream.inbox;
 
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.api.scratch.Fsync;
-import io.akkord.bag.file.JsonText;
+import io.akkord.formats.json.JsonText;
 import io.akkord.stream.value.StreamException;
 import java.io.Closeable;
 import java.io.IOException;

@@ -1,7 +1,6 @@
 package io.akkord.stream.jdbc;
 
-import io.akkord.bag.file.JsonText;
-import io.akkord.bag.file.RecordType;
+import io.akkord.formats.json.JsonText;
 import io.akkord.stream.connect.Range;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -71,7 +70,7 @@ record RowsMemo(OffsetType scale, Counted planned, Horizon horizon, Audit audit)
     }
 
     static RowsMemo of(Range range) throws IOException {
-        return JsonText.parse(RecordType.of(RowsMemo.class), range.memo().getBytes(StandardCharsets.UTF_8));
+        return JsonText.parse(RowsMemo.class, range.memo().getBytes(StandardCharsets.UTF_8));
     }
 
     String text() {

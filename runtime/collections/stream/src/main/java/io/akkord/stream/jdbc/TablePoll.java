@@ -1,6 +1,6 @@
 package io.akkord.stream.jdbc;
 
-import io.akkord.bag.file.JsonText;
+import io.akkord.formats.json.JsonText;
 import io.akkord.stream.value.StreamException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;

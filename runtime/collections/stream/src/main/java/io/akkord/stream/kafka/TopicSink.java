@@ -3,7 +3,7 @@ package io.akkord.stream.kafka;
 import io.akkord.api.Operation1;
 import io.akkord.api.Portable;
 import io.akkord.api.internal.UnicodeText;
-import io.akkord.bag.file.JsonText;
+import io.akkord.formats.json.JsonText;
 import io.akkord.stream.client.Clients;
 import io.akkord.stream.connect.BatchId;
 import io.akkord.stream.connect.Sink;

@@ -2,12 +2,11 @@ package io.akkord.stream.plan;
 
 import io.akkord.api.Operation1;
 import io.akkord.api.Portable;
-import io.akkord.bag.file.JsonText;
 import io.akkord.bag.file.RecordType;
 import io.akkord.bag.flow.RecordFunction;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
+import io.akkord.formats.json.JsonText;
+import io.akkord.formats.text.TextEncoding;
+import java.io.CharConversionException;
 
 /** From bytes to records. */
 public final class Decoders {
@@ -23,11 +22,8 @@ public final class Decoders {
         public RecordFunction<byte[], Object> open() {
             return bytes -> {
                 try {
-                    return StandardCharsets.UTF_8
-                            .newDecoder()
-                            .decode(ByteBuffer.wrap(bytes))
-                            .toString();
-                } catch (CharacterCodingException e) {
+                    return TextEncoding.PLAIN_UTF_8.decode(bytes, 0, bytes.length);
+                } catch (CharConversionException e) {
                     throw new IllegalArgumentException("it is no text in UTF-8; read it with a decoder of your own", e);
                 }
             };
@@ -37,7 +33,7 @@ public final class Decoders {
     public record Json(RecordType<?> type) implements Decoder {
         @Override
         public RecordFunction<byte[], Object> open() {
-            return bytes -> JsonText.parse(type, bytes);
+            return bytes -> JsonText.parse(type.javaClass(), bytes);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.akkord.stream.file;
 
+import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -120,10 +121,17 @@ class FolderTest {
     }
 
     @Test
-    void whatCannotBeReadIsNamedByItsCause() throws Exception {
-        Files.writeString(file("a.log"), "one\n", StandardCharsets.UTF_16);
-        assertThatThrownBy(this::look).hasMessageContaining("a.log is in UTF-16");
+    void aFileInUtf16MayGrowByHalfCharacters() throws Exception {
+        List<String> lines = new ArrayList<>();
+        for (byte next : "\uFEFFone\r\n\u010a\u0a0d\u0100\rthree\n".getBytes(UTF_16LE)) {
+            Files.write(file("a.log"), new byte[] {next}, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            lines.addAll(look());
+        }
+        assertThat(lines).containsExactly("one", "\u010a\u0a0d\u0100", "three");
+    }
 
+    @Test
+    void whatCannotBeReadIsNamedByItsCause() throws Exception {
         Files.writeString(file("a.log"), "one\n");
         Folder folder = Folder.of(directory.toString());
         Range planned = folder.survey(Map.of(), false).get(0);

@@ -1,6 +1,7 @@
 package io.akkord.table.value;
 
 import io.akkord.api.internal.UnicodeText;
+import io.akkord.formats.name.NameMatching;
 import io.akkord.table.schema.TableException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.RecordComponent;
@@ -37,11 +38,7 @@ final class RecordMaker {
 
     private static int columnOf(RecordComponent component, List<String> names) {
         String name = component.getName();
-        List<String> alike = names.contains(name)
-                ? List.of(name)
-                : names.stream()
-                        .filter(column -> letters(column).equalsIgnoreCase(letters(name)))
-                        .toList();
+        List<String> alike = NameMatching.candidates(name, names);
         if (alike.isEmpty()) {
             throw new TableException(
                     "the table has no column for " + JavaTypes.nameOf(component) + "; " + Names.advice(name, names));
@@ -50,10 +47,6 @@ final class RecordMaker {
                     JavaTypes.nameOf(component) + " may be any of the columns " + alike + "; rename or drop one");
         }
         return names.indexOf(alike.get(0));
-    }
-
-    private static String letters(String name) {
-        return name.replaceAll("[^\\p{L}\\p{N}]", "");
     }
 
     Object make(List<?> row) {

@@ -1,5 +1,6 @@
 package io.akkord.table.source.sql;
 
+import io.akkord.formats.text.BinaryFormat;
 import io.akkord.storage.Compression;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
@@ -69,10 +70,10 @@ enum FileFormat {
     }
 
     private static FileFormat ofContent(StoredFile file) throws IOException {
-        String head = new TextFile(file, "ISO-8859-1").head();
-        if (head.startsWith("PAR1") && head.indexOf('\0') >= 0) {
+        if (BinaryFormat.of(Storage.guarded(), file).equals(Optional.of(BinaryFormat.PARQUET))) {
             return PARQUET;
         }
+        String head = new TextFile(file, "ISO-8859-1").head();
         return START_OF_JSON.matcher(head).lookingAt() ? JSON : CSV;
     }
 }

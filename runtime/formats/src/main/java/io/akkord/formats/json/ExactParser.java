@@ -1,17 +1,48 @@
-package io.akkord.bag.file;
+package io.akkord.formats.json;
 
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.io.NumberOutput;
 import com.fasterxml.jackson.core.util.JsonParserDelegate;
 import com.fasterxml.jackson.databind.JsonMappingException;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.function.Function;
 
-/** Refuses what Jackson lets pass: 200 as a byte, 1.5 as a long, a whole number that a double would round, and one that would become infinite. */
+/**
+ * Refuses what Jackson lets pass: 200 as a byte, 1.5 as a long, a whole number that a double would round, and one that would become infinite.
+ * Where no type is declared, as in a map, a fraction is a {@code Double} only if that has the same digits, and else a {@code BigDecimal}.
+ */
 final class ExactParser extends JsonParserDelegate {
+    private static final int DIGITS_OF_ANY_DOUBLE = 15;
+
     ExactParser(JsonParser parser) {
         super(parser);
+    }
+
+    @Override
+    public NumberTypeFP getNumberTypeFP() throws IOException {
+        return needsDecimal() ? NumberTypeFP.BIG_DECIMAL : super.getNumberTypeFP();
+    }
+
+    @Override
+    public Number getNumberValue() throws IOException {
+        return needsDecimal() ? getDecimalValue() : super.getNumberValue();
+    }
+
+    private boolean needsDecimal() throws IOException {
+        if (!hasToken(JsonToken.VALUE_NUMBER_FLOAT)) {
+            return false;
+        }
+        String text = getText();
+        if (text.length() <= DIGITS_OF_ANY_DOUBLE && text.indexOf('e') < 0 && text.indexOf('E') < 0) {
+            return false;
+        }
+        double nearest = Double.parseDouble(text);
+        // Before Java 19, Double.toString does not always give the shortest digits, as other programs do.
+        return Double.isInfinite(nearest)
+                || (new BigDecimal(text).compareTo(new BigDecimal(NumberOutput.toString(nearest, true))) != 0
+                        && !text.equals(Double.toString(nearest)));
     }
 
     @Override

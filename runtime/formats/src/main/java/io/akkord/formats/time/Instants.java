@@ -1,4 +1,4 @@
-package io.akkord.bag.file;
+package io.akkord.formats.time;
 
 import java.time.DateTimeException;
 import java.time.Instant;

@@ -1,9 +1,9 @@
-package io.akkord.bag.file;
+package io.akkord.formats.json;
 
 import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.core.StreamWriteFeature;
 import com.fasterxml.jackson.databind.DeserializationContext;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonDeserializer;
@@ -19,6 +19,7 @@ import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import com.fasterxml.jackson.databind.type.LogicalType;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import io.akkord.api.internal.UnicodeText;
+import io.akkord.formats.time.JavaTimes;
 import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -31,30 +32,26 @@ import java.time.OffsetTime;
 import java.time.Period;
 import java.time.YearMonth;
 import java.time.ZonedDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.function.Function;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Jackson without its conversions: no number of a string, no whole one of a fraction, no zero of nothing, no time of a number. */
 final class StrictJson {
-    /** Jackson's advice to turn a check off, which a bag's user cannot follow, and its placeholder for the source. */
-    private static final Pattern NOISE = Pattern.compile(
-            " \\((?:but (?:could|might) if|set `?Deser|index \\d|although at least)[^)]*\\)|Source: REDACTED[^;]*; |: (?:en|dis)able .*| \\(not recognized as one.*|, from `Stream[^`]*`");
-
     private StrictJson() {}
 
     static JsonMapper newMapper() {
-        JsonMapper.Builder builder = JsonMapper.builder();
+        JsonMapper.Builder builder = JsonMapper.builder(JsonSyntax.newFactory(
+                StreamReadConstraints.DEFAULT_MAX_DEPTH, StreamReadConstraints.DEFAULT_MAX_STRING_LEN));
         // Programs without whole numbers write 2.0, and ExactParser refuses what is not whole.
         Stream.of(int.class, long.class, Integer.class, Long.class, OptionalInt.class, OptionalLong.class)
                 .forEach(whole -> builder.withCoercionConfig(
                         whole, rules -> rules.setCoercion(CoercionInputShape.Float, CoercionAction.TryConvert)));
-        return builder.enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
-                .addModules(new Jdk8Module(), times())
+        return builder.enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
+                .addModules(new Jdk8Module(), times(), RecordDeserializer.module())
                 .annotationIntrospector(new RequiredUnlessOptional())
                 .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                 .disable(StreamReadFeature.AUTO_CLOSE_SOURCE)
@@ -71,28 +68,12 @@ final class StrictJson {
                 .build();
     }
 
-    /** What is wrong, after the path of its field. */
-    static String describe(JsonProcessingException fault) {
-        String what = NOISE.matcher(fault.getOriginalMessage())
-                .replaceAll("")
-                .replaceFirst(
-                        "Missing required creator property.*", "it is missing; declare it as an Optional if it may be");
-        if (!(fault instanceof JsonMappingException mapping)
-                || mapping.getPath().isEmpty()) {
-            return what;
-        }
-        String path = mapping.getPath().stream()
-                .map(step -> step.getFieldName() == null ? "[" + step.getIndex() + "]" : "." + step.getFieldName())
-                .collect(Collectors.joining());
-        return "field " + path.substring(path.startsWith(".") ? 1 : 0) + ": " + what;
-    }
-
     private static SimpleModule times() {
         SimpleModule times = new SimpleModule("ISO 8601");
-        add(times, Instant.class, Instants::parse);
-        add(times, LocalDate.class, LocalDate::parse);
-        add(times, LocalTime.class, LocalTime::parse);
-        add(times, LocalDateTime.class, LocalDateTime::parse);
+        add(times, Instant.class, JavaTimes::instant);
+        add(times, LocalDate.class, JavaTimes::date);
+        add(times, LocalTime.class, JavaTimes::time);
+        add(times, LocalDateTime.class, JavaTimes::dateTime);
         add(times, OffsetDateTime.class, OffsetDateTime::parse);
         add(times, OffsetTime.class, OffsetTime::parse);
         add(times, ZonedDateTime.class, ZonedDateTime::parse);
@@ -109,10 +90,13 @@ final class StrictJson {
                 try {
                     return parse.apply(parser.getText());
                 } catch (DateTimeException e) {
+                    String problem = e instanceof DateTimeParseException
+                            ? "is no " + type.getSimpleName() + " in ISO 8601 or another usual form"
+                            : String.valueOf(e.getMessage());
                     throw JsonMappingException.from(
                             parser,
-                            "%s is no %s in ISO 8601; read it as a string or number, and convert it by map"
-                                    .formatted(UnicodeText.truncate(parser.getText(), 60), type.getSimpleName()),
+                            "%s %s; read it as a string or number, and convert it by map"
+                                    .formatted(UnicodeText.truncate(parser.getText(), 60), problem),
                             e);
                 }
             }

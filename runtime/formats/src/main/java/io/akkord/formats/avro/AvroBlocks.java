@@ -1,10 +1,12 @@
-package io.akkord.bag.file;
+package io.akkord.formats.avro;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.airlift.compress.snappy.SnappyDecompressor;
+import io.akkord.formats.text.BinaryFormat;
 import io.akkord.storage.Compression;
 import io.akkord.storage.Storage;
+import io.akkord.storage.StoredFile;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
@@ -20,7 +22,7 @@ import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 
 /**
- * The blocks of a container file whose preceding sync marker begins in a split. Avro's own reader takes a file that is cut off within a
+ * The blocks of a container file whose preceding sync marker begins in a range. Avro's own reader takes a file that is cut off within a
  * block for a shorter one, and needs native libraries for Snappy and Zstandard.
  */
 final class AvroBlocks implements Closeable {
@@ -30,23 +32,30 @@ final class AvroBlocks implements Closeable {
     record Block(long records, byte[] bytes) {}
 
     private final Map<String, String> metadata = new HashMap<>();
-    private final FileSplit split;
+    private final StoredFile file;
+    private final long from;
+    private final long to;
     private final int limit;
     private InputStream in = InputStream.nullInputStream();
     private byte[] sync = {};
     private long position;
 
     /** @param limit bytes of a block */
-    AvroBlocks(FileSplit split, int limit) {
-        this.split = split;
+    AvroBlocks(StoredFile file, long from, long to, int limit) {
+        this.file = file;
+        this.from = from;
+        this.to = to;
         this.limit = limit;
     }
 
     /** Reads the header, goes to the first block, and gives the schema. */
     String open(Storage storage) throws IOException {
         seek(storage, 0);
-        if (split.file().size() < MAGIC.length || !Arrays.equals(bytes(MAGIC.length), MAGIC)) {
-            throw new IOException("it is no Avro container file");
+        if (file.size() < MAGIC.length || !Arrays.equals(bytes(MAGIC.length), MAGIC)) {
+            throw new IOException("it is no Avro container file"
+                    + BinaryFormat.of(storage, file)
+                            .map(format -> " but " + format.description())
+                            .orElse(""));
         }
         for (long count = number(); count != 0; count = number()) {
             if (count < 0) {
@@ -57,21 +66,21 @@ final class AvroBlocks implements Closeable {
             }
         }
         sync = bytes(SYNC_BYTES);
-        if (split.from() > position - SYNC_BYTES) {
-            seek(storage, split.from());
+        if (from > position - SYNC_BYTES) {
+            seek(storage, from);
             passMarker();
         }
         return metadata.getOrDefault("avro.schema", "");
     }
 
-    private void seek(Storage storage, long to) throws IOException {
+    private void seek(Storage storage, long offset) throws IOException {
         in.close();
-        in = new BufferedInputStream(storage.open(split.file(), to, split.file().size()));
-        position = to;
+        in = new BufferedInputStream(storage.open(file, offset, file.size()));
+        position = offset;
     }
 
     private void passMarker() throws IOException {
-        byte[] window = bytes(Math.min(SYNC_BYTES, split.file().size() - position));
+        byte[] window = bytes(Math.min(SYNC_BYTES, file.size() - position));
         while (hasNext() && !Arrays.equals(window, sync)) {
             System.arraycopy(window, 1, window, 0, SYNC_BYTES - 1);
             window[SYNC_BYTES - 1] = bytes(1)[0];
@@ -83,7 +92,7 @@ final class AvroBlocks implements Closeable {
     }
 
     boolean hasNext() {
-        return position < split.file().size() && position - SYNC_BYTES < split.to();
+        return position < file.size() && position - SYNC_BYTES < to;
     }
 
     Block next() throws IOException {
@@ -141,7 +150,8 @@ final class AvroBlocks implements Closeable {
 
     private int allowed(long length) throws IOException {
         if (length > limit) {
-            throw new IOException(FileSplit.tooLarge("the block", limit));
+            throw new IOException("the block has more than the " + limit
+                    + " bytes that this worker reads in one piece; give it more heap, or write smaller blocks");
         }
         return (int) length;
     }
@@ -162,7 +172,7 @@ final class AvroBlocks implements Closeable {
     }
 
     private byte[] bytes(long length) throws IOException {
-        if (length < 0 || length > split.file().size() - position) {
+        if (length < 0 || length > file.size() - position) {
             throw new EOFException();
         }
         position += length;

@@ -1,4 +1,4 @@
-package io.akkord.storage.text;
+package io.akkord.formats.text;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -8,15 +8,15 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
-import java.nio.charset.Charset;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 
 /** Text of another encoding as UTF-8. Bytes that are no text are a {@link CharConversionException} once all before them is read. */
-public final class Utf8Stream extends BlockStream {
+final class Utf8Stream extends BlockStream {
     private static final int BUFFER = 1 << 14;
 
     private final InputStream in;
+    private final TextEncoding encoding;
     private final CharsetDecoder decoder;
     private final String refusal;
     private final byte[] window = new byte[BUFFER];
@@ -27,9 +27,10 @@ public final class Utf8Stream extends BlockStream {
     private boolean ended;
 
     /** @param refusal the message of that exception */
-    public Utf8Stream(InputStream in, Charset charset, String refusal) {
+    Utf8Stream(InputStream in, TextEncoding encoding, String refusal) {
         this.in = in;
-        this.decoder = charset.newDecoder();
+        this.encoding = encoding;
+        this.decoder = encoding.charset().newDecoder();
         this.refusal = refusal;
     }
 
@@ -52,11 +53,12 @@ public final class Utf8Stream extends BlockStream {
     private void transcode() throws IOException {
         int filled = stored.position() + in.readNBytes(window, stored.position(), stored.remaining());
         boolean isLast = filled < BUFFER;
-        CoderResult decoded = decoder.decode(stored.position(0).limit(filled), chars.clear(), isLast);
+        int credible = encoding.credibleUpTo(window, 0, filled);
+        CoderResult decoded = decoder.decode(stored.position(0).limit(credible), chars.clear(), isLast);
         stored.compact();
         CoderResult encoded = UTF_8.newEncoder().encode(chars.flip(), ready.clear(), true);
         ready.flip();
-        isBad = decoded.isError() || encoded.isError();
+        isBad = decoded.isError() || encoded.isError() || credible < filled;
         ended = isLast && decoded.isUnderflow();
     }
 

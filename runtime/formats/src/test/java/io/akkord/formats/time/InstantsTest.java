@@ -1,4 +1,4 @@
-package io.akkord.bag.file;
+package io.akkord.formats.time;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,81 @@
+package io.akkord.formats.json;
+
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonMappingException;
+import com.fasterxml.jackson.databind.ObjectReader;
+import com.fasterxml.jackson.databind.ObjectWriter;
+import java.io.IOException;
+import java.util.stream.Collectors;
+
+/** Reads and writes single records as JSON, for bags and streams. */
+public final class JsonText {
+    /** A mapper remembers its classes, so each has one that goes with its class loader. */
+    private static final ClassValue<ObjectReader> READERS = new ClassValue<>() {
+        @Override
+        protected ObjectReader computeValue(Class<?> type) {
+            return StrictJson.newMapper().readerFor(type);
+        }
+    };
+
+    private static final ClassValue<ObjectWriter> WRITERS = new ClassValue<>() {
+        @Override
+        protected ObjectWriter computeValue(Class<?> type) {
+            return newWriter();
+        }
+    };
+
+    private JsonText() {}
+
+    /** Makes the parsers for {@link #read}. */
+    public static ObjectReader reader(Class<?> type) {
+        return READERS.get(type);
+    }
+
+    /** Returns a writer for records of any class. It remembers their classes, so do not keep it beyond a task. */
+    public static ObjectWriter newWriter() {
+        return StrictJson.newMapper().writer();
+    }
+
+    /** Reads the value at which the parser stands, or its next. */
+    public static <T> T read(Class<T> type, JsonParser parser) throws IOException {
+        return reader(type).readValue(new ExactParser(parser));
+    }
+
+    /** @throws IllegalArgumentException if the bytes are not one such record */
+    public static <T> T parse(Class<T> type, byte[] json) throws IOException {
+        try (JsonParser parser = reader(type).createParser(json)) {
+            T record = read(type, parser);
+            if (parser.nextToken() != null) {
+                throw new IllegalArgumentException("a second value follows the first");
+            }
+            return record;
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(describe(e), e);
+        }
+    }
+
+    /** @throws IllegalArgumentException if it has no form in JSON */
+    public static byte[] of(Object record) {
+        try {
+            return WRITERS.get(record.getClass()).writeValueAsBytes(record);
+        } catch (JsonProcessingException e) {
+            throw new IllegalArgumentException(describe(e), e);
+        }
+    }
+
+    /** What is wrong, after the path of its field. */
+    public static String describe(JsonProcessingException fault) {
+        String what = JsonSyntax.describe(fault)
+                .replaceFirst(
+                        "Missing required creator property.*", "it is missing; declare it as an Optional if it may be");
+        if (!(fault instanceof JsonMappingException mapping)
+                || mapping.getPath().isEmpty()) {
+            return what;
+        }
+        String path = mapping.getPath().stream()
+                .map(step -> step.getFieldName() == null ? "[" + step.getIndex() + "]" : "." + step.getFieldName())
+                .collect(Collectors.joining());
+        return "field " + path.substring(path.startsWith(".") ? 1 : 0) + ": " + what;
+    }
+}

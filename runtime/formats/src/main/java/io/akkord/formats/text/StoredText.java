@@ -1,0 +1,70 @@
+package io.akkord.formats.text;
+
+import io.akkord.storage.Compression;
+import io.akkord.storage.Storage;
+import io.akkord.storage.StoredFile;
+import io.akkord.storage.store.Location;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
+import java.util.Optional;
+
+/** A text file whose compression and encoding have been told from its first bytes. A small file is fetched only once. */
+public final class StoredText {
+
+    private final Storage storage;
+    private final StoredFile file;
+    private final Compression compression;
+    private final byte[] head;
+    private final TextEncoding encoding;
+
+    /**
+     * @param given the encoding of a file without a byte order mark; empty if it is to be detected
+     * @throws UnreadableText as {@link TextEncoding#of} does
+     */
+    public StoredText(Storage storage, StoredFile file, Optional<Charset> given) throws IOException {
+        this.storage = storage;
+        this.file = file;
+        byte[] first = storage.read(file, 0, TextEncoding.HEAD_BYTES);
+        this.compression = BinaryFormat.compression(first, file.name());
+        this.head = compression == Compression.NONE ? first : decompressedHead(first);
+        this.encoding = TextEncoding.of(head, given);
+    }
+
+    private byte[] decompressedHead(byte[] first) throws IOException {
+        try (InputStream in =
+                decompress(first.length == file.size() ? new ByteArrayInputStream(first) : storage.open(file))) {
+            return in.readNBytes(TextEncoding.HEAD_BYTES);
+        }
+    }
+
+    public TextEncoding encoding() {
+        return encoding;
+    }
+
+    /** The first few thousand characters. */
+    public String head() {
+        return new String(head, encoding.markBytes(), head.length - encoding.markBytes(), encoding.charset());
+    }
+
+    /** Whether reading may begin in the middle of the file. */
+    public boolean isSeekable() {
+        return compression == Compression.NONE && encoding.extendsAscii();
+    }
+
+    /**
+     * Returns a range of the stored bytes, decompressed and without the byte order mark, but still in their encoding. The range must be
+     * the whole file unless that {@link #isSeekable}.
+     */
+    public InputStream open(long from, long to) throws IOException {
+        boolean isInHead = head.length < TextEncoding.HEAD_BYTES && to - from == file.size();
+        InputStream in = isInHead ? new ByteArrayInputStream(head) : decompress(storage.open(file, from, to - from));
+        in.skipNBytes(Math.max(0, encoding.markBytes() - from));
+        return in;
+    }
+
+    private InputStream decompress(InputStream stored) throws IOException {
+        return compression.decompress(stored, Location.of(file.url()).toString());
+    }
+}

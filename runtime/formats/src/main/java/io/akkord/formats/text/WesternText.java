@@ -1,0 +1,78 @@
+package io.akkord.formats.text;
+
+import io.akkord.api.internal.UnicodeText;
+import java.nio.charset.Charset;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
+/**
+ * Judges whether text that is not UTF-8 is in windows-1252. Nearly all bytes are valid there, so the evidence is in the words: the
+ * letters of other code pages become signs, or letters in places where no western language has them.
+ */
+final class WesternText {
+
+    static final Charset CHARSET = Charset.forName("windows-1252");
+
+    /** Western text has odd words too, such as typing errors. It is in doubt if one in so many of its accented words is odd. */
+    private static final int WORDS_PER_ODD_WORD = 10;
+
+    private static final Pattern WORD = Pattern.compile("[A-Za-z\\P{ASCII}&&[^\\u00a0]]++");
+    private static final Pattern OTHER_SCRIPT = Pattern.compile("\\P{ASCII}{4}");
+    private static final Pattern ODD = Pattern.compile(String.join(
+            "|",
+            // A sign stands for a letter inside, before or after a word. Units and "Nº" have signs by right.
+            "\\p{L}(?<!^[mMnN])(?<!^[ckdm]m)[£¥³¹¼¾¿¯±¶¦¬¡¢¤§†‡ˆ‰˜ƒ‚„”‹›÷¸¨ºª]\\p{Ll}",
+            "\\p{Lu}{2}[£¥¯¦ª]\\p{Lu}{2}",
+            "^(£(?!each|index|in$)[aeiouyóê¹]|[¯¦³¶ªº]\\p{Ll})\\p{L}",
+            "\\p{L}{2}[aeiyó]³$|\\p{Ll}¿$",
+            // Mac Roman has small letters and the apostrophe in the places of these capitals.
+            "\\p{Ll}[ŽŸŠŒÕ]|\\p{Lu}Ž\\p{Ll}",
+            // Polish, Czech and Croatian.
+            "ñ[cs]\\p{L}|[œŒ][cæmpw]|Œl|[iœ]æ$|ø[áíì]|[ùì]\\p{L}*[øýšž]|ìj|è[áíkoa]|^È[aeií]",
+            // Turkish and Romanian, whose letters become those of Icelandic.
+            "ý\\p{L}*[ýþçü]|[çü]\\p{L}*[ýþð]|^Ý[bhlnsz]\\p{L}{3}|[ou]ðl|oðan"));
+
+    /** These letters are odd in a text without the vowels that are frequent in Icelandic, Faroese and Czech. */
+    private static final Pattern ODD_UNLESS_NORDIC = Pattern.compile("\\p{L}þ|ý\\p{L}|^Þ[ae]");
+
+    private static final Pattern NORDIC = Pattern.compile("[áíóúæøÁÍÓÚÆØ]");
+
+    private WesternText() {}
+
+    /** Returns a word that shows that the text is in another encoding, as windows-1252 spells it. */
+    static Optional<String> counterexample(byte[] head) {
+        String text = new String(head, CHARSET);
+        List<String> words = WORD.matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .filter(word -> word.chars().anyMatch(character -> character >= 0x80))
+                .map(word -> UnicodeText.truncate(word, 60))
+                .distinct()
+                .toList();
+        boolean isNordic = NORDIC.matcher(text).find();
+        List<String> odd = words.stream()
+                .filter(word -> ODD.matcher(word).find()
+                        || (!isNordic && ODD_UNLESS_NORDIC.matcher(word).find()))
+                .toList();
+        return odd.size() * WORDS_PER_ODD_WORD >= words.size()
+                ? odd.stream().findFirst()
+                : words.stream()
+                        .filter(word -> word.contains("\ufffd")
+                                || OTHER_SCRIPT.matcher(word).find())
+                        .findFirst();
+    }
+
+    /** Returns the offset of the first accented small letter or punctuation mark in UTF-8, or the end. Such a file mixes encodings. */
+    static int firstUtf8(byte[] bytes, int from, int to) {
+        for (int at = from; at + 1 < to; at++) {
+            int next = bytes[at + 1] & 0xff;
+            if ((bytes[at] == (byte) 0xc3 && next > 0xa0 && next < 0xc0 && next != '»' && next != '®')
+                    || (bytes[at] == (byte) 0xe2 && next == 0x80)) {
+                return at;
+            }
+        }
+        return to;
+    }
+}

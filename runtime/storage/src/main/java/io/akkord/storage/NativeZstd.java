@@ -1,0 +1,39 @@
+package io.akkord.storage;
+
+import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.PushbackInputStream;
+
+/** Decodes zstd with zstd-jni. Only this class needs that library. */
+final class NativeZstd {
+
+    /** The largest window of {@code zstd --long}, 2 GiB. It lies outside the heap and fills only as data is read. */
+    private static final int MAX_WINDOW_LOG = 31;
+
+    private NativeZstd() {}
+
+    static InputStream decoder(InputStream in) throws IOException {
+        return new ZstdInputStreamNoFinalizer(new LastByteAlone(in)).setLongMax(MAX_WINDOW_LOG);
+    }
+
+    /**
+     * The library accepts the end of the input if any frame has ended since its last read, even if a later frame is cut off. When the
+     * last read has one byte, that byte must end a frame.
+     */
+    private static final class LastByteAlone extends PushbackInputStream {
+        LastByteAlone(InputStream in) {
+            super(in);
+        }
+
+        @Override
+        public int read(byte[] into, int offset, int length) throws IOException {
+            int count = super.read(into, offset, length);
+            if (count > 1) {
+                count--;
+                unread(into[offset + count]);
+            }
+            return count;
+        }
+    }
+}
