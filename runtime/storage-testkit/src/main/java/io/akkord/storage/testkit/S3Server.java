@@ -65,7 +65,10 @@ public final class S3Server extends Server {
     /** They also hide what the account has set for other servers. */
     @Override
     public Map<String, String> variables() {
-        String nothing = directory.resolve("nothing").toString();
+        return variables(endpoint, key, secret, directory.resolve("nothing").toString());
+    }
+
+    static Map<String, String> variables(String endpoint, String key, String secret, String nothing) {
         return Map.of(
                 "AWS_ENDPOINT_URL", endpoint,
                 "AWS_ENDPOINT_URL_S3", endpoint,
