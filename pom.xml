@@ -915,6 +915,7 @@
                 <exclude>io/akkord/learn/network/Weights.java</exclude>
                 <exclude>io/akkord/learn/search/Round.java</exclude>
                 <exclude>io/akkord/learn/search/SearchState.java</exclude>
+                <exclude>io/akkord/storage/Listing.java</exclude>
                 <exclude>io/akkord/storage/TableFormats.java</exclude>
                 <exclude>io/akkord/stream/file/FileLines.java</exclude>
               </sourceFileExcludes>

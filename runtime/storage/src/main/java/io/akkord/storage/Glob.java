@@ -1,5 +1,6 @@
 package io.akkord.storage;
 
+import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.Location;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * A pattern without braces: a folder, and one step for each name below it. A folder that matches stands for all in it.
@@ -22,22 +24,34 @@ final class Glob {
     private static final String ANY_FOLDERS = "**";
 
     private final Location base;
-    private final List<String> steps = new ArrayList<>();
+    private final List<NamePattern> steps = new ArrayList<>();
 
-    Glob(Location pattern) {
+    /** @param withClasses in so many of the names with brackets, counted from the last, these are character classes */
+    private Glob(Location pattern, int withClasses) {
         Location folder = pattern;
-        while (folder.path().contains("*") || folder.path().contains("?")) {
+        for (int left = withClasses;
+                left > 0 || folder.path().contains("*") || folder.path().contains("?");
+                folder = folder.parent()) {
             String step = folder.name();
-            steps.add(0, step);
+            steps.add(0, new NamePattern(step, NamePattern.hasBrackets(step) && left-- > 0));
             if (step.startsWith(ANY_FOLDERS) && !step.equals(ANY_FOLDERS)) {
-                steps.add(0, ANY_FOLDERS);
+                steps.add(0, new NamePattern(ANY_FOLDERS, false));
             }
-            folder = folder.parent();
         }
         if (pattern.name().equals(ANY_FOLDERS)) {
-            steps.add("*");
+            steps.add(NamePattern.ANY);
         }
         base = folder;
+    }
+
+    /** Returns what a pattern may mean, beginning with the reading in which all brackets are parts of names. */
+    static List<Glob> readings(Location pattern) {
+        long bracketed = Arrays.stream(pattern.path().split("/"))
+                .filter(NamePattern::hasBrackets)
+                .count();
+        return IntStream.rangeClosed(0, (int) bracketed)
+                .mapToObj(count -> new Glob(pattern, count))
+                .toList();
     }
 
     /** The patterns that braces stand for. */
@@ -62,7 +76,10 @@ final class Glob {
     }
 
     static boolean isHidden(String name) {
-        return name.startsWith(".") || (name.startsWith("_") && !name.contains("=")) || name.endsWith(".crc");
+        return name.startsWith(".")
+                || (name.startsWith("_") && !name.contains("="))
+                || name.endsWith(".crc")
+                || name.endsWith("_$folder$");
     }
 
     Location base() {
@@ -73,25 +90,37 @@ final class Glob {
         return !steps.isEmpty();
     }
 
-    boolean matches(Location file) {
-        return base.contains(file) && reached(file).contains(steps.size());
+    /** Returns what the names directly in the base must begin with. */
+    String prefix() {
+        return steps.isEmpty() ? "" : steps.get(0).prefix();
     }
 
-    boolean mayMatchBelow(Location folder) {
-        return !reached(folder).isEmpty();
+    boolean matches(Location file) {
+        return base.contains(file) && reached(file, false).contains(steps.size());
+    }
+
+    /** Whether a file below the base matches, or a folder may hold matches. */
+    boolean leadsTo(Entry entry, boolean evenIfHidden) {
+        Set<Integer> reached = reached(entry.location(), evenIfHidden);
+        return entry.isFolder() ? !reached.isEmpty() : reached.contains(steps.size());
+    }
+
+    /** Whether matches may lie in every visible folder below this one, at any depth. */
+    boolean needsAllBelow(Location folder) {
+        return reached(folder, false).stream().anyMatch(this::repeats);
     }
 
     /** The numbers of steps that the names of a location may have used up. */
-    private Set<Integer> reached(Location location) {
+    private Set<Integer> reached(Location location, boolean evenIfHidden) {
         Set<Integer> reached = new HashSet<>();
         reach(0, reached);
         for (String name :
-                location.equals(base) ? new String[0] : base.relative(location).split("/")) {
+                location.equals(base) ? new String[0] : base.relative(location).split("/", -1)) {
             Set<Integer> next = new HashSet<>();
             for (int step : reached) {
-                boolean stays = step == steps.size() || steps.get(step).equals(ANY_FOLDERS);
-                if (fits(stays ? "*" : steps.get(step), name)) {
-                    reach(stays ? step : step + 1, next);
+                NamePattern wanted = repeats(step) ? NamePattern.ANY : steps.get(step);
+                if ((evenIfHidden || !isHidden(name) || isHidden(wanted.text())) && wanted.matches(name)) {
+                    reach(repeats(step) ? step : step + 1, next);
                 }
             }
             reached = next;
@@ -99,37 +128,14 @@ final class Glob {
         return reached;
     }
 
-    private void reach(int step, Set<Integer> reached) {
-        reached.add(step);
-        if (step < steps.size() && steps.get(step).equals(ANY_FOLDERS)) {
-            reach(step + 1, reached);
-        }
+    private boolean repeats(int step) {
+        return step == steps.size() || steps.get(step).text().equals(ANY_FOLDERS);
     }
 
-    /** Goes back only to the last star, where a regular expression could take exponential time. */
-    private static boolean fits(String step, String name) {
-        if (isHidden(name) && !isHidden(step)) {
-            return false;
+    private void reach(int step, Set<Integer> reached) {
+        reached.add(step);
+        if (step < steps.size() && repeats(step)) {
+            reach(step + 1, reached);
         }
-        int[] wanted = step.codePoints().toArray();
-        int[] given = name.codePoints().toArray();
-        int at = 0;
-        int afterStar = -1;
-        int covered = 0;
-        for (int i = 0; i < given.length; ) {
-            if (at < wanted.length && wanted[at] == '*') {
-                afterStar = ++at;
-                covered = i;
-            } else if (at < wanted.length && (wanted[at] == '?' || wanted[at] == given[i])) {
-                at++;
-                i++;
-            } else if (afterStar < 0) {
-                return false;
-            } else {
-                at = afterStar;
-                i = ++covered;
-            }
-        }
-        return Arrays.stream(wanted, at, wanted.length).allMatch(c -> c == '*');
     }
 }

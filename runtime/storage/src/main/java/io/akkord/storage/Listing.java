@@ -1,5 +1,6 @@
 package io.akkord.storage;
 
+import io.akkord.api.Internal;
 import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.FlatStore;
 import io.akkord.storage.store.Guard;
@@ -9,51 +10,53 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/** One walk over the files that a pattern means. */
-final class Listing {
+/**
+ * The committed files that a pattern means.
+ *
+ * @param warnings sentences about what the user may have meant differently, such as data files with hidden names
+ */
+@Internal
+public record Listing(List<StoredFile> files, List<String> warnings) {
     private static final int MOST_WALKS = 10;
 
-    private final Store store;
-    private final Guard guard;
-    private final Map<String, Entry> files = new TreeMap<>();
-    /** Folders that may have a manifest. */
-    private final Set<Location> outputs = new HashSet<>();
+    /** What Hadoop, Spark, their relatives and macOS put beside data. */
+    private static final Pattern BOOKKEEPING = Pattern.compile(
+            "(?s)_(SUCCESS|started_|committed_|temporary|tmp|\\$).*"
+                    + "|_(common_|spark_)?metadata|_(delta_log|logs|symlink_format_manifest|impala_insert_staging|_MACOSX)|\\._.*|.*\\.crc");
 
-    /** The folders whose content is read, each with the start of the pattern that led to it. */
-    private final Map<Location, Location> read = new LinkedHashMap<>();
-
-    /** The files that a folder or a wildcard led to, as opposed to those that were named. */
-    private final List<Location> matched = new ArrayList<>();
-
-    private final TableFormats tables;
-
-    private boolean folderExists;
-
-    private Listing(Store store, Guard guard) {
-        this.store = store;
-        this.guard = guard;
-        this.tables = new TableFormats(store, guard);
+    /** As {@link Storage#list}, but leaves it to the caller to report the warnings. */
+    public static Listing of(Storage storage, String pattern) throws IOException {
+        Location location = Location.of(pattern);
+        return location.isWeb()
+                ? new Listing(List.of(storage.stat(pattern)), List.of())
+                : of(storage.store(location), storage.guard(), location);
     }
 
-    /** A walk counts if the manifests after it are those before it: else a commit may have come in between. */
-    static List<StoredFile> of(Store store, Guard guard, Location pattern) throws IOException {
-        Map<Location, Manifest> before = Map.of();
+    /** A commit may come during a walk, so a walk counts only if it agrees with the manifests, or if these have not changed. */
+    static Listing of(Store store, Guard guard, Location pattern) throws IOException {
+        Manifests before = Manifests.NONE;
         for (int walks = 0; walks < MOST_WALKS; walks++) {
-            Listing listing = new Listing(store, guard);
-            listing.walk(pattern);
-            Map<Location, Manifest> after = listing.manifests();
-            if (after.equals(before)) {
-                listing.refuseTables();
-                return listing.committed(pattern, after);
+            Walk walk = new Walk(store, guard);
+            List<String> warnings = addAlternatives(walk, guard, pattern);
+            Manifests after = Manifests.after(walk, store);
+            if (after.equals(before) || after.agreeWith(walk)) {
+                hiddenData(walk).ifPresent(warnings::add);
+                List<Entry> committed =
+                        store instanceof FlatStore ? after.committed(walk.files()) : List.copyOf(walk.files());
+                if (committed.isEmpty() && !walk.files().isEmpty() && after.equals(Manifests.NONE)) {
+                    throw new NoSuchFileException(pattern.toString(), null, "has only parts that are not committed");
+                }
+                if (committed.isEmpty() && !walk.folderExists()) {
+                    warnings.add(0, "no such file");
+                    throw new NoSuchFileException(pattern.toString(), null, String.join("; ", warnings));
+                }
+                return new Listing(stored(committed), List.copyOf(warnings));
             }
             before = after;
         }
@@ -61,90 +64,49 @@ final class Listing {
                 pattern.toString(), null, "is written anew faster than it can be listed; wait for its writers");
     }
 
-    private void walk(Location pattern) throws IOException {
+    /** Walks all that the braces of a pattern stand for, and returns the warnings. */
+    private static List<String> addAlternatives(Walk walk, Guard guard, Location pattern) throws IOException {
         Set<Location> alternatives = Glob.alternatives(pattern);
         if (guard.allows(pattern)) {
             // Braces may be part of a name.
             alternatives.add(pattern);
         }
+        List<String> warnings = new ArrayList<>();
         for (Location alternative : alternatives) {
-            Glob glob = new Glob(alternative);
-            Entry base = store.stat(guard.check(glob.base())).orElse(null);
-            if (base != null) {
-                folderExists |= base.isFolder() && !glob.hasWildcards();
-                visit(glob, base);
+            if (!alternative.hasEmptyName()) {
+                walk.add(alternative);
+            } else if (!DoubleSlashes.finds(() -> walk.add(alternative)) && walk.add(alternative.withSingleSlashes())) {
+                warnings.add(DoubleSlashes.warning(alternative));
             }
         }
+        return warnings;
     }
 
-    private void visit(Glob glob, Entry entry) throws IOException {
-        Location location = entry.location();
-        if (store instanceof FlatStore && location.name().equals(Committer.MARKER) && entry.size() > 0) {
-            outputs.add(location.parent());
+    private static List<StoredFile> stored(List<Entry> entries) throws IOException {
+        List<StoredFile> files = new ArrayList<>();
+        for (Entry entry : entries) {
+            files.add(StoredFile.of(entry));
         }
-        if (!(entry.isFolder() ? glob.mayMatchBelow(location) : glob.matches(location))) {
-            return;
-        }
-        guard.check(location);
-        if (!entry.isFolder()) {
-            files.put(location.path(), entry);
-            outputOf(location).ifPresent(outputs::add);
-            // A file that is named by itself is read as it is, wherever it lies.
-            if (!location.equals(glob.base())) {
-                read.putIfAbsent(location.parent(), glob.base());
-                matched.add(location);
-            }
-            return;
-        }
-        if (glob.matches(location)) {
-            read.putIfAbsent(location, glob.base());
-        }
-        for (Entry child : tables.children(location)) {
-            visit(glob, child);
-        }
+        return List.copyOf(files);
     }
 
-    private void refuseTables() throws IOException {
-        for (Map.Entry<Location, Location> folder : read.entrySet()) {
-            tables.requireReadable(folder.getKey(), folder.getValue());
-        }
-        for (Location file : matched) {
-            tables.checkMatchedFile(file);
-        }
+    private static Optional<String> hiddenData(Walk walk) {
+        Set<String> endings = walk.files().stream().map(Listing::ending).collect(Collectors.toSet());
+        List<Location> data = walk.hidden().stream()
+                .filter(entry -> entry.isFolder() || entry.size() > 0)
+                .filter(entry -> entry.location().name().startsWith("_") || endings.contains(ending(entry)))
+                .map(Entry::location)
+                .filter(location -> !BOOKKEEPING.matcher(location.name()).matches())
+                .toList();
+        return data.stream()
+                .findFirst()
+                .map(first -> first + (data.size() == 1 ? " is" : " and " + (data.size() - 1) + " more are")
+                        + " left out, because names that begin with _ or . are hidden; to read them, spell that character in the"
+                        + " pattern, as in {*,_*}");
     }
 
-    private Map<Location, Manifest> manifests() throws IOException {
-        Map<Location, Manifest> manifests = new HashMap<>();
-        for (Location folder : outputs) {
-            Manifest.read(store, folder).ifPresent(manifest -> manifests.put(folder, manifest));
-        }
-        return manifests;
-    }
-
-    private List<StoredFile> committed(Location pattern, Map<Location, Manifest> manifests) throws IOException {
-        Set<Location> parts = new HashSet<>();
-        Set<Location> doomed = new HashSet<>();
-        manifests.forEach((folder, manifest) -> {
-            manifest.parts().forEach(path -> parts.add(folder.resolve(path)));
-            manifest.doomed().forEach(path -> doomed.add(folder.resolve(path)));
-        });
-        List<StoredFile> committed = new ArrayList<>();
-        for (Entry file : files.values()) {
-            Location location = file.location();
-            if (!doomed.contains(location)
-                    && (parts.contains(location) || outputOf(location).isEmpty())) {
-                committed.add(StoredFile.of(file));
-            }
-        }
-        boolean onlyTries = !files.isEmpty() && manifests.isEmpty();
-        if (committed.isEmpty() && (!folderExists || onlyTries)) {
-            throw new NoSuchFileException(
-                    pattern.toString(), null, onlyTries ? "has only parts that are not committed" : "no such file");
-        }
-        return List.copyOf(committed);
-    }
-
-    private Optional<Location> outputOf(Location file) {
-        return store instanceof FlatStore ? Manifest.folderOf(file) : Optional.empty();
+    private static String ending(Entry entry) {
+        String name = entry.location().name();
+        return name.substring(name.lastIndexOf('.') + 1);
     }
 }

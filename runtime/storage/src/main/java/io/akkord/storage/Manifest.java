@@ -64,18 +64,22 @@ record Manifest(String id, Set<String> parts, Set<String> doomed) {
 
     /** Empty also if the marker is that of another program. */
     static Optional<Manifest> read(Store store, Location folder) throws IOException {
-        Location marker = folder.resolve(Committer.MARKER);
-        Optional<Entry> found = store.stat(marker);
-        if (found.isEmpty() || found.get().size() < HEAD.length()) {
+        Optional<Entry> marker = store.stat(folder.resolve(Committer.MARKER));
+        return marker.isEmpty() ? Optional.empty() : read(store, marker.get());
+    }
+
+    /** Reads a marker that was listed, or the one that has replaced it since. */
+    static Optional<Manifest> read(Store store, Entry marker) throws IOException {
+        if (marker.size() < HEAD.length()) {
             return Optional.empty();
         }
-        try (InputStream in = new RangeStream(store, found.get(), 0, found.get().size())) {
+        try (InputStream in = new RangeStream(store, marker, 0, marker.size())) {
             return new String(in.readNBytes(HEAD.length()), UTF_8).equals(HEAD)
                     ? Optional.of(
                             parse(new String(in.readAllBytes(), UTF_8).lines().toList()))
                     : Optional.empty();
         } catch (Entry.Changed e) {
-            return read(store, folder);
+            return read(store, marker.location().parent());
         }
     }
 

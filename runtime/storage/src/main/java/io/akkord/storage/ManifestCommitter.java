@@ -7,6 +7,7 @@ import io.akkord.storage.store.Location;
 import io.akkord.storage.store.Store;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -90,14 +91,21 @@ record ManifestCommitter(FlatStore store, Location target, OutputFolder output) 
 
     private Set<String> files() throws IOException {
         Set<String> paths = new HashSet<>();
-        addFiles(target, paths);
+        Folders folders = new Folders(store);
+        folders.fetch(target, "");
+        addFiles(folders, target, paths);
         return paths;
     }
 
-    private void addFiles(Location folder, Set<String> paths) throws IOException {
-        for (Entry child : store.children(folder)) {
+    private void addFiles(Folders folders, Location folder, Set<String> paths) throws IOException {
+        for (Entry child : folders.children(folder)) {
             if (child.isFolder()) {
-                addFiles(child.location(), paths);
+                addFiles(folders, child.location(), paths);
+            } else if (!child.location().equals(child.location().withSingleSlashes())) {
+                throw new FileSystemException(
+                        child.location().toString(),
+                        null,
+                        "has a key that is no path, so it cannot be replaced; delete it, or write to another folder");
             } else {
                 paths.add(target.relative(child.location()));
             }

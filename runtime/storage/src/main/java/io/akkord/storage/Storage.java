@@ -16,6 +16,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -26,6 +27,7 @@ import java.util.regex.Pattern;
  */
 public final class Storage {
     private static final Pattern URL = Pattern.compile("(?i)[a-z][a-z0-9+-]+://|file:/");
+    private static final System.Logger LOG = System.getLogger(Storage.class.getName());
 
     private final Guard guard;
 
@@ -86,15 +88,18 @@ public final class Storage {
     /**
      * The files of a pattern, sorted by URL. {@code *} and {@code ?} match within a name, {@code **} any folders,
      * <code>{a,b}</code> either. A folder stands for all below it. Unless the pattern spells them so, names that begin
-     * with {@code .} or {@code _} or end in {@code .crc} are left out; so is output that is not committed.
+     * with {@code .} or {@code _} or end in {@code .crc} are left out; so is output that is not committed. A warning
+     * is logged if a hidden name looks like data. Brackets, as in {@code [0-9]}, are a character class unless the pattern matches
+     * names that contain them.
      *
      * @return nothing only for a folder without files
      * @throws NoSuchFileException if nothing matches
      * @throws java.nio.file.FileSystemException if a folder or a wildcard reaches into a table of Delta Lake, Iceberg or Hudi
      */
     public List<StoredFile> list(String pattern) throws IOException {
-        Location location = Location.of(pattern);
-        return location.isWeb() ? List.of(stat(pattern)) : Listing.of(store(location), guard, location);
+        Listing listing = Listing.of(this, pattern);
+        listing.warnings().forEach(warning -> LOG.log(System.Logger.Level.WARNING, warning));
+        return listing.files();
     }
 
     /** The names of the files and folders that lie directly in a folder, hidden ones too, sorted; none if it is missing. */
@@ -102,6 +107,7 @@ public final class Storage {
         Location location = locate(folder);
         return store(location).children(location).stream()
                 .map(child -> child.location().name())
+                .filter(name -> !Set.of("", ".", "..").contains(name))
                 .sorted()
                 .toList();
     }
@@ -109,12 +115,20 @@ public final class Storage {
     /** The files in a folder, hidden ones too, and with a depth above 1 those in its folders; in no order. */
     public List<StoredFile> files(String folder, int depth) throws IOException {
         Location location = locate(folder);
+        Folders folders = new Folders(store(location));
+        if (depth == Integer.MAX_VALUE) {
+            folders.fetch(location, "");
+        }
+        return files(folders, location, depth);
+    }
+
+    private List<StoredFile> files(Folders folders, Location folder, int depth) throws IOException {
         List<StoredFile> files = new ArrayList<>();
-        for (Entry child : store(location).children(location)) {
+        for (Entry child : folders.children(folder)) {
             if (!child.isFolder()) {
                 files.add(StoredFile.of(child));
             } else if (depth > 1) {
-                files.addAll(files(child.location().url(), depth - 1));
+                files.addAll(files(folders, guard.check(child.location()), depth - 1));
             }
         }
         return files;
@@ -147,7 +161,7 @@ public final class Storage {
             throw new IllegalArgumentException("Cannot read " + length + " bytes at " + offset + " of " + file.name());
         }
         long within = Math.max(0, Math.min(length, file.size() - offset));
-        return new RangeStream(store(locate(file.url())), file.entry(), offset, within);
+        return new RangeStream(store(locate(file)), file.entry(), offset, within);
     }
 
     /** A range of bytes, shorter where the file ends. */
@@ -161,7 +175,7 @@ public final class Storage {
 
     /** The path of a local file, which is still that version. Who reads it calls {@link #requireUnchanged} after that. */
     public Optional<Path> localPath(StoredFile file) throws IOException {
-        Location location = locate(file.url());
+        Location location = locate(file);
         if (!location.isLocal()) {
             return Optional.empty();
         }
@@ -171,7 +185,7 @@ public final class Storage {
 
     /** Fails if the file is no longer that version. */
     public void requireUnchanged(StoredFile file) throws IOException {
-        store(locate(file.url())).requireUnchanged(file.entry());
+        store(locate(file)).requireUnchanged(file.entry());
     }
 
     /** Makes a file appear whole or not at all, in place of one that is there. Folders are made. */
@@ -211,7 +225,22 @@ public final class Storage {
     }
 
     Location locate(String url) throws IOException {
-        return guard.check(Location.of(url));
+        Location spelled = Location.of(url);
+        if (!spelled.hasEmptyName()
+                || DoubleSlashes.finds(
+                        () -> store(guard.check(spelled)).stat(spelled).isPresent())) {
+            return guard.check(spelled);
+        }
+        LOG.log(System.Logger.Level.WARNING, DoubleSlashes.warning(spelled));
+        return guard.check(spelled.withSingleSlashes());
+    }
+
+    private Location locate(StoredFile file) throws IOException {
+        return guard.check(Location.of(file.url()));
+    }
+
+    Guard guard() {
+        return guard;
     }
 
     Store store(Location location) throws IOException {
@@ -219,6 +248,7 @@ public final class Storage {
     }
 
     TableFormats tableFormats(Location location) throws IOException {
-        return new TableFormats(store(location), guard);
+        Store store = store(location);
+        return new TableFormats(store, guard, new Folders(store));
     }
 }

@@ -20,6 +20,11 @@ public record StoredFile(String url, long size, String version) {
                     null,
                     "is a pipe, a device or a link to nothing; only files can be read");
         }
+        String path = file.location().path() + "/";
+        if (path.contains("/./") || path.contains("/../")) {
+            throw new FileSystemException(
+                    file.location().toString(), null, "has a key that no URL can name; rename it");
+        }
         return new StoredFile(file.location().url(), file.size(), file.version());
     }
 

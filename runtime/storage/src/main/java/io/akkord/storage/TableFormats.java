@@ -10,10 +10,12 @@ import io.akkord.storage.store.Store;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,9 +28,9 @@ import org.jspecify.annotations.Nullable;
  * are current, so reading them all gives wrong rows, and writing among them damages the table.
  *
  * <p>A folder that a walk has listed is judged by that listing. Other folders, such as those above the start of a pattern, are
- * not listed, because they may be huge. They are asked for the markers, which in a bucket takes two requests for each folder, or
- * three where it may be an Iceberg table. A folder that may not be looked at counts as ordinary. An instance serves one
- * operation, in one thread.
+ * not listed, because they may be huge. They are asked for the markers, which in a bucket takes a request for each. A reader
+ * of a bucket therefore looks above a folder only if its name is one that tables give to their subfolders. A folder that may not
+ * be looked at counts as ordinary. An instance serves one operation, in one thread.
  */
 @Internal
 public final class TableFormats {
@@ -43,6 +45,14 @@ public final class TableFormats {
     private static final Pattern ICEBERG_DATA_FILE = Pattern.compile(
             "\\d{5}-\\d+-\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}(-.+)?\\.(parquet|orc|avro)");
 
+    /** How Hudi names a base file: the file's id, a write token, and the time of the commit. */
+    private static final Pattern HUDI_DATA_FILE =
+            Pattern.compile("[\\p{XDigit}-]{36,}_\\d+-\\d+-\\d+_\\d{14,17}\\.(parquet|orc)");
+
+    /** Partitions by key or by date, Delta Lake's random prefixes, Iceberg's two folders, and hidden folders. */
+    private static final Pattern SUBFOLDER_OF_TABLE =
+            Pattern.compile("(?s).*=.*|[\\d-]+|\\p{Alnum}{2}|data|metadata|[_.].*");
+
     private static final System.Logger LOG = System.getLogger(TableFormats.class.getName());
 
     private static final int MOST_REMEMBERED = 1_000;
@@ -50,11 +60,61 @@ public final class TableFormats {
     /** Remote folders to which this process may append. A sink asks before each batch, which would cost requests. */
     private static final Set<Location> APPENDABLE = ConcurrentHashMap.newKeySet();
 
+    /** A table format. Its text is the name of its project. */
+    @Internal
+    public enum Format {
+        DELTA("Delta Lake"),
+        ICEBERG("Apache Iceberg"),
+        HUDI("Apache Hudi");
+
+        private final String title;
+
+        Format(String title) {
+            this.title = title;
+        }
+
+        @Override
+        public String toString() {
+            return title;
+        }
+    }
+
+    /** A folder or a pattern reaches into a table, whose files must not be read as plain files. */
+    @Internal
+    public static final class TableFolderException extends FileSystemException {
+        private final Format format;
+        private final @Nullable String root;
+
+        private TableFolderException(Table table) {
+            super(null, null, table.cannotBeRead());
+            this.format = table.format();
+            this.root = table.root().orElse(null);
+        }
+
+        public Format format() {
+            return format;
+        }
+
+        /** Returns the table's folder as {@link Storage#absolute} spells it, or nothing if only data files were recognised. */
+        public Optional<String> root() {
+            return Optional.ofNullable(root);
+        }
+    }
+
     /** A table, and the file or folder by which it was recognised. */
-    private record Table(String format, Location marker) {
+    private record Table(Format format, Location marker) {
+        Optional<String> root() {
+            return Set.of(DELTA_LOG, ICEBERG_METADATA, HUDI_TIMELINE).contains(marker.name())
+                    ? Optional.of(marker.parent().url())
+                    : Optional.empty();
+        }
+
         String cannotBeRead() {
-            return described() + ". Akkord cannot read that format yet, and its data files also hold rows that were"
-                    + " deleted or replaced. Export the table to an ordinary folder with a tool that reads " + format
+            String advice = format == Format.HUDI
+                    ? "Akkord cannot read that format. Export the table to an ordinary folder with a tool that reads it"
+                    : "Read it with Tables.%1$s(\"%2$s\") or in SQL with %1$s_scan('%2$s')"
+                            .formatted(format.name().toLowerCase(Locale.ROOT), root().orElse("folder of the table"));
+            return described() + ". Its data files also hold rows that were deleted or replaced. " + advice
                     + ", or name a single data file to read it as it is";
         }
 
@@ -71,6 +131,7 @@ public final class TableFormats {
 
     private final Store store;
     private final Guard guard;
+    private final Folders folders;
 
     /** Of each folder that was listed, the entries that may be markers. */
     private final Map<Location, List<Entry>> listed = new HashMap<>();
@@ -78,14 +139,27 @@ public final class TableFormats {
     /** Folders that are known to lie in no table. */
     private final Set<Location> ordinary = new HashSet<>();
 
+    /** Pairs of a folder and the start of a pattern that have passed {@link #requireReadable}. */
+    private final Set<List<Location>> readable = new HashSet<>();
+
     private final Map<Location, Boolean> probed = new HashMap<>();
 
     /** Markers that this process may not look for, and of which it has not yet warned. */
     private final Set<Location> hidden = new HashSet<>();
 
-    TableFormats(Store store, Guard guard) {
+    TableFormats(Store store, Guard guard, Folders folders) {
         this.store = store;
         this.guard = guard;
+        this.folders = folders;
+    }
+
+    /** Returns the format of the table whose root is this folder. In a bucket, that takes up to three requests. */
+    public static Optional<Format> at(Storage storage, String folder) throws IOException {
+        Location location = storage.locate(folder);
+        if (location.isWeb() || (location.isLocal() && !Files.isDirectory(location.toPath()))) {
+            return Optional.empty();
+        }
+        return storage.tableFormats(location).markedIn(location, null).map(Table::format);
     }
 
     /** Returns why the files of a folder must not be read, if it is a table or lies in one. */
@@ -100,7 +174,7 @@ public final class TableFormats {
         if (folder.isWeb() || APPENDABLE.contains(folder)) {
             return Optional.empty();
         }
-        Optional<Table> table = storage.tableFormats(folder).around(folder);
+        Optional<Table> table = storage.tableFormats(folder).around(folder, true);
         if (table.isEmpty() && !folder.isLocal()) {
             if (APPENDABLE.size() >= MOST_REMEMBERED) {
                 APPENDABLE.clear();
@@ -112,7 +186,7 @@ public final class TableFormats {
 
     /** Lists a folder and remembers its markers, so that they need not be asked for. */
     List<Entry> children(Location folder) throws IOException {
-        List<Entry> children = store.children(folder);
+        List<Entry> children = folders.children(folder);
         listed.put(folder, children.stream().filter(TableFormats::mayBeMarker).toList());
         return children;
     }
@@ -123,20 +197,26 @@ public final class TableFormats {
      * @param start where the pattern that led to the folder begins
      */
     void requireReadable(Location folder, Location start) throws IOException {
-        Table table = readIn(folder, start).orElse(null);
+        Table table =
+                readable.add(List.of(folder, start)) ? readIn(folder, start).orElse(null) : null;
         if (table != null) {
-            throw new FileSystemException(null, null, table.cannotBeRead());
+            throw new TableFolderException(table);
         }
     }
 
     /**
-     * Examines a file that a pattern has matched, after {@link #requireReadable} has found no table around it. Iceberg's data
-     * files are refused by their names. Those of Delta Lake are named like Spark's ordinary output, so a partition whose table
+     * Examines a file that a pattern has matched, after {@link #requireReadable} has found no table around it. The data files
+     * of Iceberg and Hudi are refused by their names. Those of Delta Lake are named like Spark's ordinary output, so a partition whose table
      * may not be looked at gets only a warning.
      */
     void checkMatchedFile(Location file) throws IOException {
         if (ICEBERG_DATA_FILE.matcher(file.name()).matches()) {
-            throw new FileSystemException(null, null, new Table("Apache Iceberg", file).cannotBeRead());
+            throw new TableFolderException(new Table(Format.ICEBERG, file));
+        }
+        // Where the whole folder was listed, the absence of Hudi's partition marker has settled the question.
+        if (!listed.containsKey(file.parent())
+                && HUDI_DATA_FILE.matcher(file.name()).matches()) {
+            throw new TableFolderException(new Table(Format.HUDI, file));
         }
         Location table = file.parent();
         while (table.name().contains("=")) {
@@ -156,11 +236,12 @@ public final class TableFormats {
         if (store.stat(folder).filter(found -> !found.isFolder()).isPresent()) {
             listed.put(folder, List.of());
         } else if (replaces) {
+            folders.fetch(folder, "");
             listTree(folder);
         }
-        Optional<Table> table = around(folder);
+        Optional<Table> table = around(folder, true);
         for (Location below : List.copyOf(listed.keySet())) {
-            table = table.isPresent() ? table : at(below, null);
+            table = table.isPresent() ? table : markedIn(below, null);
         }
         if (table.isPresent()) {
             throw new FileSystemException(null, null, table.get().cannotBeWritten());
@@ -178,21 +259,26 @@ public final class TableFormats {
 
     /** Whoever names the metadata of a table wants to read these files themselves. */
     private Optional<Table> readIn(Location folder, Location start) throws IOException {
-        return around(folder).filter(table -> !table.marker().contains(start));
+        return around(folder, !(store instanceof FlatStore))
+                .filter(table -> !table.marker().contains(start));
     }
 
     /** Returns the table that is this folder or contains it, by its name or behind links. */
-    private Optional<Table> around(Location folder) throws IOException {
-        Optional<Table> table = upFrom(folder, null);
-        return table.isPresent() ? table : upFrom(LocalStore.real(folder), null);
+    private Optional<Table> around(Location folder, boolean toTheRoot) throws IOException {
+        Optional<Table> table = upFrom(folder, null, toTheRoot);
+        return table.isPresent() ? table : upFrom(LocalStore.real(folder), null, toTheRoot);
     }
 
-    private Optional<Table> upFrom(Location folder, @Nullable String child) throws IOException {
-        Optional<Table> table = at(folder, child);
+    private Optional<Table> upFrom(Location folder, @Nullable String child, boolean toTheRoot) throws IOException {
+        Optional<Table> table = markedIn(folder, child);
         if (table.isPresent() || folder.path().isEmpty() || ordinary.contains(folder)) {
             return table;
         }
-        table = upFrom(folder.parent(), folder.name());
+        if (toTheRoot
+                || listed.containsKey(folder.parent())
+                || SUBFOLDER_OF_TABLE.matcher(folder.name()).matches()) {
+            table = upFrom(folder.parent(), folder.name(), toTheRoot);
+        }
         if (table.isEmpty()) {
             ordinary.add(folder);
         }
@@ -204,24 +290,24 @@ public final class TableFormats {
      *
      * @param child the name of the subfolder from which the search came, or null if it begins here
      */
-    private Optional<Table> at(Location folder, @Nullable String child) throws IOException {
+    private Optional<Table> markedIn(Location folder, @Nullable String child) throws IOException {
         if (hasFolder(folder, DELTA_LOG)) {
-            return Optional.of(new Table("Delta Lake", folder.resolve(DELTA_LOG)));
+            return Optional.of(new Table(Format.DELTA, folder.resolve(DELTA_LOG)));
         }
         if (hasFolder(folder, HUDI_TIMELINE)) {
-            return Optional.of(new Table("Apache Hudi", folder.resolve(HUDI_TIMELINE)));
+            return Optional.of(new Table(Format.HUDI, folder.resolve(HUDI_TIMELINE)));
         }
         boolean mayBeIceberg = listed.containsKey(folder)
                 ? hasFolder(folder, ICEBERG_METADATA)
                 : child == null || child.equals("data") || child.equals(ICEBERG_METADATA) || child.contains("=");
         if (mayBeIceberg && isMarker(folder.resolve(ICEBERG_METADATA))) {
-            return Optional.of(new Table("Apache Iceberg", folder.resolve(ICEBERG_METADATA)));
+            return Optional.of(new Table(Format.ICEBERG, folder.resolve(ICEBERG_METADATA)));
         }
         return listed.getOrDefault(folder, List.of()).stream()
                 .map(Entry::location)
                 .filter(entry -> entry.name().startsWith(HUDI_PARTITION))
                 .findFirst()
-                .map(marker -> new Table("Apache Hudi", marker));
+                .map(marker -> new Table(Format.HUDI, marker));
     }
 
     private boolean hasFolder(Location folder, String name) throws IOException {
@@ -251,7 +337,7 @@ public final class TableFormats {
                         : store.stat(marker).filter(Entry::isFolder).isPresent();
             }
             List<Entry> known = listed.get(marker);
-            return (known == null ? store.children(marker) : known)
+            return (known == null ? folders.children(marker) : known)
                     .stream().anyMatch(entry -> isOfIceberg(entry.location().name()));
         } catch (AccessDeniedException e) {
             hidden.add(marker);

@@ -29,7 +29,10 @@ class GlobTest {
         "/d/*, /d/a.crc, false",
         "/d/*, /d/_key=1/a, true",
         "/d/?, /d/😀, true",
-        "/d/[a]*, /d/a, false"
+        "/d/*, /d/k=1_$folder$, false",
+        "/d/[a]*, /d/[a], true",
+        "/d/[]-], /d/-, true",
+        "/d/[a*, /d/a, false"
     })
     void aPatternMatchesAsDocumented(String pattern, String path, boolean matches) {
         assertThat(matches(pattern, path)).isEqualTo(matches);
@@ -39,8 +42,12 @@ class GlobTest {
     void withinANameItMatchesAsTheJdkDoes() {
         Random random = new Random(1);
         for (int i = 0; i < 5_000; i++) {
-            String pattern = "/" + word(random, "ab*?").replaceAll("\\*+", "*");
-            String path = "/" + word(random, "ab");
+            String pattern = "/"
+                    + word(random, "ab*?12")
+                            .replace("1", "[!a]")
+                            .replace("2", "[ab-c]")
+                            .replaceAll("\\*+", "*");
+            String path = "/" + word(random, "abcd");
 
             assertThat(matches(pattern, path))
                     .as("seed 1: %s and %s", pattern, path)
@@ -67,7 +74,7 @@ class GlobTest {
     }
 
     private static boolean matches(String pattern, String path) {
-        return new Glob(Location.of(pattern)).matches(Location.of(path));
+        return Glob.readings(Location.of(pattern)).stream().anyMatch(glob -> glob.matches(Location.of(path)));
     }
 
     private static String word(Random random, String letters) {

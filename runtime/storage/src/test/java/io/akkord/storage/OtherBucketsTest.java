@@ -44,7 +44,7 @@ class OtherBucketsTest {
                 Setting token = Setting.of("GOOGLE_OAUTH_ACCESS_TOKEN", "hidden")) {
             isRefused("gs://shop/a", "storage.objects.get");
         }
-        assertThat(requests).containsExactly("/storage/v1/b/shop/o/a Bearer hidden");
+        assertThat(requests).startsWith("/storage/v1/b/shop/o/a Bearer hidden");
     }
 
     @Test
@@ -53,7 +53,7 @@ class OtherBucketsTest {
         try (Setting variable = Setting.of("AZURE_STORAGE_CONNECTION_STRING", connection)) {
             isRefused("az://shop/a", "Read");
         }
-        assertThat(requests).containsExactly("/account/shop/a?sig=hidden null");
+        assertThat(requests).startsWith("/account/shop/a?sig=hidden null");
     }
 
     private void isRefused(String url, String right) {

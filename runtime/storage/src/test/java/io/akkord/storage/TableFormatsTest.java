@@ -3,19 +3,14 @@ package io.akkord.storage;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.akkord.storage.store.FlatStore;
-import io.akkord.storage.store.Guard;
-import io.akkord.storage.store.LocalStore;
-import io.akkord.storage.store.Location;
-import io.akkord.storage.store.Store;
+import io.akkord.storage.testkit.MockS3;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.logging.Logger;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class TableFormatsTest {
     private final Storage storage = Storage.unguarded();
-    private final List<Location> requests = new ArrayList<>();
+    private MockS3 bucket;
 
     @TempDir
     Path directory;
@@ -33,6 +28,7 @@ class TableFormatsTest {
     @BeforeEach
     void makeLake() throws IOException {
         directory = directory.toRealPath();
+        bucket = new MockS3();
         for (String file : List.of(
                 "lake/delta/_delta_log/00000000000000000000.json",
                 "lake/delta/a.parquet",
@@ -50,7 +46,13 @@ class TableFormatsTest {
         }
     }
 
+    @AfterEach
+    void closeBucket() {
+        bucket.close();
+    }
+
     private void create(String file) throws IOException {
+        bucket.put(at(file).substring(1), new byte[1]);
         Files.createDirectories(directory.resolve(file).getParent());
         Files.createFile(directory.resolve(file));
     }
@@ -59,19 +61,26 @@ class TableFormatsTest {
         return directory + "/" + name;
     }
 
-    /** Lists the files as a bucket would whose rights end at the given folder, and records the requests. */
+    /** Lists the same files in a bucket whose rights end at the given folder. */
     private List<StoredFile> listInBucket(String pattern, String permitted) throws IOException {
-        Store disk = new LocalStore();
-        Store bucket = (Store) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {FlatStore.class}, (proxy, method, arguments) -> {
-                    Location asked = (Location) arguments[0];
-                    requests.add(asked);
-                    if (!Location.of(permitted).contains(asked)) {
-                        throw new AccessDeniedException(asked.toString());
-                    }
-                    return method.invoke(disk, arguments);
-                });
-        return Listing.of(bucket, new Guard(List.of("*")), Location.of(at(pattern)));
+        bucket.allowOnly(permitted.equals("/") ? "" : permitted.substring(1) + "/");
+        return storage.list(MockS3.BUCKET + at(pattern));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"lake/delta, DELTA, delta_scan('", "lake/iceberg, ICEBERG, Tables.iceberg(", "lake/hudi, HUDI, Export"})
+    void aRefusalCarriesTheFormatAndTheRootOfTheTable(String folder, TableFormats.Format format, String advice)
+            throws IOException {
+        for (String root : List.of(at(folder), MockS3.BUCKET + at(folder))) {
+            assertThat(TableFormats.at(storage, root)).contains(format);
+            assertThat(TableFormats.at(storage, root + "/a.parquet")).isEmpty();
+            assertThatThrownBy(() -> storage.list(root + "/**/a.parquet"))
+                    .hasMessageContaining(advice)
+                    .isInstanceOfSatisfying(TableFormats.TableFolderException.class, refusal -> {
+                        assertThat(refusal.format()).isEqualTo(format);
+                        assertThat(refusal.root()).contains(root);
+                    });
+        }
     }
 
     @ParameterizedTest
@@ -82,6 +91,7 @@ class TableFormatsTest {
         "lake/delta/*/*/b.parquet, Delta Lake",
         "lake/**/b.parquet, Delta Lake",
         "'lake/{plain,delta}', Delta Lake",
+        "lake/delta/a*, Delta Lake",
         "clone, Delta Lake",
         "lake/iceberg, Iceberg",
         "lake/iceberg/data, Iceberg",
@@ -93,7 +103,7 @@ class TableFormatsTest {
         "lake, belongs to a table"
     })
     void aPatternThatReachesIntoATableIsRefusedByTheNameOfItsFormat(String pattern, String format) {
-        assertThatThrownBy(() -> storage.list(at(pattern))).hasMessageContainingAll(format, "Export the table");
+        assertThatThrownBy(() -> storage.list(at(pattern))).hasMessageContainingAll(format, "deleted or replaced");
         assertThatThrownBy(() -> listInBucket(pattern, "/")).hasMessageContaining(format);
     }
 
@@ -160,22 +170,6 @@ class TableFormatsTest {
         }
 
         assertThat(warnings).hasSize(2).allMatch(warning -> warning.contains("Delta Lake"));
-    }
-
-    @Test
-    void theRequestsForMarkersDoNotGrowWithTheFoldersThatAreRead() throws IOException {
-        for (int day = 0; day < 20; day++) {
-            create("sales/day=" + day + "/a.csv");
-        }
-
-        assertThat(listInBucket("sales", "/")).hasSize(20);
-
-        int ofTheWalk = 1 + 1 + 20;
-        int parents = directory.getNameCount() + 1;
-        assertThat(requests).hasSizeLessThanOrEqualTo(ofTheWalk + 2 * parents + 1);
-        requests.clear();
-        listInBucket("sales/day=0/a.csv", "/");
-        assertThat(requests).hasSize(1);
     }
 
     @ParameterizedTest

@@ -12,7 +12,10 @@ public final class Azure {
 
     private Azure() {}
 
-    public static Service service(String container, Variables variables) throws IOException {
+    /** @param authority a container, or {@code container.account.blob.domain} */
+    public static Service service(String authority, Variables variables) throws IOException {
+        String[] named = authority.split("\\.", 3);
+        String container = named[0];
         Variables given = variables
                 .first("AZURE_STORAGE_CONNECTION_STRING")
                 .map(Azure::pairs)
@@ -27,6 +30,14 @@ public final class Azure {
         if (endpoint.isEmpty() || (token.isEmpty() && (key.isEmpty() || account.isEmpty()))) {
             throw new IOException("For az://" + container + " set AZURE_STORAGE_CONNECTION_STRING, or"
                     + " AZURE_STORAGE_ACCOUNT with AZURE_STORAGE_KEY or AZURE_STORAGE_SAS_TOKEN");
+        }
+        // Only the variables choose the server, so that no URL can have the credentials sent elsewhere.
+        if (named.length == 3
+                && !account.equals(Optional.of(named[1]))
+                && !endpoint.get().contains("://" + named[1] + ".")) {
+            throw new IOException("The container " + container + " belongs to the account '" + named[1]
+                    + "', but the credentials are for another one; set AZURE_STORAGE_ACCOUNT or"
+                    + " AZURE_STORAGE_CONNECTION_STRING for that account");
         }
         Map<String, String> options = new HashMap<>(Map.of("container", container, "endpoint", endpoint.get()));
         account.ifPresent(name -> options.put("account_name", name));

@@ -1,5 +1,6 @@
 package io.akkord.storage.bucket;
 
+import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.Location;
 import io.akkord.storage.store.Retries;
 import io.akkord.storage.store.Spool;
@@ -13,6 +14,7 @@ import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,7 +24,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.opendal.AsyncOperator;
-import org.apache.opendal.Entry;
+import org.apache.opendal.ListOptions;
 import org.apache.opendal.Metadata;
 import org.apache.opendal.OpenDALException;
 import org.apache.opendal.Operator;
@@ -38,6 +40,7 @@ final class Bucket {
     /** A listing is one call, however many pages it has. */
     private static final int LISTING_TIMEOUTS = 10;
 
+    /** None is closed when its credentials expire, because a request that timed out may still use its native memory. */
     private static final Map<Service, Operators> OPEN = new ConcurrentHashMap<>();
 
     /** Only the blocking one writes by parts, and only it can repeat a single part. */
@@ -50,22 +53,47 @@ final class Bucket {
     }
 
     private final Service service;
-    private final Operators operators;
     private final Duration timeout;
 
     Bucket(Service service, Duration timeout) throws IOException {
         this.service = service;
         this.timeout = timeout;
+        operators();
+    }
+
+    private Operators operators() throws IOException {
         try {
-            this.operators = OPEN.computeIfAbsent(service, Operators::of);
+            return OPEN.computeIfAbsent(service.withCurrentKeys(), Operators::of);
         } catch (OpenDALException e) {
             String why = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
             throw new IOException(service + " cannot be used: " + service.withoutSecrets(why));
         }
     }
 
-    Optional<Metadata> head(Location file) throws IOException {
-        return find(file, key(file), service.rights().read());
+    Optional<Entry> head(Location file) throws IOException {
+        Optional<S3Reader> reader = file.hasEmptyName() ? S3Reader.of(service, timeout) : Optional.empty();
+        if (file.hasEmptyName() && reader.isEmpty()) {
+            return list(file.parent(), file.name(), false).stream()
+                    .filter(listed -> !listed.isFolder() && listed.location().equals(file))
+                    .findFirst();
+        }
+        try {
+            return reader.isPresent()
+                    ? reader.get().head(file)
+                    : find(file, key(file), service.rights().read()).map(found -> entry(file, found));
+        } catch (FileSystemException e) {
+            throw e instanceof AccessDeniedException ? e : explained(file, e);
+        }
+    }
+
+    /** The answer to a HEAD request has no body, so this asks for the cause of its failure with a GET request. */
+    IOException explained(Location file, FileSystemException failure) throws IOException {
+        try {
+            readAnyVersion(file, 0, 1);
+            return failure;
+        } catch (FileSystemException | Unavailable e) {
+            return e instanceof NoSuchFileException || file.hasEmptyName() ? failure : e;
+        }
     }
 
     /** Fails only if the server is away: who may write need not be allowed to read. */
@@ -78,33 +106,80 @@ final class Bucket {
     }
 
     boolean hasFolder(Location folder) throws IOException {
-        return find(folder, key(folder) + "/", service.rights().list()).isPresent();
+        return folder.hasEmptyName()
+                ? !list(folder, "", true).isEmpty()
+                : find(folder, key(folder) + "/", service.rights().list()).isPresent();
     }
 
-    List<Entry> list(Location folder) throws IOException {
+    /** Lists the keys that begin with a folder and a prefix. The result may be recursive even if that is not asked for. */
+    List<Entry> list(Location folder, String prefix, boolean recursive) throws IOException {
+        String wanted = folder.path() + "/" + prefix;
+        // OpenDAL would merge slashes and strip blanks, so it gets only the part before them.
+        String asked = wanted.replaceFirst("(?sU)(?<=/)/.*|\\s+$", "");
+        ListOptions options = ListOptions.builder()
+                .recursive(recursive || folder.hasEmptyName())
+                .build();
+        Location root = folder.withPath("");
         return await(
-                operators.plain.list(key(folder) + "/"),
-                new Refusal(service, folder, service.rights().list()),
-                timeout.multipliedBy(LISTING_TIMEOUTS));
+                        operators().plain.list(asked, options),
+                        new Refusal(service, folder, service.rights().list()),
+                        timeout.multipliedBy(LISTING_TIMEOUTS))
+                .stream()
+                .filter(listed -> !listed.path.equals("/") && ("/" + listed.path).startsWith(wanted))
+                .map(listed -> listed.path.endsWith("/")
+                        ? Entry.folder(root.child(listed.path.substring(0, listed.path.length() - 1)))
+                        : entry(root.child(listed.path), listed.metadata))
+                .toList();
     }
 
-    byte[] read(Location file, long offset, int length) throws IOException {
+    private static Entry entry(Location location, Metadata found) {
+        // Listings of some servers leave out the quotes, and the fractions of a second.
+        String version = found.etag != null
+                ? found.etag.replace("\"", "")
+                : Objects.toString(found.lastModified).replaceFirst("\\.\\d+", "");
+        return Entry.file(location, found.contentLength, version);
+    }
+
+    /** Reads a range of one version. OpenDAL's reads neither take nor tell a version, so they need a second request. */
+    byte[] read(Entry file, long offset, int length) throws IOException {
+        Optional<S3Reader> reader = S3Reader.of(service, timeout);
+        Optional<byte[]> checked = reader.isPresent() ? reader.get().read(file, offset, length) : Optional.empty();
+        if (checked.isPresent()) {
+            return checked.get();
+        }
+        byte[] bytes;
+        try {
+            bytes = readAnyVersion(file.location(), offset, length);
+        } catch (FileSystemException e) {
+            throw e instanceof AccessDeniedException || isUnchanged(file) ? e : file.changed();
+        }
+        if (!isUnchanged(file)) {
+            throw file.changed();
+        }
+        return bytes;
+    }
+
+    private boolean isUnchanged(Entry file) throws IOException {
+        return head(file.location()).equals(Optional.of(file));
+    }
+
+    private byte[] readAnyVersion(Location file, long offset, int length) throws IOException {
         return await(
-                operators.plain.read(key(file), offset, length),
+                operators().plain.read(key(file), offset, length),
                 new Refusal(service, file, service.rights().read()),
                 timeFor(length));
     }
 
     void put(Location file, byte[] bytes, boolean replace) throws IOException {
         WriteOptions options = WriteOptions.builder().ifNotExists(!replace).build();
-        await(operators.plain.write(key(file), bytes, options), writing(file), timeFor(bytes.length));
+        await(operators().plain.write(key(file), bytes, options), writing(file), timeFor(bytes.length));
     }
 
     /** After a failure the stream is left open: it cannot be aborted, and closing would publish what it has. */
     void putByParts(Location file, Spool content) throws IOException {
         int partBytes = Math.toIntExact(Math.max(Spool.MEMORY_BYTES, content.size() / MOST_PARTS));
         String key = key(file);
-        OutputStream out = aside(file, 0, () -> operators.forParts.createOutputStream(key, partBytes));
+        OutputStream out = aside(file, 0, () -> operators().forParts.createOutputStream(key, partBytes));
         InputStream in = content.rewind();
         for (long sent = 0; sent < content.size(); sent += partBytes) {
             byte[] part = in.readNBytes(partBytes);
@@ -120,16 +195,16 @@ final class Bucket {
     }
 
     void delete(Location file) throws IOException {
-        await(operators.plain.delete(key(file)), deleting(file), timeout);
+        await(operators().plain.delete(key(file)), deleting(file), timeout);
     }
 
     void deleteBelow(Location folder) throws IOException {
-        await(operators.plain.removeAll(key(folder) + "/"), deleting(folder), timeout.multipliedBy(LISTING_TIMEOUTS));
+        await(operators().plain.removeAll(key(folder) + "/"), deleting(folder), timeout.multipliedBy(LISTING_TIMEOUTS));
     }
 
     private Optional<Metadata> find(Location location, String key, String right) throws IOException {
         try {
-            return Optional.of(await(operators.plain.stat(key), new Refusal(service, location, right), timeout));
+            return Optional.of(await(operators().plain.stat(key), new Refusal(service, location, right), timeout));
         } catch (NoSuchFileException e) {
             return Optional.empty();
         }
@@ -169,11 +244,18 @@ final class Bucket {
         return timeout.plusSeconds(bytes / SLOWEST_BYTES_PER_SECOND);
     }
 
-    /** OpenDAL strips a key, and so would reach another object. */
+    /** OpenDAL strips a key and merges its slashes, and so would reach another object. */
     private static String key(Location location) throws IOException {
         if (location.path().matches("(?sU).*\\s")) {
             throw new FileSystemException(
                     "'" + location + "'", null, "a name in a bucket cannot end with a blank; rename it");
+        }
+        if (location.hasEmptyName()) {
+            throw new FileSystemException(
+                    location.toString(),
+                    null,
+                    "has two slashes in a row. Such a key cannot be written or deleted, and it can be read only from S3"
+                            + " without a proxy; rename it");
         }
         return location.path();
     }

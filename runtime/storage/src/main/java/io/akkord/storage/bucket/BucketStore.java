@@ -11,17 +11,16 @@ import io.akkord.storage.store.Variables;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.apache.opendal.Metadata;
 
 /** A bucket. A folder is what the keys below it begin with; a version is an ETag. */
 public final class BucketStore implements FlatStore {
@@ -52,7 +51,12 @@ public final class BucketStore implements FlatStore {
 
     @Override
     public Optional<Entry> stat(Location location) throws IOException {
-        Optional<Entry> file = location.path().isEmpty() ? Optional.empty() : file(location);
+        Optional<Entry> file;
+        try {
+            file = file(location);
+        } catch (AccessDeniedException refused) {
+            return statByListing(location, refused);
+        }
         // Some tools mark a folder by an empty object of its name.
         boolean mayBeFolder = file.isEmpty() || file.get().size() == 0;
         return mayBeFolder && retries.get(location, () -> bucket.hasFolder(location))
@@ -60,25 +64,68 @@ public final class BucketStore implements FlatStore {
                 : file;
     }
 
+    /** With rights for {@code sales/*} only, a bucket refuses the key {@code sales}, and also every key that is missing. */
+    private Optional<Entry> statByListing(Location location, AccessDeniedException refused) throws IOException {
+        try {
+            if (retries.get(location, () -> bucket.hasFolder(location))) {
+                return Optional.of(Entry.folder(location));
+            }
+        } catch (AccessDeniedException e) {
+            throw bucket.explained(location, refused);
+        }
+        if (isListed(location)) {
+            throw bucket.explained(location, refused);
+        }
+        return Optional.empty();
+    }
+
+    private boolean isListed(Location file) throws IOException {
+        try {
+            return children(file.parent(), file.name()).stream()
+                    .map(Entry::location)
+                    .anyMatch(file::equals);
+        } catch (AccessDeniedException e) {
+            // The rights begin just below this name, so it is meant as a folder.
+            return false;
+        }
+    }
+
     @Override
     public List<Entry> children(Location folder) throws IOException {
-        List<Entry> children = new ArrayList<>();
-        for (org.apache.opendal.Entry listed : retries.get(folder, () -> bucket.list(folder))) {
-            String path = "/" + listed.path.replaceFirst("/$", "");
-            Location child = folder.withPath(path);
-            if (path.equals(folder.path()) || path.equals("/")) {
-                continue;
+        return children(folder, "");
+    }
+
+    @Override
+    public List<Entry> children(Location folder, String prefix) throws IOException {
+        return list(folder, prefix, false).getOrDefault(folder, List.of());
+    }
+
+    @Override
+    public Map<Location, List<Entry>> tree(Location folder, String prefix) throws IOException {
+        return list(folder, prefix, true);
+    }
+
+    private Map<Location, List<Entry>> list(Location folder, String prefix, boolean recursive) throws IOException {
+        Map<Location, List<Entry>> tree = new HashMap<>();
+        for (Entry listed : retries.get(folder, () -> bucket.list(folder, prefix, recursive))) {
+            if (listed.isFolder()) {
+                addFolder(tree, folder, listed.location());
+            } else {
+                addFolder(tree, folder, listed.location().parent()).add(listed);
             }
-            if (!child.path().equals(path) || !child.parent().equals(folder)) {
-                throw new FileSystemException(
-                        folder.toString(), null, "holds the key '" + listed.path + "', which is no path; rename it");
-            }
-            children.add(listed.metadata.isDir() ? Entry.folder(child) : entry(child, listed.metadata));
         }
-        Set<Entry> all = new HashSet<>(children);
-        children.removeIf(
-                child -> !child.isFolder() && child.size() == 0 && all.contains(Entry.folder(child.location())));
-        return children;
+        for (List<Entry> children : tree.values()) {
+            children.removeIf(child -> !child.isFolder() && child.size() == 0 && tree.containsKey(child.location()));
+        }
+        return tree;
+    }
+
+    /** Adds a folder and those above it unless they are known, and returns its children. */
+    private static List<Entry> addFolder(Map<Location, List<Entry>> tree, Location top, Location folder) {
+        if (!tree.containsKey(folder) && !folder.equals(top)) {
+            addFolder(tree, top, folder.parent()).add(Entry.folder(folder));
+        }
+        return tree.computeIfAbsent(folder, unused -> new ArrayList<>());
     }
 
     @Override
@@ -154,19 +201,13 @@ public final class BucketStore implements FlatStore {
         retries.run(file, () -> bucket.delete(file));
     }
 
-    private Optional<Entry> file(Location location) throws IOException {
-        return retries.get(location, () -> bucket.head(location)).map(found -> entry(location, found));
+    @Override
+    public Optional<Entry> file(Location location) throws IOException {
+        boolean isNoKey = location.name().isEmpty();
+        return isNoKey ? Optional.empty() : retries.get(location, () -> bucket.head(location));
     }
 
-    private static Entry entry(Location location, Metadata found) {
-        // Listings of some servers leave out the quotes, and the fractions of a second.
-        String version = found.etag != null
-                ? found.etag.replace("\"", "")
-                : Objects.toString(found.lastModified).replaceFirst("\\.\\d+", "");
-        return Entry.file(location, found.contentLength, version);
-    }
-
-    /** Asks for the version after each block, as OpenDAL's reads neither take nor tell one. */
+    /** Fetches a range in blocks of growing size, each of which is checked to be of the listed version. */
     private final class Blocks extends BlockStream {
         private final Entry file;
         private final long end;
@@ -198,15 +239,7 @@ public final class BucketStore implements FlatStore {
         }
 
         private byte[] fetch(int length) throws IOException {
-            byte[] bytes = retries.get(file.location(), () -> {
-                try {
-                    return bucket.read(file.location(), next, length);
-                } catch (FileSystemException e) {
-                    requireUnchanged(file);
-                    throw e;
-                }
-            });
-            requireUnchanged(file);
+            byte[] bytes = retries.get(file.location(), () -> bucket.read(file, next, length));
             if (bytes.length != length) {
                 throw file.changed();
             }

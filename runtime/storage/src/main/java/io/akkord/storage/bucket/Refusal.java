@@ -11,6 +11,7 @@ import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.apache.opendal.OpenDALException;
 
 /** Says in one line what OpenDAL says in many. Its exception is not kept as a cause: it quotes signed URLs. */
@@ -22,18 +23,48 @@ record Refusal(Service service, Location location, String right) {
             Pattern.compile("code: \"?(\\w+)\"?, message: \"([^\"]*)"),
             Pattern.compile("Source:\\s+(?:error sending request for url \\S+ )?(.+)"),
             Pattern.compile("=> (.+)"));
+    private static final Pattern XML_REASON = Pattern.compile("<(?:Code|Message)>([^<]*)");
+    private static final Pattern EXPIRED = Pattern.compile("ExpiredToken|TokenRefreshRequired");
 
-    IOException of(OpenDALException e) {
+    IOException of(OpenDALException e) throws IOException {
         String text = String.valueOf(e.getMessage());
-        String why = why(text);
+        return of(e.getCode(), PASSING.matcher(text).find(), why(text));
+    }
+
+    /** Explains an answer of S3 to a request that OpenDAL did not make. */
+    IOException of(int status, String body) throws IOException {
+        String reason = XML_REASON
+                .matcher(body)
+                .results()
+                .map(part -> " " + part.group(1))
+                .collect(Collectors.joining());
+        return of(
+                status == 403 ? OpenDALException.Code.PermissionDenied : OpenDALException.Code.Unexpected,
+                status >= 500
+                        || status == 408
+                        || status == 429
+                        || status == 499
+                        || reason.startsWith(" RequestTimeout"),
+                shown("HTTP " + status + reason));
+    }
+
+    private IOException of(OpenDALException.Code code, boolean mayPass, String why) {
         String bucket = "the bucket '" + location.authority() + "' at " + service.server();
-        if (PASSING.matcher(text).find()) {
+        boolean hasExpired = EXPIRED.matcher(why).find();
+        if (mayPass || (hasExpired && service.keys() != null)) {
             return new Unavailable(service.server(), why);
+        }
+        if (hasExpired) {
+            return new FileSystemException(
+                    location.toString(),
+                    null,
+                    "the session token that goes with " + service.identity() + " has expired (" + why
+                            + "); renew it, or use a role or a profile whose credentials are renewed automatically");
         }
         if (why.matches("(?s).*(NoSuchBucket|ContainerNotFound|bucket does not exist).*")) {
             return new FileSystemException(location.toString(), null, bucket + " does not exist");
         }
-        return switch (e.getCode()) {
+        return switch (code) {
             case NotFound, RangeNotSatisfied -> new NoSuchFileException(location.toString(), null, "no such file");
             case ConditionNotMatch, AlreadyExists -> new FileAlreadyExistsException(location.toString());
             case PermissionDenied -> new AccessDeniedException(
@@ -44,11 +75,13 @@ record Refusal(Service service, Location location, String right) {
                     location.toString(),
                     null,
                     right + " failed in " + bucket + ": " + why
-                            + (why.matches("(?s)HTTP (301|400).*") ? "; is the region right?" : ""));
+                            + (why.matches("(?s)HTTP (301.*|400|400.*([Rr]egion|Location|HeaderMalformed).*)")
+                                    ? "; is the region right?"
+                                    : ""));
         };
     }
 
-    private String why(String text) {
+    private String why(String text) throws IOException {
         Matcher status = STATUS.matcher(text);
         StringBuilder why = new StringBuilder(status.find() ? "HTTP " + status.group(1) : "");
         REASONS.stream()
@@ -60,7 +93,10 @@ record Refusal(Service service, Location location, String right) {
                         why.append(' ').append(reason.group(group));
                     }
                 });
-        String told = service.withoutSecrets(why.toString()).strip();
-        return UnicodeText.truncate(told, MOST_CHARACTERS);
+        return shown(why.toString());
+    }
+
+    private String shown(String why) throws IOException {
+        return UnicodeText.truncate(service.withoutSecrets(why).strip(), MOST_CHARACTERS);
     }
 }

@@ -1,9 +1,25 @@
 package io.akkord.storage.store;
 
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /** A store that cannot rename, and in which a name may be a file and a folder at once. */
 public interface FlatStore extends Store {
+    /** Returns the object with exactly this key, in one request. */
+    Optional<Entry> file(Location location) throws IOException;
+
+    /** Returns the files and folders directly in a folder whose names begin with a prefix. */
+    List<Entry> children(Location folder, String prefix) throws IOException;
+
+    /**
+     * Lists, without a request for each subfolder, everything below a folder whose relative path begins with a prefix.
+     *
+     * @return the children of the folder and of each folder below it; nothing if there is no such key
+     */
+    Map<Location, List<Entry>> tree(Location folder, String prefix) throws IOException;
+
     /** Leaves what lies below its name. */
     void deleteFile(Location file) throws IOException;
 }

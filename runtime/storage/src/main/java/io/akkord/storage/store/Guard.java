@@ -35,11 +35,15 @@ public record Guard(List<String> allowed) {
         Location real = LocalStore.real(location);
         for (String url : allowed) {
             Location root = LocalStore.real(Location.of(url));
-            if (root.contains(real) && !mayLeave(root, real)) {
+            if (covers(root, real) || (root.hasEmptyName() && covers(root.withSingleSlashes(), real))) {
                 return true;
             }
         }
         return false;
+    }
+
+    private static boolean covers(Location root, Location location) {
+        return root.contains(location) && !mayLeave(root, location);
     }
 
     private static boolean mayLeave(Location root, Location below) {

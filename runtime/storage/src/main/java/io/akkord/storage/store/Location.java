@@ -8,23 +8,26 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * A URL or path in the one form that is both checked and used, so that no store reads it differently than the guard.
  *
- * @param path empty for the root, else names with a slash before each, none of them empty, {@code .} or {@code ..};
- *     percent-encoded only on the web
+ * @param path empty for the root, else names with a slash before each. No name is {@code .} or {@code ..}, and only in buckets
+ *     and on the web may one be empty. It is percent-encoded only on the web
  * @param query on the web what follows the path: a last slash, the question mark and its text
  */
 public record Location(String scheme, String authority, String path, String query) {
     private static final Pattern URL = Pattern.compile("(?s)([a-zA-Z][a-zA-Z0-9+-]+)://([^/]*)(.*)");
     private static final Pattern FILE_URL = Pattern.compile("(?is)file:(?://([^/]*))?(.*)");
     private static final Pattern AUTHORITY = Pattern.compile("([\\w.-]+|\\[[\\p{XDigit}:.]+])(:\\d{1,5})?");
-    private static final Pattern WEB_PATH = Pattern.compile("(?s)([^?#]*?)(/?(?:\\?[^#]*)?)(?:#.*)?");
+    private static final Pattern WEB_PATH = Pattern.compile("(?s)([^?#]*?)(/*(?:\\?[^#]*)?)(?:#.*)?");
+    private static final Set<String> BUCKETS = Set.of("s3", "gs", "az");
 
-    public static Location of(String url) {
+    public static Location of(String given) {
+        String url = VendorUrls.canonical(given);
         if (url.isEmpty() || url.indexOf(0) >= 0) {
             throw new IllegalArgumentException("'" + Redaction.value(url) + "' is neither a path nor a URL");
         }
@@ -47,7 +50,7 @@ public record Location(String scheme, String authority, String path, String quer
     }
 
     public static Location of(Path file) {
-        return new Location("file", "", normal(file.toAbsolutePath().toString()), "");
+        return new Location("file", "", normal(file.toAbsolutePath().toString(), false), "");
     }
 
     private static Location remote(String scheme, String authority, String rest) {
@@ -56,14 +59,14 @@ public record Location(String scheme, String authority, String path, String quer
         }
         Matcher web = WEB_PATH.matcher(rest);
         if (isWeb(scheme) && web.matches()) {
-            String path = normal(web.group(1).replaceAll("%2[eE]", ".").replace(" ", "%20"));
+            String path = normal(web.group(1).replaceAll("%2[eE]", ".").replace(" ", "%20"), true);
             return new Location(
                     scheme,
                     authority.toLowerCase(Locale.ROOT),
                     path,
                     web.group(2).replace(" ", "%20"));
         }
-        return new Location(scheme.equals("s3a") ? "s3" : scheme, authority, normal(rest), "");
+        return new Location(scheme, authority, normal(rest, BUCKETS.contains(scheme)), "");
     }
 
     /** The message does not quote the URL, which may hold a password. */
@@ -76,14 +79,17 @@ public record Location(String scheme, String authority, String path, String quer
         return URLDecoder.decode(path.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), UTF_8);
     }
 
-    private static String normal(String path) {
+    private static String normal(String path, boolean keepsEmptyNames) {
         Deque<String> names = new ArrayDeque<>();
-        for (String name : path.split("/")) {
+        for (String name : path.substring(path.startsWith("/") ? 1 : 0).split("/")) {
             if (name.equals("..")) {
                 names.pollLast();
-            } else if (!name.isEmpty() && !name.equals(".")) {
+            } else if ((keepsEmptyNames || !name.isEmpty()) && !name.equals(".")) {
                 names.add("/" + name);
             }
+        }
+        while ("/".equals(names.peekLast())) {
+            names.removeLast();
         }
         return String.join("", names);
     }
@@ -110,15 +116,29 @@ public record Location(String scheme, String authority, String path, String quer
 
     /** The root is its own parent. */
     public Location parent() {
-        return resolve("..");
+        return new Location(scheme, authority, path.substring(0, Math.max(0, path.lastIndexOf('/'))), "");
+    }
+
+    /** Appends a path exactly as a bucket has listed it, even if no URL can spell the result. */
+    public Location child(String listed) {
+        return new Location(scheme, authority, path + "/" + listed, "");
+    }
+
+    public boolean hasEmptyName() {
+        return path.contains("//") || path.endsWith("/");
+    }
+
+    /** Returns this location as a file system would read it, with one slash in place of several. */
+    public Location withSingleSlashes() {
+        return new Location(scheme, authority, normal(path, false), query);
     }
 
     public Location resolve(String relative) {
-        return withPath(path + "/" + relative);
+        return withPath(path + (relative.startsWith("/") ? "" : "/") + relative);
     }
 
     public Location withPath(String other) {
-        return new Location(scheme, authority, normal(other), "");
+        return new Location(scheme, authority, normal(other, isWeb() || BUCKETS.contains(scheme)), "");
     }
 
     /** Whether the other is this or lies below it. */
@@ -141,6 +161,6 @@ public record Location(String scheme, String authority, String path, String quer
     /** For messages: without the query, which may hold a signature. */
     @Override
     public String toString() {
-        return withPath(path).url();
+        return new Location(scheme, authority, path, "").url();
     }
 }

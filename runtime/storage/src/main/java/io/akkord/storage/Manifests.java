@@ -1,0 +1,69 @@
+package io.akkord.storage;
+
+import io.akkord.storage.store.Entry;
+import io.akkord.storage.store.FlatStore;
+import io.akkord.storage.store.Location;
+import io.akkord.storage.store.Store;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+
+/** The manifests that decide which files of a walk through a bucket are committed. */
+record Manifests(Map<Location, Manifest> byFolder) {
+    static final Manifests NONE = new Manifests(Map.of());
+
+    static Manifests after(Walk walk, Store store) throws IOException {
+        if (!(store instanceof FlatStore flat)) {
+            return NONE;
+        }
+        Set<Location> outputs = new HashSet<>();
+        walk.files().forEach(file -> Manifest.folderOf(file.location()).ifPresent(outputs::add));
+        Map<Location, Entry> markers = new HashMap<>(walk.markers());
+        markers.values().removeIf(marker -> marker.size() == 0);
+        for (Location folder : walk.partlyListed()) {
+            try {
+                flat.file(folder.resolve(Committer.MARKER)).ifPresent(marker -> markers.put(folder, marker));
+            } catch (AccessDeniedException e) {
+                // Rights for a prefix give this answer for a missing key. A folder with parts is asked again below.
+            }
+        }
+        outputs.addAll(markers.keySet());
+        Map<Location, Manifest> manifests = new HashMap<>();
+        for (Location folder : outputs) {
+            Entry marker = markers.get(folder);
+            Optional<Manifest> read = marker == null ? Manifest.read(store, folder) : Manifest.read(store, marker);
+            read.ifPresent(manifest -> manifests.put(folder, manifest));
+        }
+        return new Manifests(manifests);
+    }
+
+    /** Whether a walk saw exactly those parts of these manifests that its pattern matches. */
+    boolean agreeWith(Walk walk) {
+        Set<Location> parts = all(Manifest::parts);
+        return parts.stream().noneMatch(walk::hasMissed)
+                && walk.files().stream().map(Entry::location).allMatch(parts::contains);
+    }
+
+    List<Entry> committed(Collection<Entry> files) {
+        Set<Location> parts = all(Manifest::parts);
+        Set<Location> doomed = all(Manifest::doomed);
+        return files.stream()
+                .filter(file -> !doomed.contains(file.location()))
+                .filter(file -> parts.contains(file.location())
+                        || Manifest.folderOf(file.location()).isEmpty())
+                .toList();
+    }
+
+    private Set<Location> all(Function<Manifest, Set<String>> paths) {
+        Set<Location> all = new HashSet<>();
+        byFolder.forEach((folder, manifest) -> paths.apply(manifest).forEach(path -> all.add(folder.resolve(path))));
+        return all;
+    }
+}
