@@ -4,6 +4,7 @@ import io.akkord.storage.store.Variables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,14 +16,40 @@ import java.util.Optional;
  */
 record AwsProfile(String name, Map<String, String> values) {
     static AwsProfile chosen(Variables variables) throws IOException {
-        String name = variables.first("AWS_PROFILE").orElse("default");
-        Path config = file(variables, "AWS_CONFIG_FILE", "config");
+        return named(variables.first("AWS_PROFILE").orElse("default"), "AWS_PROFILE", variables);
+    }
+
+    /** Returns this profile and, in their order, those that provide the credentials for assuming its role. */
+    List<AwsProfile> withSources(Variables variables) throws IOException {
+        List<AwsProfile> chain = new ArrayList<>(List.of(this));
+        for (AwsProfile last = this;
+                last.get("role_arn").isPresent() && last.get("source_profile").isPresent(); ) {
+            last = named(last.get("source_profile").orElseThrow(), "source_profile", variables);
+            if (last.get("aws_access_key_id").isPresent()) {
+                // A source with keys gives these even if it has a role, so that a profile may be its own source.
+                last.values.remove("role_arn");
+            }
+            if (chain.contains(last)) {
+                throw new IOException(
+                        "The source_profile of " + last + " leads back to it; name a profile with credentials");
+            }
+            chain.add(last);
+        }
+        return chain;
+    }
+
+    static Path configFile(Variables variables) {
+        return file(variables, "AWS_CONFIG_FILE", "config");
+    }
+
+    private static AwsProfile named(String name, String namedBy, Variables variables) throws IOException {
+        Path config = configFile(variables);
         Path credentials = file(variables, "AWS_SHARED_CREDENTIALS_FILE", "credentials");
         Map<String, String> values = section(config, name);
         values.putAll(section(credentials, name));
         if (values.isEmpty() && !name.equals("default")) {
             throw new IOException(
-                    "AWS_PROFILE is '" + name + "', which is neither in " + config + " nor in " + credentials);
+                    namedBy + " is '" + name + "', which is neither in " + config + " nor in " + credentials);
         }
         return new AwsProfile(name, values);
     }

@@ -58,12 +58,17 @@ final class Bucket {
     Bucket(Service service, Duration timeout) throws IOException {
         this.service = service;
         this.timeout = timeout;
-        operators();
+        // This makes no request, but reports a missing library or a wrong option.
+        operators(service);
     }
 
     private Operators operators() throws IOException {
+        return operators(service.withCurrentKeys());
+    }
+
+    private static Operators operators(Service service) throws IOException {
         try {
-            return OPEN.computeIfAbsent(service.withCurrentKeys(), Operators::of);
+            return OPEN.computeIfAbsent(service, Operators::of);
         } catch (OpenDALException e) {
             String why = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
             throw new IOException(service + " cannot be used: " + service.withoutSecrets(why));
@@ -179,7 +184,8 @@ final class Bucket {
     void putByParts(Location file, Spool content) throws IOException {
         int partBytes = Math.toIntExact(Math.max(Spool.MEMORY_BYTES, content.size() / MOST_PARTS));
         String key = key(file);
-        OutputStream out = aside(file, 0, () -> operators().forParts.createOutputStream(key, partBytes));
+        Operator forParts = operators().forParts;
+        OutputStream out = aside(file, 0, () -> forParts.createOutputStream(key, partBytes));
         InputStream in = content.rewind();
         for (long sent = 0; sent < content.size(); sent += partBytes) {
             byte[] part = in.readNBytes(partBytes);

@@ -6,13 +6,20 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Amazon S3, and all that speak like it. */
 public final class S3 {
     private static final Service.Rights RIGHTS =
             new Service.Rights("s3:GetObject", "s3:ListBucket", "s3:PutObject", "s3:DeleteObject");
+    private static final String ADD_SDK =
+            "add the dependencies sts, sso, ssooidc and url-connection-client of software.amazon.awssdk";
+    private static final boolean HAS_SDK = Stream.of(
+                    "services/sts/StsClient", "http/urlconnection/UrlConnectionHttpClient")
+            .allMatch(name -> S3.class.getResource("/software/amazon/awssdk/" + name + ".class") != null);
 
     private S3() {}
 
@@ -29,36 +36,75 @@ public final class S3 {
         Map<String, String> options = new HashMap<>(Map.of("bucket", bucket, "region", region, "endpoint", endpoint));
         options.put("disable_config_load", "true");
         options.put("disable_ec2_metadata", "true");
-        String identity = addCredentials(options, variables, profile);
-        return new Service("s3", options, identity, RIGHTS);
+        return withCredentials(options, variables, profile);
     }
 
-    /** Takes them from one source only, and names it. */
-    private static String addCredentials(Map<String, String> options, Variables variables, AwsProfile profile)
+    /** Takes them from one source only, and names it. Without the AWS SDK, OpenDAL serves the two kinds of roles that it knows. */
+    private static Service withCredentials(Map<String, String> options, Variables variables, AwsProfile profile)
             throws IOException {
         if (addKeys(options, key -> variables.first(key.toUpperCase(Locale.ROOT)), "the variables")) {
-            return "the key in AWS_ACCESS_KEY_ID";
+            return fixed(options, "the key in AWS_ACCESS_KEY_ID");
         }
         if (variables.first("AWS_WEB_IDENTITY_TOKEN_FILE").isPresent()) {
-            options.remove("disable_config_load");
-            return "the role in AWS_ROLE_ARN";
+            AwsRole role = AwsRole.of(AwsRole.Kind.WEB_IDENTITY, "the role in AWS_ROLE_ARN", List.of(), variables);
+            return HAS_SDK ? renewed(options, role) : byOpenDal(options, "disable_config_load", role);
         }
         for (String key : List.of("role_arn", "sso_session", "sso_start_url", "credential_process")) {
             if (profile.get(key).isPresent()) {
-                throw new IOException("Of AWS, " + profile + " has " + key + ", but only keys are read from profiles;"
-                        + " set the variables that 'aws configure export-credentials --format env' prints");
+                if (!HAS_SDK) {
+                    throw new IOException("To use the " + key + " of " + profile + ", " + ADD_SDK);
+                }
+                return renewed(
+                        options,
+                        AwsRole.of(
+                                AwsRole.Kind.PROFILE,
+                                "the " + key + " of " + profile,
+                                profile.withSources(variables),
+                                variables));
             }
         }
-        if (addKeys(options, profile::get, profile.toString())) {
-            return "the key of " + profile;
+        return addKeys(options, profile::get, profile.toString())
+                ? fixed(options, "the key of " + profile)
+                : withRoleOfHost(options, variables);
+    }
+
+    private static Service withRoleOfHost(Map<String, String> options, Variables variables) {
+        Optional<String> container = Stream.of(
+                        "AWS_CONTAINER_CREDENTIALS_RELATIVE_URI", "AWS_CONTAINER_CREDENTIALS_FULL_URI")
+                .filter(name -> variables.first(name).isPresent())
+                .findFirst()
+                .map(name -> "the container's role from " + name);
+        if (container.isPresent() && HAS_SDK) {
+            return renewed(options, AwsRole.of(AwsRole.Kind.CONTAINER, container.get(), List.of(), variables));
         }
         if (variables.first("AWS_EC2_METADATA_DISABLED").orElse("").equalsIgnoreCase("false")) {
-            options.remove("disable_ec2_metadata");
-            return "the role of this machine";
+            AwsRole role = AwsRole.of(AwsRole.Kind.MACHINE, "the role of this machine", List.of(), variables);
+            return HAS_SDK ? renewed(options, role) : byOpenDal(options, "disable_ec2_metadata", role);
         }
         options.put("allow_anonymous", "true");
-        return "no credentials (set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE, or for the role of"
-                + " this machine AWS_EC2_METADATA_DISABLED=false)";
+        String advice = container
+                .map(role -> "to use " + role + ", " + ADD_SDK)
+                .orElse("set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY, or AWS_PROFILE, or for the role of"
+                        + " this machine AWS_EC2_METADATA_DISABLED=false");
+        return fixed(options, "no credentials (" + advice + ")");
+    }
+
+    private static Service fixed(Map<String, String> options, String identity) {
+        return new Service("s3", options, identity, RIGHTS);
+    }
+
+    private static Service byOpenDal(Map<String, String> options, String restriction, AwsRole role) {
+        options.remove(restriction);
+        return fixed(options, role.identity());
+    }
+
+    private static Service renewed(Map<String, String> options, AwsRole role) {
+        return new Service(
+                "s3",
+                options,
+                role.identity(),
+                RIGHTS,
+                new AwsSdkKeys(role, Objects.requireNonNull(options.get("region"))));
     }
 
     private static boolean addKeys(Map<String, String> options, Function<String, Optional<String>> source, String name)

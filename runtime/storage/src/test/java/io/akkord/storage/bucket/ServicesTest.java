@@ -32,11 +32,12 @@ class ServicesTest {
     void noMetadataAddressIsAskedUnlessAVariableSaysSo() throws IOException {
         assertThat(s3()).containsEntry("disable_ec2_metadata", "true").containsEntry("allow_anonymous", "true");
         assertThat(Google.service("b", variables).options()).containsEntry("disable_vm_metadata", "true");
+        assertThat(S3.service("b", variables).keys()).isNull();
         set.put("AZURE_STORAGE_ACCOUNT", "account");
         assertThatThrownBy(() -> Azure.service("b", variables)).hasMessageContaining("AZURE_STORAGE_KEY");
 
         set.putAll(Map.of("AWS_EC2_METADATA_DISABLED", "false", "NO_GCE_CHECK", "false"));
-        assertThat(s3()).doesNotContainKey("disable_ec2_metadata");
+        assertThat(S3.service("b", variables).identity()).isEqualTo("the role of this machine");
         assertThat(Google.service("b", variables).options()).doesNotContainKey("disable_vm_metadata");
     }
 
@@ -61,12 +62,12 @@ class ServicesTest {
     }
 
     @Test
-    void aProfileThatIsMissingOrHasNoKeysOfItsOwnIsNamed() throws IOException {
+    void aProfileThatIsMissingOrIsItsOwnSourceWithoutKeysIsNamed() throws IOException {
         set.put("AWS_PROFILE", "work");
         assertThatThrownBy(this::s3).hasMessageContainingAll("'work'", ".aws/credentials");
 
-        Files.writeString(home.resolve(".aws/config"), "[profile work]\nsso_session = firm\n");
-        assertThatThrownBy(this::s3).hasMessageContainingAll("sso_session", "export-credentials");
+        Files.writeString(home.resolve(".aws/config"), "[profile work]\nrole_arn = r\nsource_profile = work\n");
+        assertThatThrownBy(this::s3).hasMessageContainingAll("source_profile", "leads back");
     }
 
     @Test
@@ -83,7 +84,16 @@ class ServicesTest {
     }
 
     @Test
-    void withoutOpenDalTheDependencyIsNamed() throws Exception {
+    void aUrlMayNameOnlyTheAzureAccountWhoseCredentialsAreSet() throws IOException {
+        set.putAll(Map.of("AZURE_STORAGE_ACCOUNT", "firm", "AZURE_STORAGE_SAS_TOKEN", "sig=x"));
+        assertThat(Azure.service("shop.firm.blob.core.windows.net", variables))
+                .isEqualTo(Azure.service("shop", variables));
+        assertThatThrownBy(() -> Azure.service("shop.other.blob.core.windows.net", variables))
+                .hasMessageContainingAll("'other'", "AZURE_STORAGE_ACCOUNT");
+    }
+
+    @Test
+    void withoutOpenDalOrTheAwsSdkTheDependencyIsNamed() throws Exception {
         URL[] onlyStorage = {S3.class.getProtectionDomain().getCodeSource().getLocation()};
         try (URLClassLoader classes = new URLClassLoader(onlyStorage, ClassLoader.getPlatformClassLoader())) {
             Class<?> kind = classes.loadClass(Variables.class.getName());
@@ -98,6 +108,12 @@ class ServicesTest {
                             .invoke(null, service, theirs))
                     .cause()
                     .hasMessageContaining("add the dependency org.apache.opendal:opendal");
+            Files.writeString(home.resolve(".aws/config"), "[default]\nsso_session = firm\n");
+            assertThatThrownBy(() -> classes.loadClass(S3.class.getName())
+                            .getMethod("service", String.class, kind)
+                            .invoke(null, "b", theirs))
+                    .cause()
+                    .hasMessageContainingAll("sso_session", "software.amazon.awssdk");
         }
     }
 
