@@ -2,6 +2,7 @@ package io.akkord.table.format;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /**
@@ -13,6 +14,15 @@ import java.util.stream.Stream;
 public record Option(String name, List<String> values) {
     public Option {
         values = List.copyOf(values);
+    }
+
+    static Option ofMap(String name, Map<String, String> map) {
+        return new Option(
+                name,
+                map.entrySet().stream()
+                        .sorted(Map.Entry.comparingByKey())
+                        .flatMap(entry -> Stream.of(entry.getKey(), entry.getValue()))
+                        .toList());
     }
 
     /** The options with this one in place of any of its name, in the order of the names. */

@@ -1,7 +1,6 @@
 package io.akkord.table.format;
 
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** What can be said of both CSV and JSON. What is not said is guessed. */
 public sealed interface TextOptions<O extends TextOptions<O>> extends FileOptions<O> permits CsvOptions, JsonOptions {
@@ -12,12 +11,7 @@ public sealed interface TextOptions<O extends TextOptions<O>> extends FileOption
 
     /** The types of some columns by their names, such as {@code VARCHAR} or {@code DECIMAL(15,2)}. */
     default O types(Map<String, String> types) {
-        return with(new Option(
-                "types",
-                types.entrySet().stream()
-                        .sorted(Map.Entry.comparingByKey())
-                        .flatMap(type -> Stream.of(type.getKey(), type.getValue()))
-                        .toList()));
+        return with(Option.ofMap("types", types));
     }
 
     /** Whether {@code 01/02/2024} is {@code dmy} or {@code mdy}. */

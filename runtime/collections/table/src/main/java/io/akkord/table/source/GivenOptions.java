@@ -50,6 +50,11 @@ public final class GivenOptions {
         additional.keySet().removeAll(left.keySet());
     }
 
+    /** Keeps an option for the worker, if it was given, whether or not it has been read. */
+    public void keep(String name) {
+        Optional.ofNullable(all.get(name)).ifPresent(option -> additional.put(name, option));
+    }
+
     List<Option> additional() {
         return List.copyOf(additional.values());
     }

@@ -8,6 +8,7 @@ import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.OutputFormat;
+import io.akkord.table.source.file.RecordedKeyTypes;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,13 +32,14 @@ public record PartSink(OutputFolder folder, OutputFormat format, List<String> ke
         if (keys.isEmpty()) {
             return List.of(part(nameOf(partition), written));
         }
+        String types = RecordedKeyTypes.infix(keys.stream()
+                .flatMap(key -> columns.stream().filter(column -> column.name().equals(key)))
+                .toList());
         List<Part> parts = new ArrayList<>();
         try (Stream<Path> tree = Files.walk(written)) {
             for (Path file : tree.filter(Files::isRegularFile).sorted().toList()) {
                 String values = written.relativize(file.getParent()).toString().replace(File.separatorChar, '/');
-                // Readers take the word NULL for no value, unless it is escaped.
-                parts.add(part(
-                        (values + "/").replace("=NULL/", "=%4EULL/") + nameOf(partition) + "-" + parts.size(), file));
+                parts.add(part(escaped(values + "/") + nameOf(partition) + "-" + parts.size() + types, file));
             }
         }
         return List.copyOf(parts);
@@ -54,6 +56,13 @@ public record PartSink(OutputFolder folder, OutputFormat format, List<String> ke
             Copy.ofOneFile(format, true).run(workspace, Sql.empty(columns), columns, file);
             return List.of(part(nameOf(0), file));
         }
+    }
+
+    /** Unless they are escaped, readers take the word NULL for no value, and leave out folders with hidden names. */
+    private static String escaped(String folders) {
+        return folders.replaceAll("=N(?=(?i:ULL)/)", "=%4E")
+                .replaceAll("=n(?=(?i:ull)/)", "=%6E")
+                .replaceAll("(?<=^|/)\\.|\\.(?=crc/)", "%2E");
     }
 
     private static String nameOf(int partition) {

@@ -20,11 +20,14 @@ public record FileSet(List<String> patterns, boolean unionByName, boolean hivePa
         if (patterns.isEmpty()) {
             throw new TableException("A table needs at least one file, folder or pattern");
         }
+        List<String> absolute = patterns.stream().map(Storage::absolute).toList();
+        PathOptions paths = PathOptions.of(options);
+        paths.keepIn(options, absolute);
         return new FileSet(
-                patterns.stream().map(Storage::absolute).toList(),
+                absolute,
                 options.flag("union_by_name").orElse(false),
-                options.flag("hive_partitioning").orElse(true),
-                options.flag("filename").orElse(false));
+                options.flag(PathOptions.PARTITIONING).orElse(true),
+                paths.filename().isPresent());
     }
 
     /** At least one. */
