@@ -10,7 +10,7 @@ import java.util.List;
 
 /** How one kind of store keeps the promise of an {@link OutputFolder}. */
 interface Committer {
-    /** The file that says which writing a folder is from. */
+    /** The file that says that a folder is complete. */
     String MARKER = "_SUCCESS";
 
     /** Fails if there is content that must not be overwritten. */

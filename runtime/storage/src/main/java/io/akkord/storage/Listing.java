@@ -34,8 +34,15 @@ public record Listing(List<StoredFile> files, List<String> warnings) {
     public static Listing of(Storage storage, String pattern) throws IOException {
         Location location = Location.of(pattern);
         return location.isWeb()
-                ? new Listing(List.of(storage.stat(pattern)), List.of())
+                ? new Listing(List.of(Previews.takeOrStat(storage, pattern)), List.of())
                 : of(storage.store(location), storage.guard(), location);
+    }
+
+    /** Lists files in order to detect their format. The listing that follows at once does not download a web file again. */
+    public static List<StoredFile> preview(Storage storage, String pattern) throws IOException {
+        return Location.of(pattern).isWeb()
+                ? List.of(Previews.stat(storage, pattern))
+                : of(storage, pattern).files();
     }
 
     /** A commit may come during a walk, so a walk counts only if it agrees with the manifests, or if these have not changed. */
@@ -75,7 +82,8 @@ public record Listing(List<StoredFile> files, List<String> warnings) {
         for (Location alternative : alternatives) {
             if (!alternative.hasEmptyName()) {
                 walk.add(alternative);
-            } else if (!DoubleSlashes.finds(() -> walk.add(alternative)) && walk.add(alternative.withSingleSlashes())) {
+            } else if (!DoubleSlashes.search(() -> walk.add(alternative), false)
+                    && walk.add(alternative.withSingleSlashes())) {
                 warnings.add(DoubleSlashes.warning(alternative));
             }
         }

@@ -14,7 +14,8 @@ final class RangeStream extends BlockStream {
     private long left;
 
     RangeStream(Store store, Entry file, long offset, long length) throws IOException {
-        if (length == 0 || !store.readsOneVersion()) {
+        // On the web, a check for no bytes could cost a whole download.
+        if ((length == 0 && !file.location().isWeb()) || !store.readsOneVersion()) {
             store.requireUnchanged(file);
         }
         this.store = store;

@@ -15,6 +15,8 @@ import java.util.regex.Pattern;
 /**
  * Commits by renaming a folder. Beside the target lie two hidden ones: that of the tries, and that of the commit, with
  * the {@code new} content and, from the first of two renames on, the {@code old} one, which is deleted last.
+ *
+ * <p>The id of the writing is in the name of an empty file, because Polars refuses a folder in which any other file has content.
  */
 record RenameCommitter(RenamingStore store, Location target, OutputFolder output) implements Committer {
     private static final String TRIES = ".tries";
@@ -31,6 +33,7 @@ record RenameCommitter(RenamingStore store, Location target, OutputFolder output
 
     @Override
     public void write(Part part, Store.Bytes bytes) throws IOException {
+        FolderPermissions.makeStaging(store, target, beside(TRIES));
         store.write(beside(TRIES).resolve(part.attempt()), bytes, true);
     }
 
@@ -51,7 +54,9 @@ record RenameCommitter(RenamingStore store, Location target, OutputFolder output
 
     private Location assemble(List<Part> parts) throws IOException {
         Location fresh = beside(COMMIT).resolve("new");
-        store.write(fresh.resolve(MARKER), out -> out.write(output.id().getBytes(UTF_8)), true);
+        FolderPermissions.makeStaging(store, target, beside(COMMIT));
+        store.write(fresh.resolve(MARKER), out -> {}, true);
+        store.write(idFileIn(fresh), out -> {}, true);
         for (Part part : parts) {
             Location tried = beside(TRIES).resolve(part.attempt());
             Location named = fresh.resolve(part.name());
@@ -62,6 +67,7 @@ record RenameCommitter(RenamingStore store, Location target, OutputFolder output
                 throw Committer.lost(target, part);
             }
         }
+        FolderPermissions.copy(store, target, fresh);
         return fresh;
     }
 
@@ -109,6 +115,10 @@ record RenameCommitter(RenamingStore store, Location target, OutputFolder output
         if (store.stat(target).filter(Entry::isFolder).isEmpty()) {
             return false;
         }
+        if (exists(idFileIn(target))) {
+            return true;
+        }
+        // Earlier releases wrote the id into the marker.
         Entry marker = store.stat(target.resolve(MARKER)).orElse(null);
         if (marker == null || marker.size() != output.id().length()) {
             return false;
@@ -116,6 +126,10 @@ record RenameCommitter(RenamingStore store, Location target, OutputFolder output
         try (InputStream in = new RangeStream(store, marker, 0, marker.size())) {
             return new String(in.readAllBytes(), UTF_8).equals(output.id());
         }
+    }
+
+    private Location idFileIn(Location folder) {
+        return folder.resolve("." + MARKER + "." + output.id());
     }
 
     private boolean exists(Location location) throws IOException {

@@ -3,6 +3,8 @@ package io.akkord.storage;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.Guard;
+import io.akkord.storage.store.LocalAccess;
+import io.akkord.storage.store.LocalStore;
 import io.akkord.storage.store.Location;
 import io.akkord.storage.store.Store;
 import io.akkord.storage.store.Variables;
@@ -12,7 +14,6 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -55,9 +56,12 @@ public final class Storage {
         return allowing(TaskEnvironment.current().allowedFiles());
     }
 
-    /** For tasks of arrays and images: {@link #guarded}, but {@link #unguarded} for a local file. */
+    /**
+     * For tasks of arrays and images: {@link #guarded}, but {@link #unguarded} for a local file on a worker whose
+     * {@code akkord.files.allow} is empty. Such a worker logs one warning.
+     */
     public static Storage guardedUnlessLocal(String url) {
-        return Location.of(url).isLocal() ? unguarded() : guarded();
+        return Location.of(url).isLocal() ? new Storage(LocalAccess.guard()) : guarded();
     }
 
     /** Reaches all that this process may. */
@@ -142,8 +146,12 @@ public final class Storage {
 
     /** The file with exactly this URL; empty if there is none, or a folder. */
     public Optional<StoredFile> find(String url) throws IOException {
-        Location location = locate(url);
-        Entry found = store(location).stat(location).orElse(null);
+        Location spelled = Location.of(url);
+        Entry found = spelled.hasEmptyName() ? statAsSpelled(spelled).orElse(null) : null;
+        if (found == null) {
+            Location location = withSingleSlashes(spelled);
+            found = store(location).stat(location).orElse(null);
+        }
         return found == null || found.isFolder() ? Optional.empty() : Optional.of(StoredFile.of(found));
     }
 
@@ -188,7 +196,7 @@ public final class Storage {
         store(locate(file)).requireUnchanged(file.entry());
     }
 
-    /** Makes a file appear whole or not at all, in place of one that is there. Folders are made. */
+    /** Makes a file appear whole or not at all, in place of one that is there, whose permissions it keeps. Links are followed, and folders are made. */
     public void write(String url, Content content) throws IOException {
         Location file = locate(url);
         store(file).write(file, content::writeTo, true);
@@ -204,10 +212,9 @@ public final class Storage {
     public void move(String from, String to) throws IOException {
         Location source = locate(from);
         Location target = locate(to);
-        if (source.isLocal() && target.isLocal()) {
-            Files.createDirectories(target.parent().toPath());
-            Files.move(source.toPath(), target.toPath(), StandardCopyOption.ATOMIC_MOVE);
-        } else if (!source.equals(target)) {
+        if (source.isLocal() && target.isLocal() && !Files.isSymbolicLink(target.toPath())) {
+            new LocalStore().move(source, target);
+        } else if (!isSameFile(source, target)) {
             StoredFile file = stat(from);
             write(to, out -> {
                 try (InputStream in = open(file)) {
@@ -218,6 +225,13 @@ public final class Storage {
         }
     }
 
+    private static boolean isSameFile(Location one, Location other) throws IOException {
+        return one.equals(other)
+                || (other.isLocal()
+                        && Files.exists(other.toPath())
+                        && LocalStore.real(one).equals(LocalStore.real(other)));
+    }
+
     /** Deletes a file, or a folder with all in it, if it is there. */
     public void delete(String url) throws IOException {
         Location location = locate(url);
@@ -226,12 +240,18 @@ public final class Storage {
 
     Location locate(String url) throws IOException {
         Location spelled = Location.of(url);
-        if (!spelled.hasEmptyName()
-                || DoubleSlashes.finds(
-                        () -> store(guard.check(spelled)).stat(spelled).isPresent())) {
+        return spelled.hasEmptyName() && statAsSpelled(spelled).isPresent() ? spelled : withSingleSlashes(spelled);
+    }
+
+    private Optional<Entry> statAsSpelled(Location spelled) throws IOException {
+        return DoubleSlashes.search(() -> store(guard.check(spelled)).stat(spelled), Optional.empty());
+    }
+
+    private Location withSingleSlashes(Location spelled) throws IOException {
+        if (!spelled.hasEmptyName()) {
             return guard.check(spelled);
         }
-        LOG.log(System.Logger.Level.WARNING, DoubleSlashes.warning(spelled));
+        DoubleSlashes.warnOnce(spelled);
         return guard.check(spelled.withSingleSlashes());
     }
 

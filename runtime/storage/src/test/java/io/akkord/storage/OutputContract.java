@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.akkord.storage.OutputFolder.Part;
 import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.Location;
+import io.akkord.storage.store.RenamingStore;
 import io.akkord.storage.store.Store;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -105,10 +106,11 @@ abstract class OutputContract extends StoreContract {
         return contents;
     }
 
-    /** Hidden files too, and those that are not committed. */
+    /** Hidden files too, and those that are not committed, but not the id of a committed writing. */
     List<String> everything() throws IOException {
         List<String> paths = new ArrayList<>();
         addAll(Location.of(root), paths);
+        paths.removeIf(path -> path.matches(".*/out/\\._SUCCESS\\.\\w+"));
         return paths;
     }
 
@@ -120,6 +122,36 @@ abstract class OutputContract extends StoreContract {
                 paths.add(child.location().path());
             }
         }
+    }
+
+    /** For the stores that have permissions. */
+    void overwriteWhatIsPrivate() throws IOException {
+        RenamingStore store = (RenamingStore) storage.store(Location.of(root));
+        Location out = Location.of(root + "/out");
+        write("out/k=1/a", "old");
+        write("out/k=2/a", "old");
+        store.setMode(out, 0750);
+        store.setMode(out.resolve("k=1"), 0700);
+        store.setMode(out.resolve("k=1/a"), 0640);
+        store.setMode(out.resolve("k=2/a"), 0664);
+        write("out/k=1/a", "newer");
+
+        OutputFolder folder = OutputFolder.open(out.url(), true);
+        List<Part> parts =
+                List.of(folder.write("k=1/b", of("x")), folder.write("k=2/b", of("x")), folder.write("k=3/b", of("x")));
+        assertThat(modes(store, out, "../.out." + folder.id() + ".tries")).containsExactly(0700);
+        OutputFolder.publish(folder, List.of(parts));
+
+        assertThat(modes(store, out, "", "k=1", "k=3")).containsExactly(0750, 0700, 0700);
+        assertThat(modes(store, out, "k=1/b", "k=2/b", "k=3/b")).containsExactly(0640, 0664, 0640);
+    }
+
+    static List<Integer> modes(RenamingStore store, Location folder, String... paths) throws IOException {
+        List<Integer> modes = new ArrayList<>();
+        for (String path : paths) {
+            modes.add(store.permissions(folder.resolve(path)).orElseThrow().mode());
+        }
+        return modes;
     }
 
     /** Slow, so it is run once for each kind of committer. */

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class WebStoreTest {
@@ -53,8 +54,8 @@ class WebStoreTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"ranges,tag", "ranges,time", "ranges,weak", "tag", "time", "now", "tag,chunked", "plain"})
-    void everyKindOfServerGivesOneVersionOrAnError(String habits) throws IOException {
+    @ValueSource(strings = {"ranges,tag", "ranges,time", "tag", "time"})
+    void aServerWithVersionsGivesOneVersionOrAnError(String habits) throws IOException {
         StoredFile file = storage.list(server.url("/" + habits)).get(0);
 
         assertThat(file.size()).isEqualTo(BYTES.length);
@@ -72,6 +73,38 @@ class WebStoreTest {
 
         server.content = new byte[0];
         assertThat(all(storage.stat(file.url()))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'ranges,weak', 2", "now, 1", "'tag,chunked', 1", "plain, 1", "a//plain, 1"})
+    void aFileWithoutAVersionIsDownloadedOnceForEachListing(String habits, int requests) throws IOException {
+        StoredFile file = storage.list(server.url("/" + habits)).get(0);
+        server.content = new byte[0];
+        assertThat(storage.read(file, 70_000, 50)).isEqualTo(Arrays.copyOfRange(BYTES, 70_000, 70_050));
+        assertThat(all(file)).isEqualTo(BYTES);
+        assertThat(server.paths).hasSize(requests);
+
+        assertThatThrownBy(() -> storage.requireUnchanged(file)).hasMessageContaining("was changed");
+        assertThat(all(storage.stat(file.url()))).isEmpty();
+    }
+
+    @Test
+    void aPreviewServesOnlyTheNextListing() throws IOException {
+        List<StoredFile> preview = Listing.preview(storage, server.url("/plain"));
+        server.content = new byte[1];
+        assertThat(storage.list(server.url("/plain"))).isEqualTo(preview);
+        assertThat(storage.list(server.url("/plain"))).isNotEqualTo(preview);
+    }
+
+    @Test
+    void aProcessWithoutTheCopyDownloadsTheSameContentOrFails() throws IOException {
+        String hash = storage.stat(server.url("/plain")).version();
+        server.breaks.set(1);
+        assertThat(all(new StoredFile(server.url("/second/plain"), BYTES.length, hash)))
+                .isEqualTo(BYTES);
+        server.content = new byte[BYTES.length];
+        assertThatThrownBy(() -> all(new StoredFile(server.url("/third/plain"), BYTES.length, hash)))
+                .hasMessageContainingAll("was changed", "copy it");
     }
 
     @Test

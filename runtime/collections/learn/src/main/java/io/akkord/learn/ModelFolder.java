@@ -84,7 +84,7 @@ final class ModelFolder {
             throw new LearnException(url + " holds another model; save to another folder, or replace it");
         }
         for (String name : storage.names(url)) {
-            if (!own.contains(OutputFolder.untagged(name))) {
+            if (!own.contains(OutputFolder.untagged(name)) && !name.startsWith("._SUCCESS.")) {
                 throw new LearnException(url + " holds " + name
                         + ", which is no part of its model and would be lost; move it away, or save to another folder");
             }

@@ -4,6 +4,7 @@ import io.akkord.storage.hdfs.HdfsClient;
 import io.akkord.storage.store.BlockStream;
 import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.Location;
+import io.akkord.storage.store.Permissions;
 import io.akkord.storage.store.Retries;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,6 +16,7 @@ import org.apache.hadoop.fs.FSDataInputStream;
 import org.apache.hadoop.fs.FileStatus;
 import org.apache.hadoop.fs.Options.Rename;
 import org.apache.hadoop.fs.Path;
+import org.apache.hadoop.fs.permission.FsPermission;
 import org.apache.hadoop.hdfs.DistributedFileSystem;
 import org.apache.hadoop.hdfs.protocol.HdfsFileStatus;
 import org.apache.hadoop.ipc.RemoteException;
@@ -58,9 +60,14 @@ record HadoopClient(DistributedFileSystem files) implements HdfsClient {
     }
 
     @Override
-    public void create(Location file, InputStream content, long size) throws IOException {
+    public void create(Location file, InputStream content, long size, boolean isPrivate) throws IOException {
+        FsPermission mode = isPrivate ? new FsPermission((short) 0600) : FsPermission.getFileDefault();
         get(file, () -> {
-            try (OutputStream out = files.create(path(file), true)) {
+            try (OutputStream out = files.createFile(path(file))
+                    .overwrite(true)
+                    .recursive()
+                    .permission(mode)
+                    .build()) {
                 return content.transferTo(out);
             }
         });
@@ -68,10 +75,7 @@ record HadoopClient(DistributedFileSystem files) implements HdfsClient {
 
     @Override
     public void rename(Location from, Location to, boolean replace) throws IOException {
-        get(to, () -> {
-            files.rename(path(from), path(to), replace ? Rename.OVERWRITE : Rename.NONE);
-            return true;
-        });
+        run(to, () -> files.rename(path(from), path(to), replace ? Rename.OVERWRITE : Rename.NONE));
     }
 
     @Override
@@ -80,8 +84,36 @@ record HadoopClient(DistributedFileSystem files) implements HdfsClient {
     }
 
     @Override
+    public Permissions permissions(Location location) throws IOException {
+        FileStatus status = get(location, () -> files.getFileStatus(path(location)));
+        return new Permissions(status.getPermission().toShort(), status.getOwner(), status.getGroup());
+    }
+
+    @Override
+    public void setMode(Location location, int mode) throws IOException {
+        run(location, () -> files.setPermission(path(location), new FsPermission((short) mode)));
+    }
+
+    @Override
+    public void setGroup(Location location, String group) throws IOException {
+        run(location, () -> files.setOwner(path(location), null, group));
+    }
+
+    @Override
+    public void setOwner(Location location, String owner) throws IOException {
+        run(location, () -> files.setOwner(path(location), owner, null));
+    }
+
+    @Override
     public void delete(Location location) throws IOException {
         get(location, () -> files.delete(path(location), true));
+    }
+
+    private void run(Location about, Retries.Action action) throws IOException {
+        get(about, () -> {
+            action.run();
+            return true;
+        });
     }
 
     private <T> T get(Location about, Retries.Call<T> call) throws IOException {

@@ -7,6 +7,11 @@ import io.akkord.storage.OutputFolder;
 import io.akkord.storage.Storage;
 import io.akkord.storage.Storage.Content;
 import io.akkord.storage.StoredFile;
+import io.akkord.storage.hdfs.HdfsClient;
+import io.akkord.storage.hdfs.WebHdfs;
+import io.akkord.storage.store.Location;
+import io.akkord.storage.store.Permissions;
+import io.akkord.storage.store.Variables;
 import io.akkord.storage.testkit.HdfsServer;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -68,6 +73,19 @@ class HadoopClientTest {
         assertThat(storage.list(web)).extracting(StoredFile::url).containsExactly(web + "/out/y=1/new");
         storage.delete(root + "/out");
         assertThat(storage.list(web)).isEmpty();
+    }
+
+    @Test
+    void aReplacedFileKeepsItsModeOwnerAndGroup() throws IOException {
+        Location file = Location.of(root + "/a");
+        HdfsClient byWeb = WebHdfs.of(file, Variables.OF_PROCESS);
+        storage.write(file.url(), SOME);
+        byWeb.setMode(file, 0640);
+        byWeb.setGroup(file, "sales");
+        byWeb.setOwner(file, "ada");
+
+        storage.write(file.url(), SOME);
+        assertThat(byWeb.permissions(file)).isEqualTo(new Permissions(0640, "ada", "sales"));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.akkord.storage.hdfs;
 
 import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.Location;
+import io.akkord.storage.store.Permissions;
 import io.akkord.storage.store.Unavailable;
 import io.akkord.storage.store.Variables;
 import java.io.IOException;
@@ -25,8 +26,20 @@ public interface HdfsClient {
 
     InputStream open(Location file, long offset, long length) throws IOException;
 
-    /** In place of a file that is there, and with its folders; others see it while it grows. */
-    void create(Location file, InputStream content, long size) throws IOException;
+    /**
+     * In place of a file that is there, and with its folders; others see it while it grows.
+     *
+     * @param isPrivate whether only its owner may read it
+     */
+    void create(Location file, InputStream content, long size, boolean isPrivate) throws IOException;
+
+    Permissions permissions(Location location) throws IOException;
+
+    void setMode(Location location, int mode) throws IOException;
+
+    void setGroup(Location location, String group) throws IOException;
+
+    void setOwner(Location location, String owner) throws IOException;
 
     void rename(Location from, Location to, boolean replace) throws IOException;
 

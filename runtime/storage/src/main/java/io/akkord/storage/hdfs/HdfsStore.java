@@ -2,6 +2,7 @@ package io.akkord.storage.hdfs;
 
 import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.Location;
+import io.akkord.storage.store.Permissions;
 import io.akkord.storage.store.RenamingStore;
 import io.akkord.storage.store.ResumingStream;
 import io.akkord.storage.store.Retries;
@@ -52,11 +53,15 @@ public record HdfsStore(HdfsClient client, Retries retries) implements RenamingS
 
     @Override
     public boolean write(Location file, Bytes bytes, boolean replace) throws IOException {
+        Optional<Permissions> kept = replace ? permissions(file) : Optional.empty();
         Location draft;
         try (Spool content = Spool.of(bytes)) {
-            draft = retries.get(file, () -> draft(file, content));
+            draft = retries.get(file, () -> draft(file, content, kept.isPresent()));
         }
         try {
+            if (kept.isPresent()) {
+                kept.get().applyTo(this, draft);
+            }
             rename(draft, file, replace);
             return true;
         } catch (FileAlreadyExistsException e) {
@@ -68,10 +73,10 @@ public record HdfsStore(HdfsClient client, Retries retries) implements RenamingS
     }
 
     /** Each try has a name of its own: a data node may still be writing for the last. */
-    private Location draft(Location file, Spool content) throws IOException {
+    private Location draft(Location file, Spool content, boolean isPrivate) throws IOException {
         Location draft = file.parent().resolve("." + UUID.randomUUID() + ".tmp");
         try {
-            client.create(draft, content.rewind(), content.size());
+            client.create(draft, content.rewind(), content.size(), isPrivate);
             return draft;
         } catch (IOException e) {
             throw discard(draft, e);
@@ -106,6 +111,30 @@ public record HdfsStore(HdfsClient client, Retries retries) implements RenamingS
     @Override
     public void makeFolders(Location folder) throws IOException {
         retries.run(folder, () -> client.makeFolders(folder));
+    }
+
+    @Override
+    public Optional<Permissions> permissions(Location location) throws IOException {
+        try {
+            return Optional.of(retries.get(location, () -> client.permissions(location)));
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void setMode(Location location, int mode) throws IOException {
+        retries.run(location, () -> client.setMode(location, mode));
+    }
+
+    @Override
+    public void setGroup(Location location, String group) throws IOException {
+        retries.run(location, () -> client.setGroup(location, group));
+    }
+
+    @Override
+    public void setOwner(Location location, String owner) throws IOException {
+        retries.run(location, () -> client.setOwner(location, owner));
     }
 
     @Override

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.Location;
+import io.akkord.storage.store.Permissions;
 import io.akkord.storage.store.Variables;
 import io.akkord.storage.web.Exchange;
 import java.io.IOException;
@@ -56,11 +57,11 @@ public record WebHdfs(String server, String user, Duration timeout) implements H
     }
 
     @Override
-    public void create(Location file, InputStream content, long size) throws IOException {
+    public void create(Location file, InputStream content, long size, boolean isPrivate) throws IOException {
         // A data node that refuses would only break the connection, while this says why.
         makeFolders(file.parent());
         call("GET", file.parent(), "CHECKACCESS&fsaction=-wx");
-        String url = dataNode("PUT", file, "CREATE&overwrite=true");
+        String url = dataNode("PUT", file, "CREATE&overwrite=true" + (isPrivate ? "&permission=600" : ""));
         expect(201, file, new Exchange(file, "PUT", url, timeout).send(content, size))
                 .close();
     }
@@ -79,6 +80,30 @@ public record WebHdfs(String server, String user, Duration timeout) implements H
     @Override
     public void makeFolders(Location folder) throws IOException {
         call("PUT", folder, "MKDIRS");
+    }
+
+    @Override
+    public Permissions permissions(Location location) throws IOException {
+        JsonNode status = field(location, call("GET", location, "GETFILESTATUS"), "FileStatus");
+        return new Permissions(
+                Integer.parseInt(field(location, status, "permission").asText(), 8),
+                status.path("owner").asText(),
+                status.path("group").asText());
+    }
+
+    @Override
+    public void setMode(Location location, int mode) throws IOException {
+        call("PUT", location, "SETPERMISSION&permission=" + Integer.toOctalString(mode));
+    }
+
+    @Override
+    public void setGroup(Location location, String group) throws IOException {
+        call("PUT", location, "SETOWNER&group=" + encoded(group));
+    }
+
+    @Override
+    public void setOwner(Location location, String owner) throws IOException {
+        call("PUT", location, "SETOWNER&owner=" + encoded(owner));
     }
 
     @Override

@@ -11,6 +11,13 @@ public record Guard(List<String> allowed) {
     /** What some web servers take for a way up: encoded separators, twice encoded text, parameters after dots. */
     private static final Pattern AMBIGUOUS = Pattern.compile("(?i)%(2f|5c|25|00|c0|c1|u)|\\\\|/\\.\\.");
 
+    /** A location is not among those that are allowed. */
+    public static final class Outside extends AccessDeniedException {
+        private Outside(Location location, String reason) {
+            super(location.toString(), null, reason);
+        }
+    }
+
     public Guard {
         allowed = List.copyOf(allowed);
     }
@@ -18,9 +25,8 @@ public record Guard(List<String> allowed) {
     /** Gives back what is allowed. */
     public Location check(Location location) throws IOException {
         if (!allows(location)) {
-            throw new AccessDeniedException(
-                    location.toString(),
-                    null,
+            throw new Outside(
+                    location,
                     "is, or leads, outside of what this worker may read and write, "
                             + allowed.stream().map(Redaction::value).toList()
                             + "; add its folder to akkord.files.allow on the workers");

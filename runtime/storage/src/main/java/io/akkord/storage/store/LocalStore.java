@@ -10,6 +10,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -18,14 +20,19 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
 /** The file system of this machine. What is written outlasts a power loss. A version is the time of the last change. */
 public final class LocalStore implements RenamingStore {
     private static final long TICK_MILLIS = 20;
+    private static final int MOST_LINKS = 40;
+    private static final boolean HAS_MODES =
+            FileSystems.getDefault().supportedFileAttributeViews().contains("unix");
 
     @Override
     public Optional<Entry> stat(Location location) throws IOException {
@@ -74,14 +81,23 @@ public final class LocalStore implements RenamingStore {
     }
 
     @Override
-    public boolean write(Location file, Bytes bytes, boolean replace) throws IOException {
+    public boolean write(Location named, Bytes bytes, boolean replace) throws IOException {
+        Location file = replace ? behindLinks(named) : named;
+        Optional<Permissions> kept = replace ? permissions(file) : Optional.empty();
         makeFolders(file.parent());
         Path draft = file.toPath().resolveSibling("." + UUID.randomUUID() + ".tmp");
         try {
+            if (kept.isPresent()) {
+                Files.createFile(
+                        draft, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            }
             try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(draft), 1 << 16)) {
                 bytes.writeTo(out);
             }
             Fsync.file(draft);
+            if (kept.isPresent()) {
+                kept.get().applyTo(this, Location.of(draft));
+            }
             boolean written = publish(draft, file.toPath(), replace);
             Fsync.folder(file.parent().toPath());
             return written;
@@ -90,6 +106,30 @@ public final class LocalStore implements RenamingStore {
         } finally {
             Files.deleteIfExists(draft);
         }
+    }
+
+    /** Returns the file that writing to a name replaces or creates. */
+    private Location behindLinks(Location named) throws IOException {
+        // This also lets the kernel refuse a loop, or a link of another user in a shared folder.
+        if (stat(named).filter(found -> found.size() < 0).isPresent()) {
+            throw new FileSystemException(named.toString(), null, "is a pipe or a device; only files can be replaced");
+        }
+        Location file = named;
+        for (int links = 0; links < MOST_LINKS && Files.isSymbolicLink(file.toPath()); links++) {
+            Path target = file.toPath().resolveSibling(Files.readSymbolicLink(file.toPath()));
+            file = Location.of(target.resolveSibling("").toRealPath()).resolve(String.valueOf(target.getFileName()));
+        }
+        return file;
+    }
+
+    /** Moves a file in one step. It takes the permissions of the file that it replaces. */
+    public void move(Location from, Location to) throws IOException {
+        makeFolders(to.parent());
+        Optional<Permissions> kept = permissions(to);
+        if (kept.isPresent() && Files.isRegularFile(to.toPath())) {
+            kept.get().applyTo(this, from);
+        }
+        Files.move(from.toPath(), to.toPath(), StandardCopyOption.ATOMIC_MOVE);
     }
 
     private static boolean publish(Path draft, Path file, boolean replace) throws IOException {
@@ -145,6 +185,48 @@ public final class LocalStore implements RenamingStore {
         Fsync.folder(to.parent().toPath());
     }
 
+    @Override
+    public Optional<Permissions> permissions(Location location) throws IOException {
+        if (!HAS_MODES) {
+            return Optional.empty();
+        }
+        try {
+            Map<String, Object> found = Files.readAttributes(location.toPath(), "unix:mode,uid,gid,isDirectory");
+            // New content of a file must not run with the rights of its owner.
+            int bits = Boolean.TRUE.equals(found.get("isDirectory")) ? 07777 : 0777;
+            return Optional.of(new Permissions(
+                    (int) found.getOrDefault("mode", 0) & bits,
+                    String.valueOf(found.get("uid")),
+                    String.valueOf(found.get("gid"))));
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        }
+    }
+
+    @Override
+    public void setMode(Location location, int mode) throws IOException {
+        set(location, "unix:mode", mode);
+    }
+
+    @Override
+    public void setGroup(Location location, String group) throws IOException {
+        set(location, "unix:gid", Integer.parseInt(group));
+    }
+
+    @Override
+    public void setOwner(Location location, String owner) throws IOException {
+        set(location, "unix:uid", Integer.parseInt(owner));
+    }
+
+    private static void set(Location location, String attribute, int value) throws IOException {
+        try {
+            Files.setAttribute(location.toPath(), attribute, value, LinkOption.NOFOLLOW_LINKS);
+        } catch (FileSystemException e) {
+            // The JDK has no class of its own for "operation not permitted".
+            throw e instanceof NoSuchFileException ? e : denied(location, "change", e);
+        }
+    }
+
     /** Where a location really is, behind all links; it need not exist. */
     public static Location real(Location location) throws IOException {
         if (!location.isLocal()) {
@@ -155,7 +237,7 @@ public final class LocalStore implements RenamingStore {
                 : real(location.parent()).resolve(location.name());
     }
 
-    private static IOException denied(Location location, String right, AccessDeniedException cause) {
+    private static IOException denied(Location location, String right, IOException cause) {
         IOException denied = new AccessDeniedException(
                 location.toString(), null, "the user " + System.getProperty("user.name") + " may not " + right + " it");
         denied.initCause(cause);

@@ -9,6 +9,7 @@ import io.akkord.storage.store.Store;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.Channels;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.time.Duration;
@@ -19,13 +20,14 @@ import java.util.regex.Pattern;
 
 /**
  * Single files on web servers, to read. A version is the ETag, else the time of the last change, else a hash of the
- * content. It asks by GET alone, as signed URLs refuse HEAD.
+ * content, which is then {@linkplain Downloads kept}. It asks by GET alone, as signed URLs refuse HEAD.
  */
 public record WebStore(Guard guard, Retries retries, Duration timeout) implements Store {
     private static final int MOST_REDIRECTS = 10;
     private static final Pattern RANGE = Pattern.compile("bytes (\\d{1,18})-\\d+/(\\d{1,18}|\\*)");
     private static final String TAG = "ETag";
     private static final String TIME = "Last-Modified";
+    private static final Downloads DOWNLOADS = new Downloads();
 
     /** A younger time may be that of the answer, or may stay through another change. */
     private static final long SETTLED_MILLIS = 2_000;
@@ -41,18 +43,49 @@ public record WebStore(Guard guard, Retries retries, Duration timeout) implement
                 if (version.isPresent() && size(first) >= 0) {
                     return Optional.of(Entry.file(file, size(first), version.get()));
                 }
+                if (first.status() == 200) {
+                    return Optional.of(closed(DOWNLOADS.keep(file, first)));
+                }
             }
             try (Exchange whole = get(file, "")) {
-                return isMissing(whole) ? Optional.empty() : Optional.of(Hashed.entry(file, whole));
+                return isMissing(whole) ? Optional.empty() : Optional.of(closed(DOWNLOADS.keep(file, whole)));
             }
         });
     }
 
     @Override
     public InputStream open(Entry file, long offset, long length) throws IOException {
-        return Hashed.isVersionOf(file)
-                ? new Hashed(file, range(file, 0, file.size()), offset)
-                : range(file, offset, offset + length);
+        if (!Downloads.isVersionOf(file)) {
+            return new ResumingStream(file, offset, position -> request(file, position, offset + length), retries);
+        }
+        Optional<Downloads.Copy> kept = DOWNLOADS.open(file);
+        return Channels.newInputStream(
+                (kept.isPresent() ? kept.get() : downloadAgain(file)).content().position(offset));
+    }
+
+    private Downloads.Copy downloadAgain(Entry file) throws IOException {
+        Downloads.Copy copy = retries.get(file.location(), () -> {
+            try (Exchange whole = get(file.location(), "")) {
+                if (isMissing(whole)) {
+                    throw file.changed();
+                }
+                return DOWNLOADS.keep(file.location(), whole);
+            }
+        });
+        if (!copy.file().equals(file)) {
+            copy.content().close();
+            throw new FileSystemException(
+                    file.location().toString(),
+                    null,
+                    "was changed after it had been downloaded for planning. If the server answers differently each"
+                            + " time, only the process that downloaded it can read it; copy it to a folder or a bucket first");
+        }
+        return copy;
+    }
+
+    private static Entry closed(Downloads.Copy copy) throws IOException {
+        copy.content().close();
+        return copy.file();
     }
 
     @Override
@@ -63,8 +96,8 @@ public record WebStore(Guard guard, Retries retries, Duration timeout) implement
     @Override
     public void requireUnchanged(Entry file) throws IOException {
         // A hash is always that of a whole answer, whatever else the server tells by now.
-        if (Hashed.isVersionOf(file)) {
-            open(file, 0, 0).close();
+        if (Downloads.isVersionOf(file)) {
+            downloadAgain(file).content().close();
         } else {
             Store.super.requireUnchanged(file);
         }
@@ -85,13 +118,14 @@ public record WebStore(Guard guard, Retries retries, Duration timeout) implement
         throw readOnly(location);
     }
 
+    /** Whether the file had to be downloaded to learn its version. */
+    public static boolean isDownloaded(Entry file) {
+        return Downloads.isVersionOf(file);
+    }
+
     public static IOException readOnly(Location location) {
         return new AccessDeniedException(
                 location.toString(), null, "files on the web are only read; write to a folder, a bucket or HDFS");
-    }
-
-    private InputStream range(Entry file, long offset, long end) {
-        return new ResumingStream(file, offset, position -> request(file, position, end), retries);
     }
 
     private InputStream request(Entry file, long position, long end) throws IOException {
@@ -125,8 +159,7 @@ public record WebStore(Guard guard, Retries retries, Duration timeout) implement
     }
 
     private static boolean isOf(Entry file, Exchange answer) {
-        boolean sameVersion = Hashed.isVersionOf(file)
-                || List.of(told(answer, TAG), told(answer, TIME)).contains(file.version());
+        boolean sameVersion = List.of(told(answer, TAG), told(answer, TIME)).contains(file.version());
         return answer.status() < 300 && sameVersion && (size(answer) < 0 || size(answer) == file.size());
     }
 

@@ -42,4 +42,9 @@ class HdfsStoreTest extends ServerContract {
         assertThatThrownBy(() -> write("d", "y")).hasMessageContainingAll("/d must both be directories", "refuses");
         assertThat(everything()).hasSize(1);
     }
+
+    @Test
+    void overwritingKeepsThePermissionsOfFilesAndFolders() throws IOException {
+        overwriteWhatIsPrivate();
+    }
 }

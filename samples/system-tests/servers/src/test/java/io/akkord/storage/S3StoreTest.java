@@ -53,6 +53,17 @@ class S3StoreTest extends ServerContract {
     }
 
     @Test
+    void aRangeIsReadWithoutAskingForTheVersionAgain() throws IOException {
+        write("ü *~+%", "abc");
+        StoredFile file = storage.list(root).get(0);
+        try (Relay relay = relay("HEAD /");
+                Setting endpoint = endpoint(relay.port())) {
+            assertThat(storage.read(file, 1, 1)).containsExactly('b');
+            assertThat(relay.hasCut()).isFalse();
+        }
+    }
+
+    @Test
     void aMissingBucketIsNotTakenForAMissingFile() {
         assertThatThrownBy(() -> storage.find("s3://no-bucket/a"))
                 .hasMessageContainingAll("the bucket 'no-bucket'", "does not exist");
