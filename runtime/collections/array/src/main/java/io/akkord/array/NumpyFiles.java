@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /**
  * NumPy's files as arrays, and arrays as NumPy's files. A file is read by the tasks of the chunks, each its part, so it
- * must have the same path on all workers, or a URL among their {@code akkord.files.allow}; only its header is read when the
+ * must have the same path on all workers, or a URL, below their {@code akkord.files.allow}; only its header is read when the
  * expression is built.
  */
 public final class NumpyFiles {

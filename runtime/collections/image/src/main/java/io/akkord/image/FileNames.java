@@ -2,6 +2,7 @@ package io.akkord.image;
 
 import io.akkord.image.raster.ImageException;
 import io.akkord.storage.Storage;
+import io.akkord.storage.store.LocalAccess;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -54,7 +55,7 @@ final class FileNames {
     /** The bytes of a file. */
     static byte[] read(String name) throws IOException {
         if (!Storage.isUrl(name)) {
-            return Files.readAllBytes(path(name));
+            return Files.readAllBytes(LocalAccess.checked(path(name)));
         }
         Storage storage = storage(name);
         return storage.read(storage.stat(name), 0, Integer.MAX_VALUE);

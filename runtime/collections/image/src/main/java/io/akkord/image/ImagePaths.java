@@ -3,6 +3,7 @@ package io.akkord.image;
 import io.akkord.image.raster.ImageException;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
+import io.akkord.storage.store.LocalAccess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystems;
@@ -36,7 +37,7 @@ record ImagePaths(List<String> images, List<String> leftOut) {
             if (Storage.isUrl(text)) {
                 return ofUrl(text);
             }
-            Path path = FileNames.path(text);
+            Path path = LocalAccess.checked(FileNames.path(text));
             if (!Files.exists(path) && isGlob(text)) {
                 return matching(text);
             }
@@ -97,7 +98,7 @@ record ImagePaths(List<String> images, List<String> leftOut) {
             begin = begin.resolve(part);
         }
         Predicate<Path> matches = matcher(pattern);
-        if (!Files.isDirectory(begin)) {
+        if (!Files.isDirectory(LocalAccess.checked(begin))) {
             throw new ImageException("there is no folder " + begin + ", in which " + glob + " begins");
         }
         try (Stream<Path> files = Files.walk(begin)) {

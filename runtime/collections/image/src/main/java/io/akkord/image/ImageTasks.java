@@ -11,6 +11,7 @@ import io.akkord.image.raster.Raster;
 import io.akkord.image.segment.Segmentation;
 import io.akkord.image.segment.Segments;
 import io.akkord.storage.Storage;
+import io.akkord.storage.store.Guard;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.NoSuchFileException;
@@ -81,12 +82,12 @@ public final class ImageTasks {
         return new Processed<>(file, run(work, file, read, end), "");
     }
 
-    /** A server that refuses or is away says nothing of the image, which is not skipped for that. */
+    /** A refusal by the worker or a server, or a server that is away, says nothing of the image, which is not skipped for that. */
     private static byte[] bytes(String file) throws IOException {
         try {
             return FileNames.read(file);
         } catch (IOException e) {
-            if (Storage.isUrl(file) && !(e instanceof NoSuchFileException)) {
+            if (e instanceof Guard.Outside || (Storage.isUrl(file) && !(e instanceof NoSuchFileException))) {
                 throw new UncheckedIOException(
                         "the image " + FileNames.bare(file) + " cannot be fetched: " + e.getMessage(), e);
             }

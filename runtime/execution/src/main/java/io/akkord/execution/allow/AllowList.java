@@ -25,7 +25,8 @@ import java.util.Set;
  * <p>Public methods of the JDK's numbers, of {@code Math} and of {@code String} are always allowed, such as {@code
  * Integer::sum}, and so is the loop of an entity, whose methods are checked like any operation. {@code io.akkord.table.**} and {@code io.akkord.stream.**} include bags, and {@code io.akkord.bag.**} those classes of the
  * storage that travel, all of which obey {@code akkord.files.allow}. So does {@code io.akkord.learn.**}, which includes
- * tables, but of arrays and images only values and arithmetic: their other operations reach any local file.
+ * tables, but of arrays and images only values and arithmetic: their other operations reach any local file while that
+ * list is empty.
  *
  * <p>The first two also allow the bodies of lambdas in these classes, and records, enums and other values of them.
  */

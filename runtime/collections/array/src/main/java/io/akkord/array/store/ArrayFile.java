@@ -2,11 +2,13 @@ package io.akkord.array.store;
 
 import io.akkord.storage.ReadAhead;
 import io.akkord.storage.Storage;
+import io.akkord.storage.store.LocalAccess;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -34,6 +36,12 @@ public record ArrayFile(String url) {
         return Storage.isUrl(url) ? Optional.empty() : Optional.of(Path.of(url));
     }
 
+    /** As {@link #path}, but throws if this task may not reach it. */
+    Optional<Path> allowedPath() throws IOException {
+        Optional<Path> path = path();
+        return path.isPresent() ? Optional.of(LocalAccess.checked(path.get())) : path;
+    }
+
     public ArrayFile resolve(String relative) {
         return path().map(path -> of(path.resolve(relative)))
                 .orElseGet(() -> new ArrayFile(Storage.resolve(url, relative)));
@@ -41,7 +49,7 @@ public record ArrayFile(String url) {
 
     /** The names of what is in this folder. */
     public List<String> names() throws IOException {
-        if (path().filter(path -> !Files.isDirectory(path)).isPresent()) {
+        if (allowedPath().filter(path -> !Files.isDirectory(path)).isPresent()) {
             throw new NoSuchFileException(url, null, "no such folder");
         }
         return storage().names(located());
@@ -54,14 +62,14 @@ public record ArrayFile(String url) {
 
     /** A local file stays open, so that a range is one call of the system. */
     StoredBytes open() throws IOException {
-        Optional<Path> path = path();
+        Optional<Path> path = allowedPath();
         return path.isPresent()
                 ? StoredBytes.of(FileChannel.open(path.get()))
                 : StoredBytes.of(new ReadAhead(storage(), storage().stat(url)));
     }
 
     InputStream stream() throws IOException {
-        Optional<Path> path = path();
+        Optional<Path> path = allowedPath();
         return path.isPresent()
                 ? Files.newInputStream(path.get())
                 : storage().open(storage().stat(url));
@@ -96,7 +104,11 @@ public record ArrayFile(String url) {
     /** What to throw when it cannot be read or written; the cause may name a right or a server. */
     public UncheckedIOException failed(String verb, IOException cause) {
         return new UncheckedIOException(
-                "cannot " + verb + " " + this + (path().isPresent() ? "" : ": " + cause.getMessage()), cause);
+                "cannot " + verb + " " + this
+                        + (path().isPresent() && !(cause instanceof AccessDeniedException)
+                                ? ""
+                                : ": " + cause.getMessage()),
+                cause);
     }
 
     private Storage storage() {

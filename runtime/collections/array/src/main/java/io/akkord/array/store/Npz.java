@@ -54,7 +54,7 @@ public final class Npz {
 
     private static ZipFile open(ArrayFile path) throws IOException {
         try {
-            return path.path().isPresent() ? new ZipFile(path.url()) : openCopy(path);
+            return path.allowedPath().isPresent() ? new ZipFile(path.url()) : openCopy(path);
         } catch (ZipException e) {
             throw new IllegalArgumentException(path + " is no .npz file, or is cut short: " + e.getMessage(), e);
         }

@@ -2,6 +2,7 @@ package io.akkord.image.tile;
 
 import io.akkord.storage.ReadAhead;
 import io.akkord.storage.Storage;
+import io.akkord.storage.store.LocalAccess;
 import java.io.IOException;
 import java.nio.file.Path;
 import javax.imageio.stream.FileImageInputStream;
@@ -20,7 +21,7 @@ final class StoredInput extends ImageInputStreamImpl {
     /** Of a URL or a path. */
     static ImageInputStream open(String name) throws IOException {
         if (!Storage.isUrl(name)) {
-            return new FileImageInputStream(Path.of(name).toFile());
+            return new FileImageInputStream(LocalAccess.checked(Path.of(name)).toFile());
         }
         Storage storage = Storage.guardedUnlessLocal(name);
         return new StoredInput(new ReadAhead(storage, storage.stat(name)));

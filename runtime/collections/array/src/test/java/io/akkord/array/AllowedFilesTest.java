@@ -1,0 +1,79 @@
+package io.akkord.array;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.akkord.api.TaskEnvironment;
+import io.akkord.api.scratch.Provisions;
+import io.akkord.array.store.ArrayFile;
+import io.akkord.array.store.Npy;
+import io.akkord.array.store.NpyShape;
+import io.akkord.array.store.Npz;
+import io.akkord.array.store.Stack;
+import io.akkord.array.store.Zarr;
+import io.akkord.array.store.ZarrShape;
+import io.akkord.storage.store.LocalAccess;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.logging.Logger;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class AllowedFilesTest {
+    private final Block block = Block.of(new double[] {1, 2}, 2);
+
+    @TempDir
+    Path folder;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"closed", "open/../closed", "open/link/.."})
+    void aWorkerReadsAndWritesOnlyBelowItsFolders(String way) throws IOException {
+        Npy.write(folder + "/closed/a.npy", block);
+        Npy.write(folder + "/open/a.npy", block);
+        Files.createSymbolicLink(folder.resolve("open/link"), Files.createDirectory(folder.resolve("closed/inner")));
+        Path file = folder.resolve(way + "/a.npy");
+        String parent = file.getParent().toString();
+        onWorker(List.of(folder + "/open"), () -> {
+            assertThat(Npy.read(folder.resolve("open/a.npy")).doubles()).containsExactly(1, 2);
+            for (Runnable task : List.<Runnable>of(
+                    () -> Npy.read(file),
+                    () -> NpyShape.of(file.toString()),
+                    () -> Npz.readAll(file),
+                    () -> Npy.write(file.toString(), block),
+                    () -> Zarr.begin(parent),
+                    () -> ZarrShape.of(ArrayFile.of(parent)),
+                    () -> Stack.writePart(parent, block),
+                    () -> NumpyFiles.openStack(parent))) {
+                assertThatThrownBy(task::run).hasMessageContaining("akkord.files.allow");
+            }
+        });
+    }
+
+    @Test
+    void aWorkerWithoutAListReachesAllLocalFilesAndSaysSoOnce() {
+        List<String> warnings = new ArrayList<>();
+        Logger log = Logger.getLogger(LocalAccess.class.getName());
+        log.setFilter(record -> !warnings.add(record.getMessage()));
+        try {
+            onWorker(List.of(), () -> {
+                Npy.write(folder + "/a.npy", block);
+                assertThat(Npy.read(folder.resolve("a.npy")).doubles()).containsExactly(1, 2);
+            });
+        } finally {
+            log.setFilter(null);
+        }
+        assertThat(warnings).singleElement().asString().contains("every local file");
+    }
+
+    private void onWorker(List<String> allowed, Runnable task) {
+        try (Provisions worker = new Provisions(folder, new Provisions.Limits(1 << 20, 1, allowed), bytes -> {});
+                TaskEnvironment.Binding bound = new TaskEnvironment(worker).bind()) {
+            task.run();
+        }
+    }
+}
