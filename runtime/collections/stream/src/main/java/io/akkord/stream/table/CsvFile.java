@@ -1,0 +1,142 @@
+package io.akkord.stream.table;
+
+import io.akkord.formats.json.JsonText;
+import io.akkord.storage.Storage;
+import io.akkord.storage.StoredFile;
+import io.akkord.stream.connect.Range;
+import io.akkord.stream.connect.Source;
+import io.akkord.stream.value.StreamException;
+import io.akkord.table.engine.Workspace;
+import io.akkord.table.format.CsvOptions;
+import io.akkord.table.schema.Column;
+import io.akkord.table.schema.TableException;
+import io.akkord.table.source.ConfiguredSource;
+import io.akkord.table.source.TableSource;
+import io.akkord.table.source.csv.CsvSource;
+import io.akkord.table.source.file.FileSet;
+import io.akkord.table.value.FromEngine;
+import io.akkord.table.value.SqlType;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One split of {@link CsvFiles}. Its memo has the version of the file and, once the file has rested, the number of rows in each of its
+ * partitions, so that a batch parses only those that it needs.
+ */
+record CsvFile(StoredFile file, CsvOptions options) {
+
+    private static final long PARTITION_BYTES = 4 << 20;
+
+    /** Returns a range that ends where reading goes on. A new file has no rows until a second look finds it unchanged. */
+    Range look(Optional<Range> last, boolean isFinal) throws IOException {
+        if (last.isPresent() && last.get().to() > 0) {
+            requireUnchanged(last.get());
+        }
+        boolean hasRested = last.isPresent() && last.get().memo().startsWith(version());
+        if (hasRested && !last.get().memo().equals(version())) {
+            return last.get();
+        }
+        List<Long> counts = hasRested || isFinal ? count() : List.of();
+        return new Range(
+                file.url(),
+                0,
+                0,
+                counts.stream().mapToLong(Long::longValue).sum(),
+                version() + counts.stream().map(String::valueOf).collect(Collectors.joining(" ")));
+    }
+
+    /** Reads all cells, so that a bad file is refused before any of its rows is taken, and can be corrected. */
+    private List<Long> count() throws IOException {
+        try {
+            TableSource.Listing listing = list();
+            listing.facts().guesses().forEach(guess -> System.getLogger(CsvFiles.class.getName())
+                    .log(System.Logger.Level.WARNING, "{0}: {1}", FileSet.shown(file), guess));
+            List<Long> counts = new ArrayList<>();
+            for (int partition = 0; partition < listing.partitions().size(); partition++) {
+                try (Workspace workspace = Workspace.open()) {
+                    counts.add(Long.valueOf(workspace.text("SELECT count(*) " + from(listing, partition, workspace))));
+                }
+            }
+            return counts;
+        } catch (TableException | SQLException e) {
+            throw new StreamException(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    void read(Range range, Source.Receiver each) throws Exception {
+        requireUnchanged(range);
+        TableSource.Listing listing = list();
+        String[] counts = range.memo().substring(version().length()).split(" ");
+        long offset = range.from();
+        long first = 0;
+        for (int partition = 0; offset < range.to(); partition++) {
+            long next = first + Long.parseLong(counts[partition]);
+            if (offset < next) {
+                for (byte[] json : rows(listing, partition, offset - first, Math.min(next, range.to()) - offset)) {
+                    each.accept(offset++, json);
+                }
+            }
+            first = next;
+        }
+    }
+
+    private static List<byte[]> rows(TableSource.Listing listing, int partition, long skipped, long count)
+            throws IOException, SQLException {
+        List<Column> columns = listing.facts().columns();
+        List<SqlType> types = FromEngine.types(columns);
+        try (Workspace workspace = Workspace.open()) {
+            return workspace.query(
+                    FromEngine.select(
+                            from(listing, partition, workspace) + " LIMIT " + count + " OFFSET " + skipped, types),
+                    row -> {
+                        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+                        FromEngine.row(row, types)
+                                .forEach(value ->
+                                        fields.put(columns.get(fields.size()).name(), value));
+                        return JsonText.of(fields);
+                    });
+        }
+    }
+
+    private static String from(TableSource.Listing listing, int partition, Workspace workspace)
+            throws IOException, SQLException {
+        List<Column> columns = listing.facts().columns();
+        return "FROM ("
+                + listing.partitions()
+                        .get(partition)
+                        .open(
+                                workspace,
+                                columns,
+                                IntStream.range(0, columns.size()).boxed().collect(Collectors.toSet()))
+                + ")";
+    }
+
+    private TableSource.Listing list() throws IOException, SQLException {
+        TableSource source = CsvSource.of(List.of(file.url()), options);
+        TableSource.Listing listing = source instanceof ConfiguredSource configured
+                ? ConfiguredSource.listFiles(configured, PARTITION_BYTES)
+                : CsvSource.listCsv((CsvSource) source, PARTITION_BYTES);
+        Storage.guarded().requireUnchanged(file);
+        return listing;
+    }
+
+    private String version() {
+        return file.size() + " " + file.version() + "\n";
+    }
+
+    private void requireUnchanged(Range range) {
+        if (!range.memo().startsWith(version())) {
+            throw new StreamException(
+                    FileSet.shown(file)
+                            + " has changed after its rows were taken; give each delivery a new name, and move it into the folder when it is complete");
+        }
+    }
+}

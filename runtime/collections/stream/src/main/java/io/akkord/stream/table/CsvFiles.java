@@ -1,0 +1,92 @@
+package io.akkord.stream.table;
+
+import io.akkord.storage.Storage;
+import io.akkord.storage.StoredFile;
+import io.akkord.storage.store.Location;
+import io.akkord.stream.connect.Range;
+import io.akkord.stream.connect.Source;
+import io.akkord.stream.value.StreamException;
+import io.akkord.table.format.CsvOptions;
+import io.akkord.table.source.csv.CsvSource;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A source whose records are the rows of the CSV files that arrive in a folder, as JSON for {@code Streams.json}. Each file is read
+ * as {@code Tables.csv} would read it alone. A file must be complete when it appears, so write it under a hidden name and rename it;
+ * one that changes after its first rows were read fails the stream. Offsets count rows.
+ */
+public record CsvFiles(String pattern, CsvOptions options) implements Source {
+
+    private static final int BATCH_ROWS = 100_000;
+
+    /** @param pattern a folder, or a path or URL with wildcards */
+    public static CsvFiles in(String pattern) {
+        return in(pattern, CsvOptions.defaults());
+    }
+
+    public static CsvFiles in(String pattern, CsvOptions options) {
+        var unused = CsvSource.of(List.of(pattern), options);
+        return new CsvFiles(Storage.absolute(pattern), options);
+    }
+
+    @Override
+    public String name() {
+        return "CSV files " + Location.of(pattern);
+    }
+
+    @Override
+    public String describe(Range range) {
+        return Location.of(range.split()).toString();
+    }
+
+    /** The files that have come least far go first, because the watermark waits for them. */
+    @Override
+    public List<Range> survey(Map<String, Range> last, boolean isFinal) throws IOException {
+        List<Range> known = new ArrayList<>();
+        for (StoredFile file : files()) {
+            known.add(new CsvFile(file, options).look(Optional.ofNullable(last.get(file.url())), isFinal));
+        }
+        known.sort(Comparator.comparingLong(Range::to));
+        List<Range> ranges = new ArrayList<>();
+        long left = BATCH_ROWS;
+        for (Range range : known) {
+            long rows = Math.min(left, range.end() - range.to());
+            ranges.add(new Range(range.split(), range.to(), range.to() + rows, range.end(), range.memo()));
+            left -= rows;
+        }
+        return ranges;
+    }
+
+    @Override
+    public void read(Range range, Receiver each) throws Exception {
+        StoredFile file = Storage.guarded()
+                .find(range.split())
+                .orElseThrow(() -> new StreamException(describe(range)
+                        + " is gone, and its rows are still needed; put it back, and start the stream again"));
+        new CsvFile(file, options).read(range, each);
+    }
+
+    /** A pattern may match nothing yet, and a bucket has no empty folders. A local folder must exist. */
+    private List<StoredFile> files() throws IOException {
+        try {
+            return Storage.guarded().list(pattern).stream()
+                    .filter(file -> file.size() > 0)
+                    .toList();
+        } catch (NoSuchFileException none) {
+            String folder = pattern.replaceFirst("(?s)[^/]*[*?{].*", "");
+            if (Storage.isUrl(pattern) || Files.isDirectory(Path.of(folder))) {
+                return List.of();
+            }
+            throw new StreamException(
+                    "there is no folder " + folder + " on this worker; make it, or mount it there", none);
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package io.akkord.stream.table;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.akkord.stream.connect.Range;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CsvFilesTest {
+
+    @TempDir
+    Path folder;
+
+    private final Map<String, Range> last = new TreeMap<>();
+
+    private List<String> nextBatch() throws Exception {
+        CsvFiles source = CsvFiles.in(folder + "/*.csv");
+        List<String> records = new ArrayList<>();
+        for (Range range : source.survey(last, false)) {
+            if (range.to() > range.from()) {
+                source.read(range, (offset, json) -> records.add(offset + " " + new String(json, UTF_8)));
+            }
+            last.put(range.split(), range);
+        }
+        return records;
+    }
+
+    @Test
+    void aFileIsReadOnceItRestsAndMustNotChangeAfterwards() throws Exception {
+        assertThat(nextBatch()).isEmpty();
+        Path file = Files.writeString(folder.resolve("a.csv"), "name,n\n\"a\nb\",1");
+        assertThat(nextBatch()).isEmpty();
+        Files.writeString(file, "2\n", StandardOpenOption.APPEND);
+        assertThat(nextBatch()).isEmpty();
+        assertThat(nextBatch()).containsExactly("0 {\"name\":\"a\\nb\",\"n\":12}");
+        assertThat(nextBatch()).isEmpty();
+
+        Files.writeString(file, "c,3\n", StandardOpenOption.APPEND);
+        assertThatThrownBy(this::nextBatch).hasMessageContaining("a.csv has changed");
+    }
+
+    @Test
+    void aLargeFileIsCutIntoBatchesThatHaveEachRowOnce() throws Exception {
+        String padding = " ".repeat(40);
+        Files.writeString(
+                folder.resolve("a.csv"),
+                IntStream.range(0, 110_000).mapToObj(i -> i + padding).collect(Collectors.joining("\n", "n\n", "")));
+        List<String> expected = IntStream.range(0, 110_000)
+                .mapToObj(i -> i + " {\"n\":" + i + "}")
+                .toList();
+
+        assertThat(nextBatch()).isEmpty();
+        assertThat(nextBatch()).isEqualTo(expected.subList(0, 100_000));
+        assertThat(nextBatch()).isEqualTo(expected.subList(100_000, 110_000));
+    }
+}
