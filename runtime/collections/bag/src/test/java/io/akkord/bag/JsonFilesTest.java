@@ -131,4 +131,24 @@ class JsonFilesTest extends InlineBags {
                 .hasMessageStartingWith(file + ", line 3: ")
                 .hasMessageContaining(message);
     }
+
+    @Test
+    void aCopyThroughMapsKeepsEveryDigit() throws IOException {
+        String line = "{\"a\":12345678901234567.89,\"b\":[0.1,1E-400,1E+999,123456789012345.59,2.0E23]}";
+        bags.jsonLines(file("a", line), Map.class).write(Output.jsonLines(folder + "/out"));
+
+        assertThat(bags.lines(folder + "/out").toList()).containsExactly(line);
+        assertThat(bags.jsonLines(file("b", "0.30000000000000004\nNaN\n1.50"), Object.class)
+                        .toList())
+                .containsExactly(0.1 + 0.2, Double.NaN, 1.5);
+    }
+
+    @Test
+    void aFieldWithTheExactNameWinsOverSimilarOnes() throws IOException {
+        String file = file("a", "{\"_id\": {\"oid\": 7}, \"id\": 1, \"ID\": 9}\n{\"Id\": 2.0}");
+
+        assertThat(bags.jsonLines(file, Item.class).toList()).containsExactly(new Item(1), new Item(2));
+        assertThat(failureOf(bags.jsonLines(file("b", "{\"ID\": 1.5}"), Item.class)))
+                .hasMessageContaining("1.5 is no int");
+    }
 }

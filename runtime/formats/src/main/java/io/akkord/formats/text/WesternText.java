@@ -37,7 +37,7 @@ final class WesternText {
     /** These letters are odd in a text without the vowels that are frequent in Icelandic, Faroese and Czech. */
     private static final Pattern ODD_UNLESS_NORDIC = Pattern.compile("\\p{L}þ|ý\\p{L}|^Þ[ae]");
 
-    private static final Pattern NORDIC = Pattern.compile("[áíóúæøÁÍÓÚÆØ]");
+    private static final Pattern NORDIC = Pattern.compile("[áéíóúæøÁÍÓÚÆØ]");
 
     private WesternText() {}
 
