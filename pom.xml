@@ -111,6 +111,7 @@
     <avro.version>1.12.1</avro.version>
     <aircompressor.version>2.0.3</aircompressor.version>
     <zstd-jni.version>1.5.7-17</zstd-jni.version>
+    <woodstox.version>7.3.0</woodstox.version>
     <!-- Set by the profiles of platforms below. -->
     <native.platform>linux-x86_64</native.platform>
     <pytorch.platform>${native.platform}</pytorch.platform>
@@ -454,6 +455,11 @@
         <groupId>com.github.luben</groupId>
         <artifactId>zstd-jni</artifactId>
         <version>${zstd-jni.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>com.fasterxml.woodstox</groupId>
+        <artifactId>woodstox-core</artifactId>
+        <version>${woodstox.version}</version>
       </dependency>
       <dependency>
         <groupId>com.google.guava</groupId>

@@ -8,10 +8,14 @@ import io.akkord.api.Task;
 import io.akkord.bag.Bag;
 import io.akkord.table.engine.Partition;
 import io.akkord.table.engine.Sql;
+import io.akkord.table.format.AvroOptions;
 import io.akkord.table.format.CsvOptions;
+import io.akkord.table.format.ExcelOptions;
 import io.akkord.table.format.JdbcOptions;
 import io.akkord.table.format.JsonOptions;
 import io.akkord.table.format.ParquetOptions;
+import io.akkord.table.internal.avro.AvroSource;
+import io.akkord.table.internal.excel.ExcelSource;
 import io.akkord.table.query.Relation;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
@@ -93,6 +97,24 @@ public final class Tables {
 
     public Table json(String url, JsonOptions options) {
         return from(JsonSource.of(List.of(url), options));
+    }
+
+    /** A sheet of Excel workbooks, by a URL as for {@link #parquet(String)}. Workers need {@code com.fasterxml.woodstox:woodstox-core}. */
+    public Table excel(String url) {
+        return excel(url, ExcelOptions.defaults());
+    }
+
+    public Table excel(String url, ExcelOptions options) {
+        return from(ExcelSource.of(List.of(url), options));
+    }
+
+    /** Avro container files, by a URL as for {@link #parquet(String)}. Workers need {@code org.apache.avro:avro}. */
+    public Table avro(String url) {
+        return avro(url, AvroOptions.defaults());
+    }
+
+    public Table avro(String url, AvroOptions options) {
+        return from(AvroSource.of(List.of(url), options));
     }
 
     /** The rows of a query to a database, whose driver the workers have. Waits until one has asked for the columns. */

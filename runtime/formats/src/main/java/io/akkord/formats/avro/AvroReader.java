@@ -27,13 +27,13 @@ public final class AvroReader implements Closeable {
     private long records;
     private long taken;
 
-    public AvroReader(StoredFile file, long from, long to, int maxBlockBytes) throws IOException {
+    public AvroReader(Storage storage, StoredFile file, long from, long to, int maxBlockBytes) throws IOException {
         this.file = file;
         this.blocks = new AvroBlocks(file, from, to, maxBlockBytes);
         try {
             this.schema = new Schema.Parser(NameValidator.NO_VALIDATION)
                     .setValidateDefaults(false)
-                    .parse(blocks.open(Storage.guarded()));
+                    .parse(blocks.open(storage));
         } catch (IOException | RuntimeException e) {
             try (blocks) {
                 throw fault("header", e);

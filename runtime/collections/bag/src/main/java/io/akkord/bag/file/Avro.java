@@ -19,8 +19,8 @@ public record Avro<T>(RecordType<T> type) implements Format<T> {
     @Override
     public Iterator<T> read(Storage storage, FileSplit split, StageScope scope) throws IOException {
         try {
-            AvroReader reader =
-                    scope.closing(new AvroReader(split.file(), split.from(), split.to(), scope.largestRecord()));
+            AvroReader reader = scope.closing(
+                    new AvroReader(storage, split.file(), split.from(), split.to(), scope.largestRecord()));
             return new Feed<>() {
                 @Override
                 protected @Nullable T advance() throws IOException {

@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.Map;
 
 /** What can be said of files of any format. Each method gives a changed copy, and is named as its option in SQL. */
-public sealed interface FileOptions<O extends FileOptions<O>> permits ParquetOptions, TextOptions {
+public sealed interface FileOptions<O extends FileOptions<O>>
+        permits AvroOptions, ExcelOptions, ParquetOptions, TextOptions {
     /** What was said so far. */
     List<Option> given();
 

@@ -28,6 +28,11 @@ public final class GivenOptions {
         return options;
     }
 
+    /** For a partition that reads the options again. */
+    public List<Option> all() {
+        return List.copyOf(all.values());
+    }
+
     public static GivenOptions none() {
         return new GivenOptions();
     }

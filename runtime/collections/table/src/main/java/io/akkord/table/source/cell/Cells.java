@@ -13,7 +13,15 @@ public final class Cells {
     private static final Pattern VALUE = Pattern.compile("[-+.(\u2212\\p{Sc}]{0,2}\\d[-+.,:/')%\\d\\h\\p{Sc}TZeE]*+");
     private static final Pattern WITH_WORD = Pattern.compile("\\d\\P{L}*+\\p{L}*+\\P{L}*+");
 
+    private static final Pattern TOTALS =
+            Pattern.compile("(?i)((grand )?total[se]?|totaal|sum|summe|gesamt(summe)?):?");
+
     private Cells() {}
+
+    /** Whether a row that begins with this cell seems to sum up the others. */
+    public static boolean isLabelOfTotals(String cell) {
+        return TOTALS.matcher(cell).matches();
+    }
 
     public static String text(byte[] text, int from, int to) {
         return new String(text, from, to - from, StandardCharsets.UTF_8);

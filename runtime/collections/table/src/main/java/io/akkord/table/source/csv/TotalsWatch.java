@@ -4,11 +4,10 @@ import io.akkord.table.source.cell.Cells;
 import io.akkord.table.source.file.ColumnNames;
 import io.akkord.table.source.text.BadRow;
 import java.util.List;
-import java.util.regex.Pattern;
 
 /** Notices a row of totals at the end of a file, which would make every sum twice as large. */
 final class TotalsWatch {
-    private static final Pattern LABEL = Pattern.compile("(?i)((grand )?total[se]?|totaal|sum|summe|gesamt(summe)?):?");
+
     private static final int LONGEST = 12;
 
     private final byte[] firstValue = new byte[LONGEST];
@@ -34,7 +33,7 @@ final class TotalsWatch {
     /** After the last row of the file. */
     void requireNone(List<String> names) {
         String label = Cells.text(firstValue, 0, length);
-        if (LABEL.matcher(label).matches()) {
+        if (Cells.isLabelOfTotals(label)) {
             throw new BadRow(
                     row,
                     ColumnNames.quoted(names.get(cell)),

@@ -7,11 +7,18 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.schema.TableException;
+import io.akkord.table.source.GivenOptions;
 import io.akkord.table.source.TableSource;
+import io.akkord.table.source.file.FileSet;
+import io.akkord.table.source.parquet.FooterSource;
 import java.io.IOException;
+import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -31,6 +38,7 @@ final class FileFinder {
 
     private final SqlText text;
     private final String directory;
+    private final Map<String, FileFormat> detected = new HashMap<>();
     private final Map<TableSource, String> names = new LinkedHashMap<>();
 
     FileFinder(SqlText text, String directory) {
@@ -44,7 +52,7 @@ final class FileFinder {
     }
 
     /** @param outer the names of tables that are in scope */
-    void visit(JsonNode node, List<String> outer) throws IOException {
+    void visit(JsonNode node, List<String> outer) throws IOException, SQLException {
         JsonNode common = node.path("cte_map").path("map");
         List<String> known = common.isEmpty()
                 ? outer
@@ -82,25 +90,49 @@ final class FileFinder {
             replace(
                     table,
                     text.find(location(table), parts, false),
-                    FileFormat.of(pattern).source(List.of(pattern), List.of()),
+                    formatOf(pattern).source(List.of(pattern), List.of()),
                     alias(name));
         }
     }
 
-    private void visitCall(JsonNode table) {
+    /** Detection may list a remote folder, so it is done once however often the query names the folder. */
+    private FileFormat formatOf(String pattern) throws IOException {
+        FileFormat format = detected.get(pattern);
+        if (format == null) {
+            format = FileFormat.of(pattern);
+            detected.put(pattern, format);
+        }
+        return format;
+    }
+
+    private void visitCall(JsonNode table) throws IOException, SQLException {
         JsonNode function = table.path("function");
         String called = function.path("function_name").asText();
-        FileFormat.ofFunction(called).ifPresent(format -> {
-            if (table.path("with_ordinality").asText().equals("WITH_ORDINALITY")) {
-                throw new TableException(called + " has no WITH ORDINALITY; select row_number() OVER () instead");
-            }
-            ReadCall call = ReadCall.of(function, format);
-            replace(
-                    table,
-                    text.find(location(table), parts(function), true),
-                    format.source(call.patterns().stream().map(this::absolute).toList(), call.options()),
-                    called);
-        });
+        String name = called.toLowerCase(Locale.ROOT);
+        Optional<FileFormat> format = FileFormat.ofFunction(called);
+        if (format.isEmpty() && !name.equals("glob") && !FooterSource.FUNCTIONS.contains(name)) {
+            return;
+        }
+        if (table.path("with_ordinality").asText().equals("WITH_ORDINALITY")) {
+            throw new TableException(called + " has no WITH ORDINALITY; select row_number() OVER () instead");
+        }
+        ConstantFolding.foldArguments(function);
+        ReadCall call = ReadCall.of(function, format.orElse(FileFormat.PARQUET));
+        List<String> patterns = call.patterns().stream().map(this::absolute).toList();
+        replace(
+                table,
+                text.find(location(table), parts(function), true),
+                format.isPresent() ? format.get().source(patterns, call.options()) : aboutFiles(name, patterns, call),
+                called);
+    }
+
+    /** The source of a function that describes files instead of reading their rows. */
+    private static TableSource aboutFiles(String function, List<String> patterns, ReadCall call) {
+        if (!call.options().isEmpty()) {
+            throw new TableException(function + " takes a pattern or a list of them, and no options");
+        }
+        FileSet files = FileSet.of(patterns, GivenOptions.none());
+        return function.equals("glob") ? new GlobSource(files.patterns()) : new FooterSource(function, files);
     }
 
     private void replace(JsonNode table, SqlText.Span span, TableSource source, String alias) {

@@ -4,27 +4,38 @@ import io.akkord.formats.text.BinaryFormat;
 import io.akkord.storage.Compression;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
+import io.akkord.table.format.AvroOptions;
 import io.akkord.table.format.CsvOptions;
+import io.akkord.table.format.ExcelOptions;
 import io.akkord.table.format.JsonOptions;
 import io.akkord.table.format.Option;
 import io.akkord.table.format.ParquetOptions;
+import io.akkord.table.internal.avro.AvroSource;
+import io.akkord.table.internal.excel.ExcelSource;
+import io.akkord.table.schema.TableException;
 import io.akkord.table.source.TableSource;
 import io.akkord.table.source.csv.CsvSource;
+import io.akkord.table.source.file.FileSet;
 import io.akkord.table.source.json.JsonSource;
 import io.akkord.table.source.parquet.ParquetSource;
 import io.akkord.table.source.text.TextFile;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** The formats of files, with their endings and the functions that read them in SQL. */
 enum FileFormat {
     PARQUET("parquet|parq|pq", "read_parquet|parquet_scan"),
+    AVRO("avro", "read_avro"),
+
+    EXCEL("xls[xmb]|xlt[xm]", "read_xlsx"),
     CSV("csv|tsv|tab", "read_csv(_auto)?"),
     JSON("json|jsonl|ndjson", "read_(nd)?json(_auto)?");
 
+    private static final Pattern DOCUMENT = Pattern.compile("(?is)(readme|licen[cs]e)(\\.txt)?|.*\\.(md|rst|html?)");
     private static final Pattern START_OF_JSON = Pattern.compile("\\s*(\\{\\s*[\"}]|\\[\\s*[-\\[\\]{\"\\d])");
 
     private final Pattern names;
@@ -54,24 +65,54 @@ enum FileFormat {
         if (named.isPresent()) {
             return named.get();
         }
-        Optional<StoredFile> first = Storage.guarded().list(pattern).stream()
+        return ofFiles(Storage.guarded().list(pattern).stream()
                 .filter(file -> file.size() > 0)
+                .toList());
+    }
+
+    private static FileFormat ofFiles(List<StoredFile> files) throws IOException {
+        for (StoredFile file : files) {
+            Optional<FileFormat> named = ofName(file.name());
+            if (named.isPresent()) {
+                named.get().requireAlike(file, files);
+                return named.get();
+            }
+        }
+        return files.isEmpty() ? CSV : ofContent(files.get(0));
+    }
+
+    /** A file with another ending may still be of this format, so the content of the first such file decides. */
+    private void requireAlike(StoredFile example, List<StoredFile> files) throws IOException {
+        Optional<StoredFile> other = files.stream()
+                .filter(file -> !ofName(file.name()).equals(Optional.of(this)))
                 .findFirst();
-        named = first.flatMap(file -> ofName(file.name()));
-        return named.isPresent() || first.isEmpty() ? named.orElse(CSV) : ofContent(first.get());
+        if (other.isPresent() && (DOCUMENT.matcher(other.get().name()).matches() || ofContent(other.get()) != this)) {
+            throw new TableException(
+                    "%s is not of the same format as %s; name the files of the table by a pattern such as **/*%s"
+                            .formatted(
+                                    FileSet.shown(other.get()),
+                                    FileSet.shown(example),
+                                    example.name()
+                                            .substring(Compression.withoutEnding(example.name())
+                                                    .lastIndexOf('.'))));
+        }
     }
 
     TableSource source(List<String> patterns, List<Option> options) {
         return switch (this) {
             case PARQUET -> ParquetSource.of(patterns, new ParquetOptions(options));
+            case AVRO -> AvroSource.of(patterns, new AvroOptions(options));
+            case EXCEL -> ExcelSource.of(patterns, new ExcelOptions(options));
             case CSV -> CsvSource.of(patterns, new CsvOptions(options));
             case JSON -> JsonSource.of(patterns, new JsonOptions(options));
         };
     }
 
     private static FileFormat ofContent(StoredFile file) throws IOException {
-        if (BinaryFormat.of(Storage.guarded(), file).equals(Optional.of(BinaryFormat.PARQUET))) {
-            return PARQUET;
+        Optional<FileFormat> binary = BinaryFormat.of(Storage.guarded(), file)
+                .map(Map.of(BinaryFormat.PARQUET, PARQUET, BinaryFormat.AVRO, AVRO, BinaryFormat.WORKBOOK, EXCEL)::get);
+        if (binary.isPresent()) {
+            return binary.get();
         }
         String head = new TextFile(file, "ISO-8859-1").head();
         return START_OF_JSON.matcher(head).lookingAt() ? JSON : CSV;

@@ -1,0 +1,142 @@
+package io.akkord.table.internal.avro;
+
+import io.akkord.api.Task;
+import io.akkord.formats.avro.AvroReader;
+import io.akkord.storage.Storage;
+import io.akkord.storage.StoredFile;
+import io.akkord.table.engine.Partition;
+import io.akkord.table.engine.Sql;
+import io.akkord.table.engine.Workspace;
+import io.akkord.table.format.AvroOptions;
+import io.akkord.table.schema.Column;
+import io.akkord.table.schema.TableException;
+import io.akkord.table.source.ConfiguredSource;
+import io.akkord.table.source.GivenOptions;
+import io.akkord.table.source.TableFacts;
+import io.akkord.table.source.TableSource;
+import io.akkord.table.source.file.ColumnNames;
+import io.akkord.table.source.file.Concurrently;
+import io.akkord.table.source.file.FileSet;
+import io.akkord.table.source.file.PartitionPacking;
+import io.akkord.table.source.file.PathColumns;
+import io.akkord.table.source.file.Piece;
+import io.akkord.table.value.Names;
+import io.akkord.table.value.SqlType;
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** A table of Avro container files. Listing reads the header and the first block of each. */
+public record AvroSource(FileSet files) implements ConfiguredSource.Configurable {
+
+    /** About how much larger the same rows are as text, for which the size of a partition is meant. */
+    private static final int EXPANSION = 4;
+
+    private static final int VALUE_BYTES = 16;
+
+    private record Header(StoredFile file, List<Column> columns, boolean hasWideDecimal, long rows) {}
+
+    public static TableSource of(List<String> patterns, AvroOptions options) {
+        return ConfiguredSource.of(options.given(), given -> new AvroSource(FileSet.of(patterns, given)));
+    }
+
+    @Override
+    public Task<Listing> list(long partitionBytes) {
+        return new ConfiguredSource(this, List.of()).list(partitionBytes);
+    }
+
+    @Override
+    public Listing listWith(GivenOptions additional, long partitionBytes) throws IOException, SQLException {
+        Storage storage = Storage.guarded();
+        List<StoredFile> stored = files.list(storage);
+        List<Header> headers = Concurrently.map(stored, file -> header(storage, file));
+        Set<String> guesses = new LinkedHashSet<>();
+        List<Column> columns = merge(headers, guesses);
+        headers.stream()
+                .filter(Header::hasWideDecimal)
+                .findFirst()
+                .ifPresent(header -> guesses.add(FileSet.shown(header.file)
+                        + " has decimals of more than 38 digits, which are read as text; cast them in the query"));
+        PathColumns paths = new PathColumns(files, additional, stored, columns);
+        long storedBytes = Math.max(1, partitionBytes / EXPANSION);
+        List<Piece> pieces = new ArrayList<>();
+        for (StoredFile file : stored) {
+            long count = (file.size() - 1) / storedBytes + 1;
+            long step = (file.size() - 1) / count + 1;
+            for (long from = 0; from < file.size(); from += step) {
+                pieces.add(paths.piece(file, from, from + step));
+            }
+        }
+        long rows = headers.stream().mapToLong(Header::rows).sum();
+        return paths.listing(
+                new TableFacts(
+                        files.label(),
+                        columns,
+                        rows,
+                        Collections.nCopies(columns.size(), new TableFacts.Statistics(Math.max(1, rows), VALUE_BYTES)),
+                        false,
+                        List.copyOf(guesses)),
+                PartitionPacking.packFiles(pieces, piece -> piece.to() - piece.from(), storedBytes).stream()
+                        .<Partition>map(AvroPartition::new)
+                        .toList());
+    }
+
+    private static Header header(Storage storage, StoredFile file) throws IOException {
+        try (AvroReader reader = AvroPartition.reader(storage, file, 0, file.size())) {
+            AvroColumns own = new AvroColumns(file, reader.schema());
+            return new Header(file, own.columns(), own.hasWideDecimal(), reader.next() ? reader.estimatedRecords() : 0);
+        }
+    }
+
+    private List<Column> merge(List<Header> headers, Set<String> guesses) throws IOException, SQLException {
+        Map<String, Column> merged = new LinkedHashMap<>();
+        Map<List<Column>, StoredFile> schemas = new LinkedHashMap<>();
+        headers.forEach(header -> schemas.putIfAbsent(header.columns, header.file));
+        for (Map.Entry<List<Column>, StoredFile> schema : schemas.entrySet()) {
+            if (!files.unionByName()) {
+                ColumnNames.requireSame(
+                        headers.get(0).file,
+                        Names.of(headers.get(0).columns),
+                        schema.getValue(),
+                        Names.of(schema.getKey()));
+            }
+            for (Column column : schema.getKey()) {
+                Column known = merged.putIfAbsent(ColumnNames.key(column.name()), column);
+                if (known != null && !known.type().equals(column.type())) {
+                    merged.put(ColumnNames.key(column.name()), widen(known, column.type(), schema.getValue(), guesses));
+                }
+            }
+        }
+        if (merged.size() > ColumnNames.LIMIT) {
+            throw new TableException(files.label() + " has " + ColumnNames.TOO_MANY);
+        }
+        return List.copyOf(merged.values());
+    }
+
+    /** The engine chooses the common type, as it does for a union. */
+    private Column widen(Column known, String type, StoredFile file, Set<String> guesses)
+            throws IOException, SQLException {
+        String drift = "column %s is %s in %s, but %s in earlier files"
+                .formatted(ColumnNames.quoted(known.name()), type, FileSet.shown(file), known.type());
+        if (!files.unionByName()
+                && !(SqlType.parse(type).isNumber()
+                        && SqlType.parse(known.type()).isNumber())) {
+            throw new TableException("The " + drift + "; set union_by_name = true to have a common type chosen");
+        }
+        try (Workspace workspace = Workspace.open()) {
+            String common = workspace
+                    .describe(Sql.unionAll(
+                            List.of("SELECT " + Sql.cast("NULL", known.type()), "SELECT " + Sql.cast("NULL", type))))
+                    .get(0)
+                    .type();
+            guesses.add(drift + ", so it is read as " + common);
+            return new Column(known.name(), common);
+        }
+    }
+}

@@ -1,0 +1,59 @@
+package io.akkord.table.internal.excel;
+
+import io.akkord.api.internal.UnicodeText;
+import io.akkord.table.schema.TableException;
+import io.akkord.table.source.cell.CellFormat;
+import io.akkord.table.source.cell.CellReader;
+import io.akkord.table.source.cell.CellType;
+import io.akkord.table.source.cell.Convention;
+import io.akkord.table.source.file.ColumnNames;
+import io.akkord.table.source.staging.ColumnBuffer;
+
+/** Stages the cells of one column in its type, with the readers that CSV uses. */
+final class CellWriter {
+
+    private final String name;
+    private final CellType type;
+    private final ColumnBuffer buffer;
+    private final CellReader values;
+    private final CellReader texts;
+    private final boolean isText;
+    private final boolean ignoresErrors;
+    private final boolean showsErrors;
+
+    CellWriter(String name, CellType type, ColumnBuffer buffer, ExcelSettings settings) {
+        this.name = name;
+        this.type = type;
+        this.buffer = buffer;
+        this.values = new CellFormat(type, Convention.DECIMAL_POINT, "", true).reader();
+        this.texts = new CellFormat(type, Convention.NEUTRAL, "", true).reader();
+        this.isText = type.equals(CellType.VARCHAR);
+        this.ignoresErrors = settings.ignoresErrors();
+        this.showsErrors = isText && !ignoresErrors && settings.givenType(name).isPresent();
+    }
+
+    void write(Cell cell, String place) {
+        if ((cell.isMissing() && !isText) || add(cell) || ignoresErrors) {
+            return;
+        }
+        String problem =
+                switch (cell.kind()) {
+                    case UNCALCULATED -> "is a formula that was saved without its result; open and save the workbook in a spreadsheet program";
+                    case ERROR -> "is an error in the workbook; correct it, set all_varchar = true to see it as text";
+                    default -> "is no " + type.name()
+                            + ", or is ambiguous; read the column as VARCHAR and convert it in the query";
+                };
+        throw new TableException("%s, column %s: %s %s, or set ignore_errors = true to read such cells as null"
+                .formatted(place, ColumnNames.quoted(name), cell, problem));
+    }
+
+    private boolean add(Cell cell) {
+        if (cell.isFaulty() && !(showsErrors && cell.kind() == Cell.Kind.ERROR)) {
+            // #N/A is the null of spreadsheets, also among texts.
+            return cell.isMissing();
+        }
+        byte[] text =
+                UnicodeText.toUtf8("a cell", isText ? cell.text() : cell.text().strip());
+        return (cell.isText() ? texts : values).read(text, 0, text.length, buffer);
+    }
+}

@@ -1,0 +1,89 @@
+package io.akkord.table.internal.excel;
+
+import io.akkord.table.source.cell.CellType;
+import io.akkord.table.source.cell.Cells;
+import io.akkord.table.source.file.ColumnNames;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds the type that holds all cells of a column. */
+final class ColumnSurvey {
+
+    private static final CellType INTERVAL = new CellType("INTERVAL", CellType.Kind.TEXT, 0, 0);
+
+    /** The first cell of each kind, with its place. */
+    private final Map<Cell.Kind, String> examples = new EnumMap<>(Cell.Kind.class);
+
+    private String firstMissing = "";
+    private String firstFaulty = "";
+    private long faulty;
+    private boolean hasWords;
+
+    void add(Cell cell, String place) {
+        if (cell.isMissing()) {
+            firstMissing = firstMissing.isEmpty() ? cell + " of " + place : firstMissing;
+        } else if (cell.isFaulty()) {
+            firstFaulty = faulty++ == 0 ? cell + " of " + place : firstFaulty;
+        } else {
+            hasWords = hasWords || (cell.isText() && !Cells.looksLikeValue(cell.text()));
+            if (!examples.containsKey(cell.kind())) {
+                examples.put(cell.kind(), cell + " of " + place);
+            }
+        }
+    }
+
+    /** Adds the same column of a later file. */
+    ColumnSurvey merge(ColumnSurvey later) {
+        later.examples.forEach(examples::putIfAbsent);
+        firstMissing = firstMissing.isEmpty() ? later.firstMissing : firstMissing;
+        firstFaulty = faulty == 0 ? later.firstFaulty : firstFaulty;
+        faulty += later.faulty;
+        hasWords |= later.hasWords;
+        return this;
+    }
+
+    boolean hasValuesButNoText() {
+        return !examples.isEmpty() && !examples.containsKey(Cell.Kind.TEXT);
+    }
+
+    CellType choose(String name, ExcelSettings settings, List<String> guesses) {
+        String column = "column " + ColumnNames.quoted(name);
+        Optional<CellType> given = settings.givenType(name);
+        CellType type = given.orElseGet(
+                () -> examples.isEmpty() && !settings.isEmptyText() ? CellType.of("DOUBLE") : commonType());
+        boolean isText = type.equals(CellType.VARCHAR);
+        if (isText && given.isEmpty() && !examples.isEmpty() && (examples.size() > 1 || !hasWords)) {
+            guesses.add(column + " is text because "
+                    + (examples.size() > 1 ? "it mixes " : "the sheet stores it so, as it does ")
+                    + String.join(" and ", examples.values()) + "; else set types");
+        }
+        if (!isText && !firstMissing.isEmpty()) {
+            guesses.add(column + " has nulls for cells like " + firstMissing + "; else set its type to VARCHAR");
+        }
+        if (faulty > 0 && settings.ignoresErrors()) {
+            guesses.add(
+                    column + " has nulls for " + faulty + " cells with errors, the first of which is " + firstFaulty);
+        }
+        return type;
+    }
+
+    private CellType commonType() {
+        Set<Cell.Kind> kinds = examples.keySet();
+        if (kinds.isEmpty()) {
+            return CellType.VARCHAR;
+        }
+        if (Set.of(Cell.Kind.WHOLE, Cell.Kind.NUMBER).containsAll(kinds)) {
+            return CellType.of(kinds.contains(Cell.Kind.NUMBER) ? "DOUBLE" : "BIGINT");
+        }
+        if (Set.of(Cell.Kind.DATE, Cell.Kind.TIMESTAMP).containsAll(kinds)) {
+            return CellType.of(kinds.contains(Cell.Kind.TIMESTAMP) ? "TIMESTAMP" : "DATE");
+        }
+        if (Set.of(Cell.Kind.TIME, Cell.Kind.DURATION).containsAll(kinds)) {
+            return kinds.contains(Cell.Kind.DURATION) ? INTERVAL : CellType.of("TIME");
+        }
+        return kinds.equals(Set.of(Cell.Kind.BOOLEAN)) ? CellType.of("BOOLEAN") : CellType.VARCHAR;
+    }
+}
