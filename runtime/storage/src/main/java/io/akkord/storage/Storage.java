@@ -11,6 +11,7 @@ import io.akkord.storage.store.Variables;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -179,6 +180,11 @@ public final class Storage {
             in.readNBytes(bytes, 0, bytes.length);
             return bytes;
         }
+    }
+
+    /** The {@code Content-Type} that a web server declares for a file, which may take a request. Other stores declare none. */
+    public Optional<String> contentType(StoredFile file) throws IOException {
+        return Optional.of(store(locate(file)).contentType(file.entry())).filter(type -> !type.isEmpty());
     }
 
     /** The path of a local file, which is still that version. Who reads it calls {@link #requireUnchanged} after that. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.net.httpserver.HttpServer;
 import io.akkord.bag.Bags;
 import io.akkord.storage.Compression;
 import io.akkord.stream.file.Folder;
@@ -12,6 +13,8 @@ import io.akkord.table.Tables;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -32,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** However a file was saved, tables, bags and streams give the same records, or name the same cause. */
 class SameRecordsTest extends StreamFixture {
@@ -145,6 +149,32 @@ class SameRecordsTest extends StreamFixture {
                         streams.read(folder, bytes -> new String(bytes, "windows-1250"), city -> Instant.EPOCH),
                         TO_THE_END))
                 .containsExactly("Łódź");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ETag", "No-Version"})
+    void theCharsetOfAWebServerDecidesUnlessTheTextIsUtf8(String header) throws IOException {
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            byte[] text =
+                    "city\nŁódź\n".getBytes(exchange.getRequestURI().getPath().substring(1));
+            exchange.getResponseHeaders().add("Content-Type", "text/csv; charset=\"windows-1250\"");
+            exchange.getResponseHeaders().add(header, "\"1\"");
+            exchange.sendResponseHeaders(200, text.length);
+            try (OutputStream out = exchange.getResponseBody()) {
+                out.write(text);
+            }
+        });
+        server.start();
+        try {
+            for (String stored : List.of("windows-1250", "UTF-8")) {
+                String url = "http://localhost:" + server.getAddress().getPort() + "/" + stored;
+                assertThat(tables.csv(url).toBag(String.class).toList()).containsExactly("Łódź");
+                assertThat(bags.lines(url).toList()).containsExactly("city", "Łódź");
+            }
+        } finally {
+            server.stop(0);
+        }
     }
 
     private Map<String, Supplier<List<?>>> readers(Saving saving) throws IOException {

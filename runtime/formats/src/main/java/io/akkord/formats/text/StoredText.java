@@ -1,5 +1,8 @@
 package io.akkord.formats.text;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.akkord.storage.Compression;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
@@ -8,10 +11,19 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** A text file whose compression and encoding have been told from its first bytes. A small file is fetched only once. */
 public final class StoredText {
+
+    private static final Pattern CHARSET = Pattern.compile("(?i);\\s*charset=\"?(\\p{Alnum}[-\\w.:]*)");
+
+    /** Web servers declare these by default, whatever a file has. */
+    private static final Set<Charset> DEFAULTS = Set.of(UTF_8, ISO_8859_1, StandardCharsets.US_ASCII);
 
     private final Storage storage;
     private final StoredFile file;
@@ -29,7 +41,24 @@ public final class StoredText {
         byte[] first = storage.read(file, 0, TextEncoding.HEAD_BYTES);
         this.compression = BinaryFormat.compression(first, file.name());
         this.head = compression == Compression.NONE ? first : decompressedHead(first);
-        this.encoding = TextEncoding.of(head, given);
+        this.encoding = TextEncoding.of(head, given.isPresent() || isEvidentlyUnicode() ? given : declared());
+    }
+
+    /** Text that is only ASCII so far may go on in any encoding. */
+    private boolean isEvidentlyUnicode() {
+        return !TextEncoding.ofUnicode(head).equals(TextEncoding.PLAIN_UTF_8)
+                || (TextEncoding.isMostlyUtf8(head)
+                        && (head.length < TextEncoding.HEAD_BYTES || new String(head, UTF_8).length() < head.length));
+    }
+
+    private Optional<Charset> declared() throws IOException {
+        return storage.contentType(file)
+                .map(CHARSET::matcher)
+                .filter(Matcher::find)
+                .map(parameter -> parameter.group(1))
+                .filter(Charset::isSupported)
+                .map(Charset::forName)
+                .filter(charset -> !DEFAULTS.contains(charset));
     }
 
     private byte[] decompressedHead(byte[] first) throws IOException {

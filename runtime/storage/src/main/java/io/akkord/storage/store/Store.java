@@ -42,4 +42,9 @@ public interface Store {
             throw file.changed();
         }
     }
+
+    /** The media type that the server declares for a file, with its parameters; empty if it declares none. */
+    default String contentType(Entry file) throws IOException {
+        return "";
+    }
 }

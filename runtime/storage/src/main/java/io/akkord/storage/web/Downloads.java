@@ -4,7 +4,6 @@ import io.akkord.api.TaskEnvironment;
 import io.akkord.storage.store.Entry;
 import io.akkord.storage.store.Location;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -12,6 +11,7 @@ import java.nio.file.Path;
 import java.security.DigestInputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -28,6 +28,7 @@ final class Downloads {
     private static final int MOST_FILES = 10_000;
 
     private final Map<Entry, Path> kept = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Entry, String> contentTypes = new HashMap<>();
     private long bytes;
 
     /** A copy that is open, and so stays readable even if it is deleted. */
@@ -37,16 +38,23 @@ final class Downloads {
         return file.version().startsWith(ALGORITHM);
     }
 
-    Copy keep(Location file, InputStream answer) throws IOException {
+    Copy keep(Location file, Exchange answer) throws IOException {
         Path copy = TaskEnvironment.current().scratch().resolve(UUID.randomUUID() + ".download");
         MessageDigest digest = newDigest();
         try {
             long size = Files.copy(new DigestInputStream(answer, digest), copy);
-            return add(Entry.file(file, size, ALGORITHM + ": " + HexFormat.of().formatHex(digest.digest())), copy);
+            return add(
+                    Entry.file(file, size, ALGORITHM + ": " + HexFormat.of().formatHex(digest.digest())),
+                    copy,
+                    answer.header("Content-Type"));
         } catch (IOException e) {
             Files.deleteIfExists(copy);
             throw e;
         }
+    }
+
+    synchronized Optional<String> contentType(Entry file) {
+        return Optional.ofNullable(contentTypes.get(file));
     }
 
     synchronized Optional<Copy> open(Entry file) throws IOException {
@@ -59,18 +67,20 @@ final class Downloads {
         }
     }
 
-    private synchronized Copy add(Entry file, Path copy) throws IOException {
+    private synchronized Copy add(Entry file, Path copy, String contentType) throws IOException {
         remove(file);
         // The newest copy does not count, so that a file of any size is kept.
         while (bytes > MOST_BYTES || kept.size() >= MOST_FILES) {
             remove(kept.keySet().iterator().next());
         }
         kept.put(file, copy);
+        contentTypes.put(file, contentType);
         bytes += file.size();
         return new Copy(file, FileChannel.open(copy));
     }
 
     private void remove(Entry file) throws IOException {
+        contentTypes.remove(file);
         Path copy = kept.remove(file);
         if (copy != null) {
             bytes -= file.size();
