@@ -101,6 +101,9 @@
     <liblinear.version>2.44</liblinear.version>
     <duckdb.version>2.0.0.1</duckdb.version>
     <awssdk.version>2.59.7</awssdk.version>
+    <delta.version>4.4.1</delta.version>
+    <iceberg.version>1.12.0</iceberg.version>
+    <brotli.version>0.1.2</brotli.version>
     <opendal.version>0.48.2</opendal.version>
     <hadoop.version>3.5.0</hadoop.version>
     <tpch.version>1.2</tpch.version>

@@ -27,6 +27,8 @@
     <module>collections/image</module>
     <module>collections/bag</module>
     <module>collections/table</module>
+    <module>collections/table-delta</module>
+    <module>collections/table-iceberg</module>
     <module>collections/stream</module>
     <module>collections/learn</module>
     <module>collections/network</module>

@@ -4,6 +4,7 @@ import io.akkord.table.query.Relation;
 import io.akkord.table.schema.Column;
 import io.akkord.table.value.Names;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,9 @@ final class SchemaCache {
     private volatile @Nullable List<Column> columns;
 
     static SchemaCache of(Relation relation) {
+        if (relation instanceof Relation.Narrowable rows) {
+            return of(rows.whole());
+        }
         SchemaCache heading = new SchemaCache();
         heading.columns = relation instanceof Relation.Computed computed
                 ? computed.facts().columns()
@@ -41,7 +45,7 @@ final class SchemaCache {
     List<String> names(Supplier<List<Column>> ask) {
         List<String> known = names;
         if (known == null) {
-            known = Names.of(columns(ask));
+            known = Names.of(Objects.requireNonNullElseGet(columns, ask));
             names = known;
         }
         return known;

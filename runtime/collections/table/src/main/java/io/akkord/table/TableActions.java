@@ -8,6 +8,7 @@ import io.akkord.table.schema.Column;
 import io.akkord.table.value.Names;
 import io.akkord.table.value.ToJava;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,10 @@ public abstract sealed class TableActions permits Table {
 
     /** The names of the columns. */
     public List<String> columns() {
-        return heading.names(this::schema);
+        // With a limit, one remote file is enough to tell.
+        return heading.names(() -> runner.unnamed()
+                .plan(new Relation.Select("FROM input LIMIT 1", Map.of("input", relation), List.of()))
+                .columns());
     }
 
     /** What was guessed about the files, a line each, with the option that says otherwise. */

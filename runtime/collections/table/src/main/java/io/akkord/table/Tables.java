@@ -16,6 +16,8 @@ import io.akkord.table.format.JsonOptions;
 import io.akkord.table.format.ParquetOptions;
 import io.akkord.table.internal.avro.AvroSource;
 import io.akkord.table.internal.excel.ExcelSource;
+import io.akkord.table.format.TableVersion;
+import io.akkord.table.internal.lake.LakeSource;
 import io.akkord.table.query.Relation;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
@@ -117,14 +119,41 @@ public final class Tables {
         return from(AvroSource.of(List.of(url), options));
     }
 
+    /**
+     * Reads the current version of a Delta Lake table. The workers need the artifact {@code akkord-table-delta}.
+     *
+     * @param url of the folder that contains {@code _delta_log}
+     */
+    public Table delta(String url) {
+        return delta(url, TableVersion.latest());
+    }
+
+    /** As {@link #delta(String)}, for a version by its number or time. */
+    public Table delta(String url, TableVersion version) {
+        return from(LakeSource.of(LakeSource.DELTA, List.of(url), version.given()));
+    }
+
+    /**
+     * Reads the current snapshot of an Apache Iceberg table. The workers need the artifact {@code akkord-table-iceberg}.
+     *
+     * @param url of the table's folder, or of one of its {@code metadata.json} files
+     */
+    public Table iceberg(String url) {
+        return iceberg(url, TableVersion.latest());
+    }
+
+    /** As {@link #iceberg(String)}, for any version. */
+    public Table iceberg(String url, TableVersion version) {
+        return from(LakeSource.of(LakeSource.ICEBERG, List.of(url), version.given()));
+    }
+
     /** The rows of a query to a database, whose driver the workers have. Waits until one has asked for the columns. */
     public Table jdbc(String url, String query) {
         return jdbc(url, query, JdbcOptions.defaults());
     }
 
     public Table jdbc(String url, String query, JdbcOptions options) {
-        return new Table(
-                runner, Runner.reported(() -> JdbcSource.of(url, query, options).relation(runner.session())));
+        return new Table(runner, Runner.reported(() -> JdbcSource.relation(runner.session(), url, query, options)));
     }
 
     /** The rows of any source. */

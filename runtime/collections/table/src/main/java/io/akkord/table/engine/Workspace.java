@@ -64,14 +64,14 @@ public final class Workspace implements AutoCloseable {
     }
 
     /** A name that no file has; the engine may use it, and what has it goes with this workspace. */
-    public Path newFile(String ending) throws IOException {
+    public synchronized Path newFile(String ending) throws IOException {
         Path file = environment.scratch().resolve(UUID.randomUUID() + ending);
         files.add(file);
         return file;
     }
 
     /** Has a check run last of all; what it throws fails the task. */
-    public void onClose(Closeable check) {
+    public synchronized void onClose(Closeable check) {
         checks.add(check);
     }
 

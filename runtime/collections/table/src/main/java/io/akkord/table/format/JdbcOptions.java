@@ -31,6 +31,11 @@ public record JdbcOptions(List<Option> given) {
         return with("split_by", column).with("partitions", partitions);
     }
 
+    /** Whether the filters, columns and limit of a table's query are added to the query that the database gets. Default: yes. */
+    public JdbcOptions pushdown(boolean isEnabled) {
+        return with("pushdown", isEnabled);
+    }
+
     private JdbcOptions with(String name, Object value) {
         return new JdbcOptions(new Option(name, List.of(value.toString())).among(given));
     }

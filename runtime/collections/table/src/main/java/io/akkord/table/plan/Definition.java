@@ -9,7 +9,11 @@ public sealed interface Definition {
     record Listed(int listing) implements Definition {}
 
     /** Rows that tasks of the client make. */
-    record Computed(TableFacts facts, int partitions) implements Definition {}
+    record Computed(TableFacts facts, int partitions) implements Definition {
+        boolean isDatabase() {
+            return facts.label().startsWith("jdbc:");
+        }
+    }
 
     record Select(String sql, List<Alias> tables) implements Definition {}
 

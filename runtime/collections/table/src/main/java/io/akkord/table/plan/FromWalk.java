@@ -11,7 +11,10 @@ import io.akkord.table.plan.syntax.Field;
 import io.akkord.table.plan.syntax.NotDistributable;
 import io.akkord.table.plan.syntax.Scope;
 import io.akkord.table.plan.syntax.Trees;
+import io.akkord.table.schema.Column;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -70,7 +73,13 @@ record FromWalk(QueryWalk query, Scope scope) {
                 .filter(i -> needed.contains(columns.get(i)))
                 .boxed()
                 .toList();
-        return named(read.stream().map(columns::get).toList(), query.stages().scan(stored, read));
+        Fragment rows = query.stages().scan(stored, read);
+        Map<Field, Column> sources = new HashMap<>();
+        for (int i = 0; i < read.size(); i++) {
+            sources.put(rows.fields().get(i), stored.facts().columns().get(read.get(i)));
+        }
+        query.scans().passesOn(table, query.scans().add(stored.origin(), sources));
+        return named(read.stream().map(columns::get).toList(), rows);
     }
 
     private Fragment subquery(JsonNode select, boolean needsOrder) {

@@ -49,6 +49,19 @@ final class Modifiers {
         return distinct.isObject() || (orders.isEmpty() && (needsOrder || limit.isObject()));
     }
 
+    /** How many rows it needs, if it takes nothing but the first ones. */
+    Optional<Long> firstRows() {
+        return distinct.isObject()
+                        || !orders.isEmpty()
+                        || !limit.path("limit_type").asText().equals("ROW_COUNT")
+                ? Optional.empty()
+                : number(limit.path("limit")).flatMap(count -> offset().map(offset -> offset + count));
+    }
+
+    private Optional<Long> offset() {
+        return limit.hasNonNull("offset") ? number(limit.get("offset")) : Optional.of(0L);
+    }
+
     Fragment apply(Fragment input, List<Expression> columns, boolean needsOrder) {
         List<Expression> on = scope.expressions(distinct.path("distinct_on_targets"));
         List<Expression> by = Trees.elements(orders)
@@ -91,7 +104,7 @@ final class Modifiers {
     private Fragment limit(Fragment input, List<SortKey> order) {
         boolean inPercent = !limit.path("limit_type").asText().equals("ROW_COUNT");
         Optional<Long> count = number(limit.path("limit"));
-        Optional<Long> offset = limit.hasNonNull("offset") ? number(limit.get("offset")) : Optional.of(0L);
+        Optional<Long> offset = offset();
         return count.isPresent() && offset.isPresent() && !inPercent
                 ? new Sorts(stages).top(input, order, count.get(), offset.get())
                 : new Sorts(stages).choose(input, order, clause("limit") + (inPercent ? "% " : " ") + clause("offset"));

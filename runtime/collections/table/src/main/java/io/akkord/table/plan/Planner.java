@@ -3,6 +3,7 @@ package io.akkord.table.plan;
 import io.akkord.table.engine.Binding;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
+import io.akkord.table.internal.scan.Pushdown;
 import io.akkord.table.plan.exchange.Determinism;
 import io.akkord.table.plan.exchange.Fragment;
 import io.akkord.table.plan.exchange.Stages;
@@ -13,6 +14,7 @@ import io.akkord.table.plan.syntax.NotDistributable;
 import io.akkord.table.schema.Column;
 import io.akkord.table.source.TableFacts;
 import io.akkord.table.source.TableSource;
+import io.akkord.table.stage.Input;
 import io.akkord.table.stage.Origin;
 import io.akkord.table.stage.Plan;
 import java.io.IOException;
@@ -25,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 
@@ -47,6 +50,7 @@ public final class Planner {
     private final Dialect dialect;
     private final Stages stages;
     private final StandIns standIns = new StandIns();
+    private final Scans scans = new Scans();
     private final Map<Integer, StoredTable> stored = new HashMap<>();
     private final List<String> remarks = new ArrayList<>();
 
@@ -59,13 +63,45 @@ public final class Planner {
 
     /** @throws SQLException if the engine refuses the query */
     public static Answer plan(Request request, List<TableSource.Listing> listings) throws SQLException, IOException {
-        try (Workspace workspace = Workspace.forPlanning()) {
+        try (Workspace workspace = Workspace.forPlanning();
+                Listings sources = new Listings(listings)) {
             workspace.execute("SET VARIABLE partition = 0");
             for (Binding binding : request.bindings()) {
                 binding.bind(workspace);
             }
-            return new Answer(new Planner(request, workspace).plan(listings), listings);
+            sources.openDeferred(request.partitionBytes());
+            Optional<Plan> plan = Optional.empty();
+            while (plan.isEmpty()) {
+                plan = new Planner(request, workspace).planUnlessListingsChange(sources);
+            }
+            return new Answer(plan.get(), sources.current());
         }
+    }
+
+    private Optional<Plan> planUnlessListingsChange(Listings sources) throws SQLException, IOException {
+        Plan plan;
+        try {
+            plan = plan(sources.current());
+        } catch (SQLException refused) {
+            // Files that were not looked at may have the types that the query expects.
+            if (sources.cover(listing -> Pushdown.EVERYTHING)) {
+                return Optional.empty();
+            }
+            throw refused;
+        }
+        return sources.cover(listing -> scans.of(definitions.indexOf(new Definition.Listed(listing))))
+                ? Optional.empty()
+                : Optional.of(plan);
+    }
+
+    /** The client makes the tasks that read a database, so the plan tells it which rows they need. */
+    private Input withSelection(Input input) {
+        Origin origin = input.origin();
+        return !origin.isStage()
+                        && definitions.get(origin.index()) instanceof Definition.Computed computed
+                        && computed.isDatabase()
+                ? input.withSelection(scans.of(origin.index()).selection())
+                : input;
     }
 
     private Plan plan(List<TableSource.Listing> listings) throws SQLException {
@@ -87,7 +123,13 @@ public final class Planner {
             List<Column> columns = workspace.describe(withStandIns(text));
             result = distribute(text, columns, rows -> stages.store(rows, columns));
         }
-        return new Plan(stages.all(), result.facts(), List.copyOf(remarks), workspace.text("SELECT version()"));
+        return new Plan(
+                stages.all().stream()
+                        .map(stage -> stage.withInputs(this::withSelection))
+                        .toList(),
+                result.facts(),
+                List.copyOf(remarks),
+                workspace.text("SELECT version()"));
     }
 
     private void addSource(int index, TableFacts facts, int partitions, int pathColumns) {
@@ -116,16 +158,17 @@ public final class Planner {
     private StoredTable distribute(Text text, List<Column> columns, Function<Fragment, StoredTable> end) {
         int before = stages.all().size();
         try {
-            return end.apply(
-                    new QueryWalk(dialect, stages, standIns, Map.of()).walk(dialect.plan(withStandIns(text)), true));
+            return end.apply(new QueryWalk(dialect, stages, standIns, scans, Map.of())
+                    .walk(dialect.plan(withStandIns(text)), true));
         } catch (NotDistributable cause) {
             stages.keepFirst(before);
             remarks.add("stage " + (before + 1) + " is one task, as the query has " + cause.getMessage());
-            List<Verbatim.Named> scans = new ArrayList<>();
+            text.tables().values().forEach(table -> scans.add(table.origin(), Map.of()));
+            List<Verbatim.Named> inputs = new ArrayList<>();
             text.tables()
                     .forEach((name, table) ->
-                            scans.add(new Verbatim.Named(name, table.facts().columns(), stages.scan(table))));
-            return end.apply(new Verbatim(stages.fields()).inOneTask(text.sql(), columns, scans));
+                            inputs.add(new Verbatim.Named(name, table.facts().columns(), stages.scan(table))));
+            return end.apply(new Verbatim(stages.fields()).inOneTask(text.sql(), columns, inputs));
         }
     }
 

@@ -13,7 +13,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Goes through the engine's plan, which is written as a query, from its tables up. What it does not know is {@link NotDistributable}. */
-record QueryWalk(Dialect dialect, Stages stages, StandIns standIns, Map<String, StoredTable> commonTables) {
+record QueryWalk(
+        Dialect dialect, Stages stages, StandIns standIns, Scans scans, Map<String, StoredTable> commonTables) {
     /**
      * The fragment whose fields are the columns of a query.
      *
@@ -36,7 +37,7 @@ record QueryWalk(Dialect dialect, Stages stages, StandIns standIns, Map<String, 
     private QueryWalk withCommonTable(String name, JsonNode query) {
         Map<String, StoredTable> more = new HashMap<>(commonTables);
         more.put(name, stages.store(walk(query, true)));
-        return new QueryWalk(dialect, stages, standIns, more);
+        return new QueryWalk(dialect, stages, standIns, scans, more);
     }
 
     private Fragment setOperation(JsonNode query) {

@@ -56,11 +56,29 @@ final class SelectWalk {
 
         Fragment rows = filter(
                 sample(new FromWalk(query, scope).walk(select.path("from_table"), needed, readsOrder)), "where_clause");
+        query.scans()
+                .behind(select.path("from_table"))
+                .filter(use -> !select.hasNonNull("sample"))
+                .ifPresent(use -> pushDown(use, groups || !windows.isEmpty(), modifiers));
         Fragment grouped = filter(groups ? group(rows, calls) : rows, "having");
         return modifiers.apply(
                 filter(windows(grouped, windows), "qualify"),
                 scope.expressions(select.path("select_list")),
                 needsOrder);
+    }
+
+    private void pushDown(Scans.Use use, boolean combinesRows, Modifiers modifiers) {
+        use.where(select.path("where_clause"), query.dialect(), scope);
+        if (combinesRows || select.hasNonNull("having") || select.hasNonNull("qualify")) {
+            return;
+        }
+        if (!Trees.find(upper, node -> Trees.function(node).equals("unnest")).isEmpty()) {
+            use.mayDropRows();
+        }
+        modifiers.firstRows().ifPresent(use::limit);
+        if (select.path("modifiers").isEmpty()) {
+            query.scans().passesOn(select, use);
+        }
     }
 
     private Fragment filter(Fragment input, String clause) {

@@ -2,9 +2,12 @@ package io.akkord.table.query;
 
 import io.akkord.api.Task;
 import io.akkord.table.engine.Binding;
+import io.akkord.table.internal.scan.Selection;
 import io.akkord.table.plan.Definition;
 import io.akkord.table.plan.Planner;
+import io.akkord.table.source.TableFacts;
 import io.akkord.table.source.TableSource;
+import io.akkord.table.stage.Input;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
@@ -21,6 +24,7 @@ final class Definitions {
     private final IdentityHashMap<Relation, Integer> places = new IdentityHashMap<>();
     private final Map<TableSource, Integer> sources = new LinkedHashMap<>();
     private final Map<Integer, Relation.Computed> computed = new TreeMap<>();
+    private final Map<Integer, Relation.Narrowable> narrowable = new TreeMap<>();
     private final Set<Binding> bindings = new LinkedHashSet<>();
 
     Definitions(Relation result) {
@@ -43,17 +47,36 @@ final class Definitions {
     }
 
     /** Where rows come from, by the places of their definitions. */
-    Map<Integer, Relation.Computed> leaves(List<TableSource.Listing> listings) {
+    Map<Integer, Relation.Computed> leaves(Planner.Answer answer) {
         Map<Integer, Relation.Computed> leaves = new TreeMap<>(computed);
         Iterator<Integer> place = sources.values().iterator();
-        for (TableSource.Listing listing : listings) {
+        for (TableSource.Listing listing : answer.listings()) {
             leaves.put(
                     place.next(),
                     new Relation.Computed(
                             listing.facts(),
                             listing.partitions().stream().map(Task::literal).toList()));
         }
+        narrowable.forEach(
+                (index, rows) -> leaves.put(index, narrow(rows, answer.plan().inputsOf(index))));
         return leaves;
+    }
+
+    private static Relation.Computed narrow(Relation.Narrowable rows, List<Input> inputs) {
+        TableFacts facts = rows.whole().facts();
+        List<Integer> needed = inputs.stream()
+                .flatMap(input -> input.picks().stream())
+                .map(Input.Pick::column)
+                .distinct()
+                .sorted()
+                .toList();
+        return inputs.stream()
+                .findFirst()
+                .flatMap(Input::selection)
+                .filter(selection -> !selection.equals(Selection.ALL)
+                        || needed.size() < facts.columns().size())
+                .map(selection -> new Relation.Computed(facts, rows.narrowed().apply(selection, needed)))
+                .orElse(rows.whole());
     }
 
     private int placeOf(Relation relation) {
@@ -69,6 +92,10 @@ final class Definitions {
     }
 
     private Definition define(Relation relation) {
+        if (relation instanceof Relation.Narrowable rows) {
+            narrowable.put(all.size(), rows);
+            return define(rows.whole());
+        }
         if (relation instanceof Relation.Computed rows) {
             computed.put(all.size(), rows);
             return new Definition.Computed(rows.facts(), rows.partitions().size());

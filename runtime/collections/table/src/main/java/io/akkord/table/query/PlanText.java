@@ -51,7 +51,7 @@ record PlanText(Plan plan, Map<Integer, Relation.Computed> leaves) {
         String name = origin.isStage()
                 ? "stage " + (origin.index() + 1)
                 : Objects.requireNonNull(leaves.get(origin.index())).facts().label();
-        String files = input.pathConditions().isEmpty()
+        String files = input.pathConditions().isEmpty() || input.selection().isPresent()
                 ? ""
                 : ", only files with " + String.join(" AND ", input.pathConditions());
         return "-- " + input.name() + " is " + share + " of " + name + files + "\n";

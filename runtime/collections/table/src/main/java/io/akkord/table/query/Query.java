@@ -20,7 +20,7 @@ public final class Query {
 
     private Query(Definitions definitions, Planner.Answer answer) {
         this.plan = answer.plan();
-        this.leaves = definitions.leaves(answer.listings());
+        this.leaves = definitions.leaves(answer);
         this.graph = new StageGraph(plan, definitions.bindings(), leaves);
     }
 

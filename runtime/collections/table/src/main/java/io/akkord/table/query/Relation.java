@@ -3,10 +3,12 @@ package io.akkord.table.query;
 import io.akkord.api.Task;
 import io.akkord.table.engine.Binding;
 import io.akkord.table.engine.Partition;
+import io.akkord.table.internal.scan.Selection;
 import io.akkord.table.source.TableFacts;
 import io.akkord.table.source.TableSource;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiFunction;
 
 /** How the rows of a table come about. Rows keep their order through filters, derived columns, limits and unions. */
 public sealed interface Relation {
@@ -15,6 +17,14 @@ public sealed interface Relation {
 
     /** @param partitions at least one; they run with the query, not for its plan */
     record Computed(TableFacts facts, List<Task<Partition>> partitions) implements Relation {}
+
+    /**
+     * The rows of a database, which can leave out what a query does not need.
+     *
+     * @param narrowed makes the partitions for a selection and the numbers of the needed columns
+     */
+    record Narrowable(Computed whole, BiFunction<Selection, List<Integer>, List<Task<Partition>>> narrowed)
+            implements Relation {}
 
     /**
      * One query in DuckDB's dialect.

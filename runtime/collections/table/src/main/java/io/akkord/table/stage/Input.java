@@ -1,13 +1,16 @@
 package io.akkord.table.stage;
 
 import io.akkord.table.engine.Sql;
+import io.akkord.table.internal.scan.Selection;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A table in the query of a stage. For tasks that are not among its readers it is empty: so each side of a union has tasks of its own.
  *
  * @param picks its columns
- * @param pathConditions that the query has on columns from paths; a file that fails one is not read
+ * @param pathConditions that the query has on columns from paths; a file that fails one is not read. Stored plans
+ *     cannot gain a component, so an input without such columns keeps its {@link #selection} here
  */
 public record Input(
         String name,
@@ -58,6 +61,18 @@ public record Input(
 
     public Input withPathConditions(List<String> conditions) {
         return new Input(name, origin, picks, conditions, share, firstReader, readers);
+    }
+
+    public Input withSelection(Selection selection) {
+        return withPathConditions(List.of(selection.encoded()));
+    }
+
+    /** The rows that the whole query needs of a database. Plans of earlier releases have none. */
+    public Optional<Selection> selection() {
+        return pathConditions.stream()
+                .filter(any -> origin.pathColumns() == 0)
+                .findFirst()
+                .map(Selection::decode);
     }
 
     /** A query that has a row if a file with these values in its path meets the conditions. */

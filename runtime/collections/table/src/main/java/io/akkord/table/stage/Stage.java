@@ -3,6 +3,7 @@ package io.akkord.table.stage;
 import io.akkord.table.schema.Column;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 
 /**
  * The same query on each partition, between two exchanges.
@@ -22,6 +23,10 @@ public record Stage(
         Estimate estimate) {
     /** What all tasks together are expected to give. */
     public record Estimate(long rows, long bytes) {}
+
+    public Stage withInputs(UnaryOperator<Input> change) {
+        return new Stage(select, columns, inputs.stream().map(change).toList(), tasks, buckets, mayVary, estimate);
+    }
 
     /** For people. */
     public String summary() {

@@ -32,7 +32,7 @@ public record SqlType(Kind kind, String text, List<String> names, List<SqlType> 
         return new SqlType(Kind.SCALAR, text, List.of(), List.of());
     }
 
-    static SqlType nested(Kind kind, List<String> names, List<SqlType> children) {
+    public static SqlType nested(Kind kind, List<String> names, List<SqlType> children) {
         return new SqlType(kind, kind == Kind.LIST ? "[]" : kind.name(), List.copyOf(names), List.copyOf(children));
     }
 

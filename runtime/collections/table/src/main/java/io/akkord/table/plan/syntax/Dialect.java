@@ -4,10 +4,12 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -65,8 +67,25 @@ public final class Dialect {
         tree.forEach(Dialect::tidy);
     }
 
-    String print(JsonNode expression) {
-        return ask("SELECT json_deserialize_sql(?::JSON)", 1, SELECT.formatted(expression))
+    /** @param text empty for NULL */
+    public record Constant(String type, Optional<String> text) {}
+
+    /** Evaluates expressions of one type that read no column. */
+    public List<Constant> evaluate(List<JsonNode> expressions) {
+        try {
+            return workspace.query(
+                    "SELECT typeof(v), v::VARCHAR FROM unnest([" + print(expressions) + "]) t(v)",
+                    row -> new Constant(row.getString(1), Optional.ofNullable(row.getString(2))));
+        } catch (SQLException e) {
+            throw new NotDistributable("a constant that cannot be evaluated: " + e.getMessage());
+        }
+    }
+
+    String print(List<JsonNode> expressions) {
+        return ask(
+                        "SELECT json_deserialize_sql(?::JSON)",
+                        1,
+                        SELECT.formatted(Sql.list(expressions, JsonNode::toString)))
                 .get(0)
                 .substring("SELECT ".length());
     }

@@ -48,7 +48,7 @@ public final class Scope {
             return Expression.of(read.iterator().next());
         }
         boolean isVolatile = !Trees.find(List.of(resolved), dialect::isVolatile).isEmpty();
-        return new Expression(dialect.print(resolved), List.copyOf(read), isVolatile);
+        return new Expression(dialect.print(List.of(resolved)), List.copyOf(read), isVolatile);
     }
 
     private JsonNode resolve(JsonNode tree, Set<Field> read) {

@@ -72,6 +72,10 @@ public final class PathColumns {
         names.stream().filter(name -> taken.add(ColumnNames.key(name))).forEach(this::add);
     }
 
+    public List<Column> columns() {
+        return List.copyOf(columns);
+    }
+
     public Piece piece(StoredFile file, long from, long to) {
         Map<String, Optional<String>> own = values.getOrDefault(file, Map.of());
         return new Piece(

@@ -3,21 +3,17 @@ package io.akkord.table.source.jdbc;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.table.engine.Partition;
-import io.akkord.table.engine.Rows;
-import io.akkord.table.engine.Workspace;
 import io.akkord.table.format.JdbcOptions;
+import io.akkord.table.internal.scan.Selection;
 import io.akkord.table.query.Relation;
 import io.akkord.table.schema.Column;
 import io.akkord.table.source.GivenOptions;
 import io.akkord.table.source.TableFacts;
-import io.akkord.table.source.staging.ColumnBuffer;
-import io.akkord.table.source.staging.StagedRows;
 import java.io.IOException;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
@@ -25,33 +21,39 @@ import java.util.stream.IntStream;
  * the rows, once for each graph.
  */
 public record JdbcSource(Database database, String query, Split split) {
-    private static final int FETCHED_ROWS = 2_000;
+    private static final String PUSHDOWN = "pushdown";
 
     /** Counting may cost as much as reading; a table that is taken to be large is not sent to every task. */
     private static final long ASSUMED_ROWS_A_PARTITION = 1_000_000;
 
-    /** @param query in the dialect of the database */
-    public static JdbcSource of(String url, String query, JdbcOptions options) {
-        return GivenOptions.read(
-                options.given(),
-                given -> new JdbcSource(
-                        Database.of(url, given),
-                        query.replaceFirst("[;\\s]+$", ""),
-                        new Split(
-                                given.text("split_by").orElse(""),
-                                given.text("partitions", "[1-9]\\d{0,3}", "from 1 to 9999")
-                                        .map(Integer::valueOf)
-                                        .orElse(1))));
+    /**
+     * Has a worker ask for the columns, and waits for that.
+     *
+     * @param query in the dialect of the database
+     */
+    public static Relation relation(Session session, String url, String query, JdbcOptions options) {
+        JdbcSource source = GivenOptions.read(options.given(), given -> {
+            given.flag(PUSHDOWN);
+            return new JdbcSource(
+                    Database.of(url, given),
+                    query.replaceFirst("[;\\s]+$", ""),
+                    new Split(
+                            given.text("split_by").orElse(""),
+                            given.text("partitions", "[1-9]\\d{0,3}", "from 1 to 9999")
+                                    .map(Integer::valueOf)
+                                    .orElse(1)));
+        });
+        Relation.Narrowable rows = source.relation(session);
+        return GivenOptions.of(options.given()).flag(PUSHDOWN).orElse(true) ? rows : rows.whole();
     }
 
-    /** Has a worker ask for the columns, and waits for that. */
-    public Relation relation(Session session) {
+    private Relation.Narrowable relation(Session session) {
         List<Column> columns =
                 session.compute(Task.call(JdbcSource::describeQuery, this).impure());
         Task<List<String>> queries = split.partitions() == 1
                 ? Task.literal(List.of(query))
                 : Task.call(JdbcSource::splitQuery, this, columns).impure();
-        return new Relation.Computed(
+        Relation.Computed whole = new Relation.Computed(
                 new TableFacts(
                         database.toString(),
                         columns,
@@ -68,12 +70,18 @@ public record JdbcSource(Database database, String query, Split split) {
                                         Task.literal(i))
                                 .impure())
                         .toList());
+        return new Relation.Narrowable(whole, (selection, needed) -> {
+            JdbcScan scan = new JdbcScan(database, columns, needed, selection);
+            return IntStream.range(0, split.partitions())
+                    .mapToObj(i -> Task.combine(scan, queries, Task.literal(i)).impure())
+                    .toList();
+        });
     }
 
     public static List<Column> describeQuery(JdbcSource source) throws IOException {
         return source.database.read(connection -> {
             try (Statement statement = connection.createStatement();
-                    ResultSet none = statement.executeQuery("SELECT * FROM (" + source.query + "\n) q WHERE 1 = 0")) {
+                    ResultSet none = statement.executeQuery(withoutRows(source.query))) {
                 return JdbcColumn.of(none.getMetaData()).stream()
                         .map(JdbcColumn::column)
                         .toList();
@@ -87,36 +95,11 @@ public record JdbcSource(Database database, String query, Split split) {
 
     public static Partition readQuery(Database database, List<Column> columns, List<String> queries, int partition)
             throws IOException, SQLException {
-        try (Workspace workspace = Workspace.open()) {
-            String staged = database.read(connection -> {
-                try (Statement statement = connection.createStatement()) {
-                    statement.setFetchSize(FETCHED_ROWS);
-                    return stage(statement.executeQuery(queries.get(partition)), columns, workspace);
-                }
-            });
-            return Rows.of(workspace, staged, columns);
-        }
+        List<Integer> all = IntStream.range(0, columns.size()).boxed().toList();
+        return new JdbcScan(database, columns, all, Selection.ALL).apply(queries, partition);
     }
 
-    private static String stage(ResultSet rows, List<Column> columns, Workspace workspace)
-            throws IOException, SQLException {
-        List<JdbcColumn> own = JdbcColumn.of(rows.getMetaData());
-        List<Column> now = own.stream().map(JdbcColumn::column).toList();
-        if (!now.equals(columns)) {
-            throw new SQLException("the columns were " + columns + " and are now " + now + "; make the table again");
-        }
-        List<Integer> all = IntStream.range(0, own.size()).boxed().toList();
-        try (StagedRows staged = new StagedRows(
-                workspace, columns, own.stream().map(JdbcColumn::encoding).toList(), Set.copyOf(all))) {
-            List<ColumnBuffer> buffers =
-                    all.stream().map(i -> staged.column(i).orElseThrow()).toList();
-            while (rows.next()) {
-                for (int i = 0; i < own.size(); i++) {
-                    own.get(i).copy(rows, buffers.get(i));
-                }
-                staged.endRow();
-            }
-            return staged.finish();
-        }
+    static String withoutRows(String query) {
+        return "SELECT * FROM (" + query + "\n) q WHERE 1 = 0";
     }
 }

@@ -1,18 +1,19 @@
 package io.akkord.table.source.parquet;
 
-import io.akkord.table.schema.TableException;
 import io.akkord.table.source.thrift.Struct;
+import io.akkord.table.source.thrift.StructBuilder;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
  * The values of one leaf column in one row group.
  *
- * @param bloomFilter empty if there is none
+ * @param metadata as the footer has it
  * @param distinct how many different values its dictionary seems to have; 0 without one
  * @param min of whole numbers, which dates and most decimals are; the least long if it is unknown
  */
-record ColumnChunk(Range data, Range bloomFilter, long plainBytes, long distinct, long min, long max) {
+record ColumnChunk(Struct metadata, Range data, long plainBytes, long distinct, long min, long max) {
+    private static final int FILE_OFFSET = 2;
     private static final int META_DATA = 3;
 
     private static final int TYPE = 1;
@@ -31,13 +32,11 @@ record ColumnChunk(Range data, Range bloomFilter, long plainBytes, long distinct
 
     private static final int INT32 = 1;
     private static final int INT64 = 2;
+    private static final int UNCOMPRESSED = 0;
     private static final int BROTLI = 4;
 
     /** What a compressed entry of a dictionary takes, roughly. */
     private static final int ENTRY_BYTES = 6;
-
-    /** The most that the format allows a filter whose length is not told, and its header. */
-    private static final long MAX_FILTER_BYTES = 129L << 20;
 
     record Range(long from, long to) {
         boolean isBefore(long offset) {
@@ -47,18 +46,14 @@ record ColumnChunk(Range data, Range bloomFilter, long plainBytes, long distinct
 
     static ColumnChunk of(Struct chunk) {
         Struct meta = chunk.struct(META_DATA);
-        if (meta.i32(CODEC) == BROTLI) {
-            throw new TableException(
-                    "has a column that is compressed with Brotli, which this version of DuckDB cannot read safely; write it with zstd or snappy");
-        }
         long pages = meta.i64(DATA_PAGE_OFFSET);
         long dictionary = meta.i64(DICTIONARY_PAGE_OFFSET);
         long start = dictionary > 0 ? Math.min(dictionary, pages) : pages;
         Optional<Struct> statistics = meta.has(STATISTICS) ? Optional.of(meta.struct(STATISTICS)) : Optional.empty();
         Optional<Struct> bounds = meta.i32(TYPE) == INT32 || meta.i32(TYPE) == INT64 ? statistics : Optional.empty();
         return new ColumnChunk(
+                meta,
                 new Range(start, start + meta.i64(TOTAL_COMPRESSED_SIZE)),
-                bloomFilter(meta),
                 meta.i64(TOTAL_UNCOMPRESSED_SIZE),
                 statistics
                         .map(known -> known.i64(DISTINCT_COUNT))
@@ -68,13 +63,36 @@ record ColumnChunk(Range data, Range bloomFilter, long plainBytes, long distinct
                 bounds.flatMap(known -> whole(known, MAX_VALUE)).orElse(Long.MAX_VALUE));
     }
 
-    private static Range bloomFilter(Struct meta) {
-        long start = meta.i64(BLOOM_FILTER_OFFSET);
-        return start <= 0
-                ? new Range(0, 0)
-                : new Range(
-                        start,
-                        start + (meta.has(BLOOM_FILTER_LENGTH) ? meta.i32(BLOOM_FILTER_LENGTH) : MAX_FILTER_BYTES));
+    boolean isBrotli() {
+        return metadata.i32(CODEC) == BROTLI;
+    }
+
+    Optional<Struct> statistics() {
+        return metadata.has(STATISTICS) ? Optional.of(metadata.struct(STATISTICS)) : Optional.empty();
+    }
+
+    /**
+     * Describes it for the footer of a {@link LocalParquet} copy, which has no Brotli, no Bloom filter and no page index.
+     *
+     * @param pages where it lies in the copy
+     */
+    StructBuilder inCopy(Range pages, boolean keepsStatistics) {
+        StructBuilder copy = StructBuilder.copyOf(
+                        metadata,
+                        CODEC,
+                        TOTAL_COMPRESSED_SIZE,
+                        DATA_PAGE_OFFSET,
+                        DICTIONARY_PAGE_OFFSET,
+                        STATISTICS,
+                        BLOOM_FILTER_OFFSET,
+                        BLOOM_FILTER_LENGTH)
+                .i32(CODEC, isBrotli() ? UNCOMPRESSED : metadata.i32(CODEC))
+                .i64(TOTAL_COMPRESSED_SIZE, pages.to - pages.from)
+                .i64(DATA_PAGE_OFFSET, pages.from);
+        statistics()
+                .filter(any -> keepsStatistics)
+                .ifPresent(known -> copy.struct(STATISTICS, StructBuilder.copyOf(known)));
+        return new StructBuilder().i64(FILE_OFFSET, 0).struct(META_DATA, copy);
     }
 
     private static Optional<Long> whole(Struct statistics, int field) {

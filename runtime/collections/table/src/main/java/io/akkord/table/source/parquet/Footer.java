@@ -3,9 +3,9 @@ package io.akkord.table.source.parquet;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.source.file.ColumnNames;
 import io.akkord.table.source.file.FileSet;
 import io.akkord.table.source.thrift.Struct;
+import io.akkord.table.source.thrift.StructBuilder;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -14,24 +14,26 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * What a Parquet file says about itself. It is read here before native code sees the file, so that what could end a worker is
  * refused. The numbers of fields are those of the format's {@code parquet.thrift}.
  *
- * @param tail the last bytes of the file, from the footer on
- * @param schema encoded; files in which it is equal have the same columns
- * @param columnOfLeaf for each chunk of a row group, the column of the file that it belongs to
+ * @param tail the last bytes of the file, which may begin before the footer
  */
-record Footer(ByteBuffer tail, ByteBuffer schema, List<Integer> columnOfLeaf, List<RowGroup> rowGroups) {
+record Footer(ByteBuffer tail, Struct metadata, SchemaNode root, List<RowGroup> rowGroups) {
     private static final int MAX_BYTES = 64 << 20;
     private static final int LIKELY_BYTES = 32 << 10;
     private static final int TRAILER_BYTES = 8;
 
     private static final int SCHEMA = 2;
     private static final int ROW_GROUPS = 4;
-    private static final int NUM_CHILDREN = 5;
+    private static final int KEY_VALUE_METADATA = 5;
+    private static final int TOTAL_BYTE_SIZE = 2;
     private static final int COLUMNS = 1;
     private static final int NUM_ROWS = 3;
 
@@ -39,18 +41,72 @@ record Footer(ByteBuffer tail, ByteBuffer schema, List<Integer> columnOfLeaf, Li
         long bytes() {
             return chunks.stream().mapToLong(ColumnChunk::plainBytes).sum();
         }
+
+        long endRow() {
+            return firstRow + rows;
+        }
+
+        StructBuilder inCopy(List<StructBuilder> copied) {
+            return new StructBuilder()
+                    .structs(COLUMNS, copied)
+                    .i64(TOTAL_BYTE_SIZE, bytes())
+                    .i64(NUM_ROWS, rows);
+        }
+    }
+
+    long rows() {
+        return rowGroups.stream().mapToLong(RowGroup::rows).sum();
+    }
+
+    boolean hasBrotli() {
+        return rowGroups.stream().flatMap(group -> group.chunks.stream()).anyMatch(ColumnChunk::isBrotli);
+    }
+
+    /** Files for which this is equal have the same columns. */
+    List<Object> schemaKey() {
+        return List.of(metadata.encoded(SCHEMA), durationScales());
+    }
+
+    /** By the numbers of the leaves that are durations, the decimal places of a second that they count. */
+    Map<Integer, Integer> durationScales() {
+        return (metadata.has(KEY_VALUE_METADATA) ? metadata.structs(KEY_VALUE_METADATA) : Stream.<Struct>empty())
+                .filter(entry -> entry.has(2) && entry.text(1).equals("ARROW:schema"))
+                .findFirst()
+                .map(entry -> ArrowSchema.durationScales(
+                        entry.binary(2), root.leaves().size()))
+                .orElse(Map.of());
+    }
+
+    /** Returns the stretches of adjacent row groups that are wanted. */
+    List<List<RowGroup>> runs(Predicate<RowGroup> isWanted) {
+        List<List<RowGroup>> runs = new ArrayList<>();
+        int start = 0;
+        for (int i = 0; i <= rowGroups.size(); i++) {
+            if (i == rowGroups.size() || !isWanted.test(rowGroups.get(i))) {
+                runs.add(rowGroups.subList(start, i));
+                start = i + 1;
+            }
+        }
+        runs.removeIf(List::isEmpty);
+        return runs;
+    }
+
+    byte[] inCopy(List<StructBuilder> schema, List<StructBuilder> groups, long rows) {
+        return StructBuilder.copyOf(metadata, SCHEMA, NUM_ROWS, ROW_GROUPS)
+                .structs(SCHEMA, schema)
+                .i64(NUM_ROWS, rows)
+                .structs(ROW_GROUPS, groups)
+                .toBytes();
     }
 
     static Footer read(Storage storage, StoredFile file) throws IOException {
         try {
             ByteBuffer tail = tail(storage, file);
-            Struct metadata = new Struct(tail.duplicate());
-            List<Integer> leaves = leaves(metadata.structs(SCHEMA).iterator());
+            int bytes = tail.getInt(tail.limit() - TRAILER_BYTES) + TRAILER_BYTES;
+            Struct metadata = new Struct(tail.slice(tail.limit() - bytes, bytes));
+            SchemaNode root = SchemaNode.read(metadata.structs(SCHEMA).iterator());
             return new Footer(
-                    tail,
-                    metadata.encoded(SCHEMA),
-                    leaves,
-                    rowGroups(metadata, leaves.size(), file.size() - tail.remaining()));
+                    tail, metadata, root, rowGroups(metadata, root.leaves().size(), file.size() - bytes));
         } catch (IllegalArgumentException | BufferUnderflowException | NoSuchElementException e) {
             throw new TableException(
                     FileSet.shown(file) + " is damaged: its footer does not describe it; copy or write it again", e);
@@ -81,41 +137,12 @@ record Footer(ByteBuffer tail, ByteBuffer schema, List<Integer> columnOfLeaf, Li
             throw new TableException("has a footer of " + bytes + " bytes, and " + MAX_BYTES
                     + " are the limit; write it as several files");
         }
-        return bytes <= end.limit()
-                ? end.slice(end.limit() - (int) bytes, (int) bytes)
-                : last((int) bytes, storage, file);
+        return bytes <= end.limit() ? end : last((int) bytes, storage, file);
     }
 
     private static ByteBuffer last(int bytes, Storage storage, StoredFile file) throws IOException {
         return ByteBuffer.wrap(storage.read(file, Math.max(0, file.size() - bytes), bytes))
                 .order(ByteOrder.LITTLE_ENDIAN);
-    }
-
-    private static List<Integer> leaves(Iterator<Struct> elements) {
-        List<Integer> leaves = new ArrayList<>();
-        int columns = elements.next().i32(NUM_CHILDREN);
-        for (int column = 0; column < columns; column++) {
-            addLeaves(elements, column, 0, leaves);
-        }
-        return leaves;
-    }
-
-    private static void addLeaves(Iterator<Struct> elements, int column, int depth, List<Integer> leaves) {
-        // A list takes two levels.
-        if (depth > 2 * ColumnNames.MAX_DEPTH) {
-            throw new TableException(
-                    "has a column that is nested more than " + ColumnNames.MAX_DEPTH + " deep, which is the limit");
-        }
-        if (leaves.size() == ColumnNames.LIMIT) {
-            throw new TableException("has " + ColumnNames.TOO_MANY);
-        }
-        int children = elements.next().i32(NUM_CHILDREN);
-        if (children <= 0) {
-            leaves.add(column);
-        }
-        for (int child = 0; child < children; child++) {
-            addLeaves(elements, column, depth + 1, leaves);
-        }
     }
 
     private static List<RowGroup> rowGroups(Struct metadata, int leaves, long footerStart) {

@@ -7,13 +7,17 @@ import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
+import io.akkord.table.source.file.Concurrently;
 import io.akkord.table.source.file.FileSet;
 import io.akkord.table.source.file.Piece;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -42,16 +46,38 @@ public record ParquetPartition(List<Run> runs) implements Partition {
 
     @Override
     public String open(Workspace workspace, List<Column> columns, Set<Integer> needed) throws IOException {
+        LocalParquet local = new LocalParquet(workspace);
+        Map<StoredFile, Optional<Path>> inPlace = new HashMap<>();
+        for (Run run : runs) {
+            inPlace.put(run.piece().file(), local.use(run.piece().file()));
+        }
+        Storage storage = Storage.guarded();
+        List<StoredFile> copied = inPlace.entrySet().stream()
+                .filter(file -> file.getValue().isEmpty())
+                .map(Map.Entry::getKey)
+                .toList();
+        List<Footer> footers = Concurrently.map(copied, file -> Footer.read(storage, file));
         List<String> scans = new ArrayList<>();
         List<Path> files = new ArrayList<>();
         for (int i = 0; i < runs.size(); i++) {
             Run run = runs.get(i);
-            files.add(path(run, workspace, needed));
+            Optional<Path> path = inPlace.getOrDefault(run.piece().file(), Optional.empty());
+            files.add(
+                    path.isPresent()
+                            ? path.get()
+                            : local.copy(excerpt(
+                                    run, footers.get(copied.indexOf(run.piece().file())), needed)));
             if (i + 1 == runs.size() || !run.isScannedWith(runs.get(i + 1))) {
-                scans.add(select(run, files, columns, needed));
+                scans.add(select(run, files, columns, needed)
+                        + (run.isWholeFile() || path.isEmpty()
+                                ? ""
+                                : " WHERE file_row_number BETWEEN "
+                                        + run.piece().from() + " AND "
+                                        + (run.piece().to() - 1)));
                 files.clear();
             }
         }
+        local.fetch();
         return scans.isEmpty() ? Sql.empty(columns) : "FROM (" + String.join(" UNION ALL ", scans) + ")";
     }
 
@@ -69,7 +95,7 @@ public record ParquetPartition(List<Run> runs) implements Partition {
         for (Run run : runs) {
             try {
                 workspace.execute("SELECT max(hash(COLUMNS(*))) FROM ("
-                        + select(run, List.of(path(run, workspace, all)), columns, all) + ")");
+                        + new ParquetPartition(List.of(run)).open(workspace, columns, all) + ")");
             } catch (SQLException e) {
                 return Optional.of(unreadable(run.piece().file(), e));
             }
@@ -78,38 +104,35 @@ public record ParquetPartition(List<Run> runs) implements Partition {
     }
 
     static TableException unreadable(StoredFile file, SQLException cause) {
+        String said = String.valueOf(cause.getMessage()).lines().findFirst().orElse("");
         return new TableException(
                 FileSet.shown(file) + " cannot be read: "
-                        + String.valueOf(cause.getMessage()).lines().findFirst().orElse(""),
+                        + (said.contains("Invalid decimal encoding")
+                                ? "a decimal has more than 38 digits; to round its column, give a type, as in types = {'amount': 'DOUBLE'}"
+                                : said),
                 cause);
     }
 
-    private static Path path(Run run, Workspace workspace, Set<Integer> needed) throws IOException {
-        Storage storage = Storage.guarded();
-        StoredFile file = run.piece().file();
-        Optional<Path> local = LocalParquet.inPlace(storage, file);
-        if (local.isPresent()) {
-            workspace.onClose(() -> storage.requireUnchanged(file));
-            return local.get();
-        }
-        Footer footer = Footer.read(storage, file);
-        return LocalParquet.copy(workspace, file, footer, ranges(run, footer, needed));
+    /** The first line of an error, without the name of a temporary copy. */
+    static String symptom(SQLException failure) {
+        return String.valueOf(failure.getMessage())
+                .lines()
+                .findFirst()
+                .orElse("")
+                .replaceAll("[-\\p{XDigit}]{36}\\.parquet", "");
     }
 
-    /** With the Bloom filters of all row groups: DuckDB may ask one before it sees that its rows are not wanted. */
-    private static List<ColumnChunk.Range> ranges(Run run, Footer footer, Set<Integer> needed) {
-        List<ColumnChunk.Range> ranges = new ArrayList<>();
-        for (Footer.RowGroup group : footer.rowGroups()) {
-            boolean isRead = group.firstRow() >= run.piece().from()
-                    && group.firstRow() < run.piece().to();
-            for (int leaf = 0; leaf < group.chunks().size(); leaf++) {
-                ColumnChunk chunk = group.chunks().get(leaf);
-                if (needed.contains(run.position(footer.columnOfLeaf().get(leaf)))) {
-                    ranges.addAll(isRead ? List.of(chunk.data(), chunk.bloomFilter()) : List.of(chunk.bloomFilter()));
-                }
-            }
+    private static LocalParquet.Excerpt excerpt(Run run, Footer footer, Set<Integer> needed) {
+        BitSet leaves = new BitSet();
+        List<SchemaNode> nodes = footer.root().children();
+        for (int i = 0; i < nodes.size(); i++) {
+            leaves.set(nodes.get(i).leaf(), nodes.get(i).endLeaf(), needed.contains(run.position(i)));
         }
-        return ranges;
+        List<Footer.RowGroup> groups = footer.rowGroups().stream()
+                .filter(group -> group.firstRow() >= run.piece().from()
+                        && group.firstRow() < run.piece().to())
+                .toList();
+        return new LocalParquet.Excerpt(run.piece().file(), footer, groups, leaves, new BitSet());
     }
 
     private static String select(Run run, List<Path> files, List<Column> columns, Set<Integer> needed) {
@@ -123,11 +146,8 @@ public record ParquetPartition(List<Run> runs) implements Partition {
         }
         values.addAll(piece.constants(columns));
         return "SELECT " + Sql.list(values.size(), i -> values.get(i) + " AS c" + i) + " FROM "
-                + LocalParquet.scan(files)
+                + Decoding.DEFAULT.scan(files)
                 + " AS f("
-                + Sql.list(run.positions().isEmpty() ? own : run.positions().size(), i -> "f" + run.position(i)) + ")"
-                + (run.isWholeFile()
-                        ? ""
-                        : " WHERE file_row_number BETWEEN " + piece.from() + " AND " + (piece.to() - 1));
+                + Sql.list(run.positions().isEmpty() ? own : run.positions().size(), i -> "f" + run.position(i)) + ")";
     }
 }

@@ -2,8 +2,11 @@ package io.akkord.table.source.parquet;
 
 import io.akkord.api.Task;
 import io.akkord.storage.Storage;
-import io.akkord.storage.StoredFile;
+import io.akkord.table.engine.Workspace;
+import io.akkord.table.format.Option;
 import io.akkord.table.format.ParquetOptions;
+import io.akkord.table.internal.scan.PrunableSource;
+import io.akkord.table.internal.scan.Pushdown;
 import io.akkord.table.source.ConfiguredSource;
 import io.akkord.table.source.GivenOptions;
 import io.akkord.table.source.TableSource;
@@ -12,7 +15,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
 
-/** A table of Parquet files. Listing reads every footer. */
+/** A table of Parquet files. Remote files are listed by the planner, which knows what the query needs of them. */
 public record ParquetSource(FileSet files) implements ConfiguredSource.Configurable {
     /** @param pattern a file, folder or pattern; a relative path becomes absolute here */
     public ParquetSource(String pattern) {
@@ -20,7 +23,10 @@ public record ParquetSource(FileSet files) implements ConfiguredSource.Configura
     }
 
     public static TableSource of(List<String> patterns, ParquetOptions options) {
-        return ConfiguredSource.of(options.given(), given -> new ParquetSource(FileSet.of(patterns, given)));
+        return ConfiguredSource.of(options.given(), given -> {
+            given.additional(ParquetSettings::of);
+            return new ParquetSource(FileSet.of(patterns, given));
+        });
     }
 
     @Override
@@ -34,11 +40,19 @@ public record ParquetSource(FileSet files) implements ConfiguredSource.Configura
 
     @Override
     public Listing listWith(GivenOptions additional, long partitionBytes) throws IOException, SQLException {
-        Storage storage = Storage.guarded();
-        ParquetSurvey survey = new ParquetSurvey(files, partitionBytes);
-        for (StoredFile file : files.list(storage)) {
-            survey.add(file, Footer.read(storage, file));
+        if (files.patterns().stream().anyMatch(Storage::isUrl)) {
+            return new Remote(files, additional.all()).listing();
         }
-        return survey.listing(additional);
+        // The engine skips row groups of local files by itself.
+        try (Workspace workspace = Workspace.open()) {
+            return new ParquetListing(files, additional, workspace, partitionBytes).list(Pushdown.EVERYTHING);
+        }
+    }
+
+    public record Remote(FileSet files, List<Option> options) implements PrunableSource.Deferred {
+        @Override
+        public PrunableSource source(Workspace workspace, long partitionBytes) throws IOException, SQLException {
+            return new ParquetListing(files, GivenOptions.of(options), workspace, partitionBytes);
+        }
     }
 }

@@ -1,19 +1,15 @@
 package io.akkord.table.source.parquet;
 
-import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.table.engine.Partition;
-import io.akkord.table.engine.Workspace;
+import io.akkord.table.internal.scan.Bounds;
+import io.akkord.table.internal.scan.Selection;
 import io.akkord.table.schema.Column;
-import io.akkord.table.source.GivenOptions;
 import io.akkord.table.source.TableFacts;
-import io.akkord.table.source.TableSource;
-import io.akkord.table.source.file.ColumnNames;
-import io.akkord.table.source.file.FileSet;
 import io.akkord.table.source.file.PartitionPacking;
 import io.akkord.table.source.file.PathColumns;
+import io.akkord.table.source.file.Piece;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -24,106 +20,101 @@ import java.util.stream.IntStream;
 
 /** Makes a listing of one footer after the other, without keeping them. */
 final class ParquetSurvey {
-    private record Schema(int number, List<Integer> positions) {}
+    private record Cut(
+            StoredFile file, MergedSchema.FileSchema schema, long from, long to, boolean isWholeFile, long bytes) {}
 
-    private record Cut(StoredFile file, Schema schema, long from, long to, boolean isWholeFile, long bytes) {}
-
-    private final FileSet set;
+    private final MergedSchema schema;
+    private final Decoding decoding;
+    private final Selection selection;
     private final long partitionBytes;
-    private final List<StoredFile> files = new ArrayList<>();
-    private final Map<ByteBuffer, Schema> schemas = new HashMap<>();
-    private final Map<String, Integer> positions = new HashMap<>();
-    private final List<ColumnSummary> summaries = new ArrayList<>();
+    private final Map<Integer, ColumnSummary> summaries = new HashMap<>();
     private final List<Cut> cuts = new ArrayList<>();
+    private boolean hasBrotli;
     private long rows;
 
-    ParquetSurvey(FileSet set, long partitionBytes) {
-        this.set = set;
+    ParquetSurvey(MergedSchema schema, Decoding decoding, Selection selection, long partitionBytes) {
+        this.schema = schema;
+        this.decoding = decoding;
+        this.selection = selection;
         this.partitionBytes = partitionBytes;
     }
 
+    boolean isComplete() {
+        return selection.endsWithin(rows);
+    }
+
     void add(StoredFile file, Footer footer) throws IOException, SQLException {
-        Schema schema = schemas.get(footer.schema());
-        if (schema == null) {
-            schema = match(file, describe(file, footer));
-            schemas.put(footer.schema(), schema);
-        }
-        files.add(file);
-        for (Footer.RowGroup group : footer.rowGroups()) {
-            rows += group.rows();
-            for (int leaf = 0; leaf < group.chunks().size(); leaf++) {
-                summaries
-                        .get(schema.positions.get(footer.columnOfLeaf().get(leaf)))
-                        .add(group.chunks().get(leaf), group.rows());
+        MergedSchema.FileSchema own = schema.add(file, footer);
+        hasBrotli |= footer.hasBrotli();
+        for (List<Footer.RowGroup> wanted : footer.runs(
+                group -> selection.mayInclude(rows + group.firstRow(), column -> bounds(column, own, group)))) {
+            wanted.forEach(group -> summarize(group, own));
+            for (List<Footer.RowGroup> run : PartitionPacking.pack(wanted, Footer.RowGroup::bytes, partitionBytes)) {
+                cuts.add(new Cut(
+                        file,
+                        own,
+                        run.get(0).firstRow(),
+                        run.get(run.size() - 1).endRow(),
+                        run.size() == footer.rowGroups().size(),
+                        run.stream().mapToLong(Footer.RowGroup::bytes).sum()));
             }
-        }
-        List<List<Footer.RowGroup>> runs =
-                PartitionPacking.pack(footer.rowGroups(), Footer.RowGroup::bytes, partitionBytes);
-        for (List<Footer.RowGroup> run : runs) {
-            Footer.RowGroup last = run.get(run.size() - 1);
-            cuts.add(new Cut(
-                    file,
-                    schema,
-                    run.get(0).firstRow(),
-                    last.firstRow() + last.rows(),
-                    runs.size() == 1,
-                    run.stream().mapToLong(Footer.RowGroup::bytes).sum()));
         }
     }
 
-    TableSource.Listing listing(GivenOptions additional) throws IOException {
-        List<Column> columns = columns();
-        PathColumns paths = new PathColumns(set, additional, files, columns);
-        List<Integer> all = IntStream.range(0, columns.size()).boxed().toList();
-        Function<Cut, ParquetPartition.Run> run = cut -> new ParquetPartition.Run(
-                paths.piece(cut.file, cut.from, cut.to),
-                cut.isWholeFile,
-                cut.schema.number,
-                cut.schema.positions.equals(all) ? List.of() : cut.schema.positions);
-        List<Partition> partitions = PartitionPacking.packFiles(cuts, Cut::bytes, partitionBytes).stream()
-                .<Partition>map(
-                        group -> new ParquetPartition(group.stream().map(run).toList()))
-                .toList();
-        TableFacts facts = new TableFacts(
-                set.label(),
+    private Bounds bounds(Column column, MergedSchema.FileSchema own, Footer.RowGroup group) {
+        int position = StoredField.find(own.fields(), TableField.scalar(column.name(), column.type()));
+        return position < 0
+                ? Bounds.UNKNOWN
+                : ChunkBounds.of(own.fields().get(position), group, column.type(), decoding);
+    }
+
+    private void summarize(Footer.RowGroup group, MergedSchema.FileSchema own) {
+        rows += group.rows();
+        for (int i = 0; i < own.fields().size(); i++) {
+            SchemaNode node = own.fields().get(i).node();
+            ColumnSummary summary = summary(own.positions().get(i));
+            group.chunks().subList(node.leaf(), node.endLeaf()).forEach(chunk -> summary.add(chunk, group.rows()));
+        }
+    }
+
+    private ColumnSummary summary(int position) {
+        return summaries.computeIfAbsent(position, any -> new ColumnSummary());
+    }
+
+    TableFacts facts(String label, List<Column> columns, boolean isLocal) {
+        return new TableFacts(
+                label,
                 columns,
                 rows,
-                summaries.stream().map(summary -> summary.statistics(rows)).toList(),
-                LocalParquet.inPlace(Storage.guarded(), files.get(0)).isPresent(),
-                List.of());
-        return paths.listing(facts, partitions);
+                IntStream.range(0, columns.size())
+                        .mapToObj(i -> summary(i).statistics(columns.get(i).type(), rows))
+                        .toList(),
+                isLocal && !hasBrotli,
+                schema.guesses());
     }
 
-    private List<Column> columns() {
-        return summaries.stream().map(ColumnSummary::column).toList();
-    }
-
-    private Schema match(StoredFile file, List<Column> own) {
-        List<String> names = ColumnNames.unique(own.stream().map(Column::name).toList());
-        if (!files.isEmpty() && !set.unionByName()) {
-            ColumnNames.requireSame(
-                    files.get(0), columns().stream().map(Column::name).toList(), file, names);
-        }
-        List<Integer> matched = new ArrayList<>();
-        for (int i = 0; i < own.size(); i++) {
-            int position = positions.computeIfAbsent(ColumnNames.key(names.get(i)), key -> summaries.size());
-            if (position == summaries.size()) {
-                summaries.add(new ColumnSummary(names.get(i)));
-            }
-            summaries.get(position).addType(own.get(i).type(), file);
-            matched.add(position);
-        }
-        return new Schema(schemas.size(), List.copyOf(matched));
-    }
-
-    private static List<Column> describe(StoredFile file, Footer footer) throws IOException, SQLException {
-        try (Workspace workspace = Workspace.open()) {
-            try {
-                return workspace.describe(
-                        "FROM " + LocalParquet.scan(List.of(LocalParquet.copy(workspace, file, footer, List.of()))));
-            } catch (SQLException e) {
-                throw ParquetPartition.unreadable(file, e);
-            }
-        }
+    /** Clients of earlier releases know only {@link ParquetPartition}, which also spares a task the footers of local files. */
+    List<Partition> partitions(List<TableField> fields, PathColumns paths) {
+        boolean isPlain = !hasBrotli && schema.needsOnlyCasts();
+        List<Integer> all = IntStream.range(0, fields.size()).boxed().toList();
+        Function<Cut, Piece> piece = cut -> paths.piece(cut.file, cut.from, cut.to);
+        Function<Cut, ParquetPartition.Run> run = cut -> new ParquetPartition.Run(
+                piece.apply(cut),
+                cut.isWholeFile,
+                cut.schema.number(),
+                cut.schema.positions().equals(all) ? List.of() : cut.schema.positions());
+        return PartitionPacking.packFiles(cuts, Cut::bytes, partitionBytes).stream()
+                .<Partition>map(group -> isPlain
+                        ? new ParquetPartition(group.stream().map(run).toList())
+                        : new MappedParquet(
+                                fields,
+                                decoding,
+                                Selection.ALL,
+                                group.stream()
+                                        .map(piece)
+                                        .map(MappedParquet.Part::ofRows)
+                                        .toList(),
+                                List.of()))
+                .toList();
     }
 }

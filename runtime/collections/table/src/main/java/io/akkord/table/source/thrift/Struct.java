@@ -3,6 +3,7 @@ package io.akkord.table.source.thrift;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
  */
 public final class Struct {
     private static final int MAX_DEPTH = 32;
-    private static final int FIELDS = 20;
+    static final int FIELDS = 20;
 
     private final ByteBuffer bytes;
     private final int[] starts = new int[FIELDS];
@@ -37,6 +38,18 @@ public final class Struct {
     public long i64(int field) {
         long zigzag = has(field) ? varint(at(field, WireType.I64)) : 0;
         return (zigzag >>> 1) ^ -(zigzag & 1);
+    }
+
+    public boolean isFalse(int field) {
+        return types[field] == WireType.FALSE;
+    }
+
+    int type(int field) {
+        return types[field];
+    }
+
+    public String text(int field) {
+        return StandardCharsets.UTF_8.decode(binary(field)).toString();
     }
 
     public ByteBuffer binary(int field) {

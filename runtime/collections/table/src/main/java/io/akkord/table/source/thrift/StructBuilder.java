@@ -1,14 +1,32 @@
 package io.akkord.table.source.thrift;
 
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 
-/** Encodes a struct. Fields are added in the order of their numbers, which are at most 15 apart. */
+/** Encodes a struct. Fields may be added in any order. */
 public final class StructBuilder {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private int lastField;
+
+    /** Begins with the fields of a struct, except for some. */
+    public static StructBuilder copyOf(Struct struct, Integer... except) {
+        StructBuilder copy = new StructBuilder();
+        List<Integer> omitted = List.of(except);
+        for (int field = 1; field < Struct.FIELDS; field++) {
+            int type = struct.type(field);
+            if (struct.has(field) && !omitted.contains(field)) {
+                copy.field(field, type);
+                if (type != WireType.TRUE && type != WireType.FALSE) {
+                    ByteBuffer value = struct.encoded(field);
+                    copy.out.write(value.array(), value.arrayOffset(), value.remaining());
+                }
+            }
+        }
+        return copy;
+    }
 
     public StructBuilder i32(int field, int value) {
         return field(field, WireType.I32).signed(value);
@@ -55,9 +73,11 @@ public final class StructBuilder {
     }
 
     private StructBuilder field(int field, int type) {
-        out.write(((field - lastField) << 4) | type);
+        int step = field - lastField;
+        boolean isShort = step > 0 && step <= 15;
+        out.write(isShort ? (step << 4) | type : type);
         lastField = field;
-        return this;
+        return isShort ? this : signed(field);
     }
 
     private StructBuilder list(int field, int type, int size) {

@@ -1,0 +1,80 @@
+package io.akkord.table.internal.delta;
+
+import io.akkord.storage.Storage;
+import io.akkord.table.engine.Workspace;
+import io.akkord.table.internal.lake.DeletionVector;
+import io.akkord.table.internal.lake.LakeFormat;
+import io.akkord.table.internal.lake.LakeSnapshot;
+import io.akkord.table.internal.lake.LakeSource;
+import io.akkord.table.schema.TableException;
+import io.delta.kernel.Snapshot;
+import io.delta.kernel.TableManager;
+import io.delta.kernel.internal.actions.DeletionVectorDescriptor;
+import io.delta.kernel.internal.deletionvectors.DeletionVectorUtils;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** Delta Lake, whose log the Delta Kernel replays. */
+public final class DeltaFormat implements LakeFormat {
+    /** The kernel accepts some features that are the reader's job, so those that Akkord has implemented are listed here. */
+    private static final Set<String> FEATURES = Set.of(
+            "columnMapping",
+            "deletionVectors",
+            "timestampNtz",
+            "typeWidening",
+            "v2Checkpoint",
+            "vacuumProtocolCheck",
+            // These only allow types, and a query that needs a column of such a type is refused.
+            "variantType",
+            "variantShredding",
+            "geospatial");
+
+    @Override
+    public String name() {
+        return LakeSource.DELTA;
+    }
+
+    @Override
+    public LakeSnapshot open(LakeSource source, Storage storage, Workspace workspace) throws IOException {
+        DeltaLog log = new DeltaLog(storage, source.location());
+        LakeSource.Choice choice = source.choice();
+        long version = choice.time().isPresent()
+                ? log.versionAt(choice.time().get())
+                : log.version(choice.version().map(Long::valueOf));
+        KernelEngine engine = new KernelEngine(log, Optional.of(workspace));
+        try {
+            Snapshot snapshot =
+                    TableManager.loadSnapshot(DeltaLog.ROOT).atVersion(version).build(engine);
+            for (String feature : new TreeSet<>(snapshot.getProtocol().getReaderFeatures())) {
+                if (!FEATURES.contains(feature.replaceFirst("-preview$", ""))) {
+                    throw new TableException("The Delta table " + source.location() + " uses the feature " + feature
+                            + ", which is not supported");
+                }
+            }
+            return new DeltaSnapshot(snapshot, engine);
+        } catch (RuntimeException e) {
+            throw log.failure(e);
+        }
+    }
+
+    @Override
+    public long[] positions(DeletionVector vector, Storage storage) {
+        DeltaLog log = new DeltaLog(storage, vector.location());
+        DeletionVectorDescriptor descriptor = new DeletionVectorDescriptor(
+                vector.descriptor().substring(0, 1),
+                vector.descriptor().substring(1),
+                Optional.of((int) vector.offset()).filter(offset -> offset >= 0),
+                vector.bytes(),
+                vector.rows());
+        try {
+            return DeletionVectorUtils.loadNewDvAndBitmap(
+                            new KernelEngine(log, Optional.empty()), DeltaLog.ROOT, descriptor)
+                    ._2
+                    .toArray();
+        } catch (RuntimeException e) {
+            throw log.failure(e);
+        }
+    }
+}

@@ -1,0 +1,167 @@
+package io.akkord.table.internal.delta;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.MappingIterator;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.akkord.storage.Storage;
+import io.akkord.storage.StoredFile;
+import io.akkord.table.internal.lake.LibraryErrors;
+import io.akkord.table.internal.lake.SeekableFile;
+import io.akkord.table.schema.TableException;
+import io.akkord.table.source.file.Concurrently;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+/** The files of one Delta table. Its log is listed once, so later commits are not seen. For one thread. */
+final class DeltaLog {
+    /** What the kernel is told in place of the table's URL, which it would escape and normalize by Hadoop's rules. */
+    static final String ROOT = "akkord:/table";
+
+    static final String FOLDER = ROOT + "/_delta_log/";
+
+    private static final Pattern COMMIT = Pattern.compile("0{2}\\d{18}\\.json");
+    private static final Pattern ABSOLUTE = Pattern.compile("/|[a-zA-Z][-+.\\w]*:/");
+    private static final int HEAD_BYTES = 256 << 10;
+    private static final int KEPT_HEADS = 128;
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Storage storage;
+    private final String location;
+    private final NavigableMap<String, StoredFile> listed = new TreeMap<>();
+    private final Map<StoredFile, byte[]> heads = new HashMap<>();
+
+    DeltaLog(Storage storage, String location) {
+        this.storage = storage;
+        this.location = location;
+    }
+
+    String location() {
+        return location;
+    }
+
+    /** Returns the files of the log, by the paths that the kernel has for them. */
+    NavigableMap<String, StoredFile> files() throws IOException {
+        if (listed.isEmpty()) {
+            storage.files(location + "/_delta_log", 1).forEach(file -> listed.put(FOLDER + file.name(), file));
+        }
+        return listed;
+    }
+
+    long version(Optional<Long> wanted) throws IOException {
+        List<StoredFile> commits = commits();
+        long first = number(commits.get(0));
+        long last = number(commits.get(commits.size() - 1));
+        long version = wanted.orElse(last);
+        if (version < first || version > last) {
+            throw new TableException("The Delta table %s has no version %d; its log has the versions %d to %d"
+                    .formatted(location, version, first, last));
+        }
+        return version;
+    }
+
+    /** Goes by the times in the commits, which unlike those of their files survive copying the table. */
+    long versionAt(Instant time) throws IOException {
+        List<StoredFile> commits = commits();
+        int low = 0;
+        int high = commits.size();
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (timeOf(commits.get(middle)).isAfter(time)) {
+                high = middle;
+            } else {
+                low = middle + 1;
+            }
+        }
+        if (low == 0) {
+            throw new TableException("The Delta table %s has no version at %s; its log begins at %s"
+                    .formatted(location, time, timeOf(commits.get(0))));
+        }
+        return number(commits.get(low - 1));
+    }
+
+    private Instant timeOf(StoredFile commit) throws IOException {
+        try (MappingIterator<JsonNode> actions =
+                JSON.readerFor(JsonNode.class).readValues(new SeekableFile(storage, commit, new byte[0]))) {
+            while (actions.hasNextValue()) {
+                JsonNode info = actions.nextValue().path("commitInfo");
+                JsonNode time = info.path(info.hasNonNull("inCommitTimestamp") ? "inCommitTimestamp" : "timestamp");
+                if (time.isIntegralNumber()) {
+                    return Instant.ofEpochMilli(time.asLong());
+                }
+            }
+        }
+        throw new TableException(
+                commit.url() + " does not record when it was committed; choose the version by its number");
+    }
+
+    private List<StoredFile> commits() throws IOException {
+        List<StoredFile> commits =
+                files().values().stream().filter(DeltaLog::isCommit).toList();
+        if (commits.isEmpty()) {
+            throw new TableException(location + " is not a Delta table: it has no folder _delta_log with commits");
+        }
+        return commits;
+    }
+
+    private static boolean isCommit(StoredFile file) {
+        return COMMIT.matcher(file.name()).matches();
+    }
+
+    private static long number(StoredFile commit) {
+        return Long.parseLong(commit.name().replace(".json", ""));
+    }
+
+    /** Returns the URL for the path of a data file, which the log has as a URI. */
+    String dataUrl(String recorded) {
+        String path = URLDecoder.decode(recorded.replace("+", "%2B"), StandardCharsets.UTF_8);
+        return ABSOLUTE.matcher(recorded).lookingAt() ? SeekableFile.urlOf(path) : location + "/" + path;
+    }
+
+    StoredFile find(String kernelPath) throws IOException {
+        // It only saves listing the log, and may already name a checkpoint that the listing lacks.
+        if (kernelPath.equals(FOLDER + "_last_checkpoint")) {
+            throw new FileNotFoundException(kernelPath);
+        }
+        StoredFile known = listed.get(kernelPath);
+        return known != null
+                ? known
+                : storage.stat(
+                        kernelPath.startsWith(ROOT)
+                                ? location + kernelPath.substring(ROOT.length())
+                                : SeekableFile.urlOf(kernelPath));
+    }
+
+    /** The kernel reads the commits twice, from the last back to a checkpoint, so they are fetched ahead and kept. */
+    SeekableFile open(String kernelPath) throws IOException {
+        StoredFile file = find(kernelPath);
+        if (isCommit(file) && !heads.containsKey(file)) {
+            if (heads.size() > KEPT_HEADS) {
+                heads.clear();
+            }
+            List<StoredFile> ahead = listed.headMap(kernelPath, true).descendingMap().values().stream()
+                    .takeWhile(earlier -> !earlier.name().contains(".checkpoint."))
+                    .filter(DeltaLog::isCommit)
+                    .limit(Concurrently.REQUESTS)
+                    .toList();
+            Iterator<byte[]> fetched = Concurrently.map(ahead, commit -> storage.read(commit, 0, HEAD_BYTES))
+                    .iterator();
+            ahead.forEach(commit -> heads.put(commit, fetched.next()));
+        }
+        return new SeekableFile(storage, file, heads.getOrDefault(file, new byte[0]));
+    }
+
+    TableException failure(RuntimeException thrown) {
+        return LibraryErrors.of("The Delta table " + location, thrown, message -> message.replace(ROOT, location));
+    }
+}

@@ -1,0 +1,65 @@
+package io.akkord.table.internal.delta;
+
+import io.akkord.table.source.parquet.TableField;
+import io.akkord.table.value.SqlType;
+import io.delta.kernel.types.ArrayType;
+import io.delta.kernel.types.DataType;
+import io.delta.kernel.types.DecimalType;
+import io.delta.kernel.types.MapType;
+import io.delta.kernel.types.StringType;
+import io.delta.kernel.types.StructField;
+import io.delta.kernel.types.StructType;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Translates the schema of a Delta table.
+ *
+ * @param mapping the table's mode of column mapping: none, name or id
+ */
+record DeltaSchema(String mapping) {
+    private static final Map<String, String> SCALARS = Map.ofEntries(
+            Map.entry("boolean", "BOOLEAN"),
+            Map.entry("byte", "TINYINT"),
+            Map.entry("short", "SMALLINT"),
+            Map.entry("integer", "INTEGER"),
+            Map.entry("long", "BIGINT"),
+            Map.entry("float", "FLOAT"),
+            Map.entry("double", "DOUBLE"),
+            Map.entry("binary", "BLOB"),
+            Map.entry("date", "DATE"),
+            Map.entry("timestamp", "TIMESTAMP WITH TIME ZONE"),
+            Map.entry("timestamp_ntz", "TIMESTAMP"));
+
+    List<TableField> fields(StructType struct) {
+        return struct.fields().stream()
+                .map(field -> of(field.getName(), field.getDataType())
+                        .storedAs(
+                                mapping.equalsIgnoreCase("id")
+                                        ? Math.toIntExact(field.getMetadata().getLong("delta.columnMapping.id"))
+                                        : TableField.NO_ID,
+                                List.of(physicalName(field))))
+                .toList();
+    }
+
+    String physicalName(StructField field) {
+        return mapping.equalsIgnoreCase("none")
+                ? field.getName()
+                : field.getMetadata().getString("delta.columnMapping.physicalName");
+    }
+
+    private TableField of(String name, DataType type) {
+        if (type instanceof StructType struct) {
+            return TableField.nested(name, SqlType.Kind.STRUCT, fields(struct));
+        } else if (type instanceof ArrayType array) {
+            return TableField.nested(name, SqlType.Kind.LIST, List.of(of(name, array.getElementType())));
+        } else if (type instanceof MapType map) {
+            return TableField.nested(
+                    name, SqlType.Kind.MAP, List.of(of(name, map.getKeyType()), of(name, map.getValueType())));
+        } else if (type instanceof DecimalType decimal) {
+            return TableField.scalar(name, "DECIMAL(" + decimal.getPrecision() + "," + decimal.getScale() + ")");
+        }
+        String scalar = type instanceof StringType ? "VARCHAR" : SCALARS.get(type.toString());
+        return scalar == null ? TableField.refused(name, "the type " + type) : TableField.scalar(name, scalar);
+    }
+}

@@ -1,0 +1,59 @@
+package io.akkord.table.source.file;
+
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+/** Overlaps requests to a store. The threads have no task environment, so the caller passes them its {@code Storage}. */
+public final class Concurrently {
+    public static final int REQUESTS = 16;
+
+    public interface Request<T, R> {
+        R apply(T item) throws IOException;
+    }
+
+    private Concurrently() {}
+
+    /** Returns the results in the order of the items, or throws what the first item that failed has thrown. */
+    public static <T, R> List<R> map(List<T> items, Request<T, R> request) throws IOException {
+        if (items.size() < 2) {
+            return items.isEmpty() ? List.of() : List.of(request.apply(items.get(0)));
+        }
+        ExecutorService threads = newThreads();
+        try {
+            List<R> results = new ArrayList<>();
+            for (Future<R> answer : items.stream()
+                    .map(item -> threads.submit(() -> request.apply(item)))
+                    .toList()) {
+                results.add(answer.get());
+            }
+            return results;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException("The task was interrupted while it read files");
+        } catch (ExecutionException e) {
+            if (e.getCause() instanceof IOException failure) {
+                throw failure;
+            } else if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw e.getCause() instanceof RuntimeException failure ? failure : new IllegalStateException(e);
+        } finally {
+            threads.shutdownNow();
+        }
+    }
+
+    /** The caller shuts them down. */
+    public static ExecutorService newThreads() {
+        return Executors.newFixedThreadPool(REQUESTS, work -> {
+            Thread thread = new Thread(work, "akkord-table-request");
+            thread.setDaemon(true);
+            return thread;
+        });
+    }
+}

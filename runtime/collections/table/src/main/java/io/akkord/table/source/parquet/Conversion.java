@@ -1,0 +1,199 @@
+package io.akkord.table.source.parquet;
+
+import io.akkord.storage.StoredFile;
+import io.akkord.table.engine.Sql;
+import io.akkord.table.internal.scan.Value;
+import io.akkord.table.schema.TableException;
+import io.akkord.table.source.file.ColumnNames;
+import io.akkord.table.source.file.FileSet;
+import io.akkord.table.value.SqlType;
+import java.math.BigDecimal;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+/** Writes the SQL that makes a table's fields of the columns {@code f0}, {@code f1} and so on of one file, and notes which leaves it reads. */
+final class Conversion {
+    /** What the SQL calls the position of a row in the file. */
+    static final String POSITION = "row_position";
+
+    private final String file;
+    private final List<StoredField> stored;
+    private final Map<TableField, String> constants;
+    private final BitSet leaves = new BitSet();
+    private final BitSet narrowed = new BitSet();
+    private int variables;
+
+    /** @param constants SQL for fields that the file may lack, in place of their fallback */
+    Conversion(StoredFile file, List<StoredField> stored, Map<TableField, String> constants) {
+        this.file = FileSet.shown(file);
+        this.stored = stored;
+        this.constants = constants;
+    }
+
+    BitSet leaves() {
+        return leaves;
+    }
+
+    BitSet narrowed() {
+        return narrowed;
+    }
+
+    /** Without ids or a mapping of names, every field would silently be null. */
+    void requireIdentifiable(List<StoredField> candidates, List<TableField> fields) {
+        if (!StoredField.haveIds(candidates)
+                && fields.stream()
+                        .allMatch(field -> field.id() != TableField.NO_ID
+                                && field.storedNames().isEmpty())) {
+            throw new TableException(file + " has no field ids, and its table does not map names to them;"
+                    + " set the table property schema.name-mapping.default");
+        }
+    }
+
+    String of(TableField field) {
+        int position = StoredField.find(stored, field);
+        if (position >= 0) {
+            leaves.set(
+                    stored.get(position).node().leaf(),
+                    stored.get(position).node().endLeaf());
+        }
+        return field.reading() == TableField.Reading.ROW_NUMBER ? POSITION : member(stored, i -> "f" + i, field);
+    }
+
+    private String member(List<StoredField> candidates, IntFunction<String> access, TableField field) {
+        int position = StoredField.find(candidates, field);
+        requireSupported(field);
+        return position < 0
+                ? Sql.cast(fallback(field), field.type())
+                : convert(access.apply(position), candidates.get(position), field);
+    }
+
+    /** A delete file may know a field under a later name or type. */
+    private String fallback(TableField field) {
+        return constants.entrySet().stream()
+                .filter(constant -> field.id() == TableField.NO_ID
+                        ? constant.getKey().equals(field)
+                        : constant.getKey().id() == field.id())
+                .map(Map.Entry::getValue)
+                .findFirst()
+                .orElse(field.fallback());
+    }
+
+    private void requireSupported(TableField field) {
+        if (field.reading() == TableField.Reading.REFUSED) {
+            throw new TableException("The column %s has %s, which is not supported; select the other columns"
+                    .formatted(ColumnNames.quoted(field.name()), field.fallback()));
+        }
+    }
+
+    private String convert(String value, StoredField from, TableField to) {
+        requireSupported(to);
+        if (isUnchanged(from, to)) {
+            return value;
+        }
+        SqlType.Kind kind = from.type().kind();
+        if (from.children().isEmpty() || kind != SqlType.parse(to.type()).kind()) {
+            return scalar(value, from, to);
+        }
+        String element = "e" + variables++;
+        return Sql.cast(
+                switch (kind) {
+                    case LIST -> "list_transform(%s, lambda %s: %s)"
+                            .formatted(value, element, child(element, from, to, 0));
+                    case MAP -> "map_from_entries(list_transform(map_entries(%s), lambda %s: {'key': %s, 'value': %s}))"
+                            .formatted(
+                                    value,
+                                    element,
+                                    child(element + ".key", from, to, 0),
+                                    child(element + ".value", from, to, 1));
+                    case STRUCT -> struct(value, from, to);
+                    default -> value;
+                },
+                to.type());
+    }
+
+    private static boolean isUnchanged(StoredField from, TableField to) {
+        return to.reading() != TableField.Reading.REFUSED
+                && from.type().toString().equals(to.type())
+                && (!from.node().isWideDecimal() || to.reading() == TableField.Reading.CAST)
+                && IntStream.range(0, from.children().size())
+                        .allMatch(i -> isUnchanged(
+                                        from.children().get(i), to.children().get(i))
+                                && (from.type().kind() != SqlType.Kind.STRUCT
+                                        || StoredField.find(
+                                                        from.children(),
+                                                        to.children().get(i))
+                                                == i));
+    }
+
+    private String child(String value, StoredField from, TableField to, int position) {
+        return convert(value, from.children().get(position), to.children().get(position));
+    }
+
+    private String struct(String value, StoredField from, TableField to) {
+        requireIdentifiable(from.children(), to.children());
+        return "CASE WHEN " + value + " IS NOT NULL THEN struct_pack("
+                + Sql.list(
+                        to.children(),
+                        field -> Sql.name(field.name()) + " := "
+                                + member(
+                                        from.children(),
+                                        i -> "struct_extract_at(" + value + ", " + (i + 1) + ")",
+                                        field))
+                + ") END";
+    }
+
+    private String scalar(String value, StoredField from, TableField to) {
+        boolean isExact = to.reading() == TableField.Reading.EXACT;
+        String type = from.meantType().toString();
+        String meant = value;
+        if (from.durationScale().isPresent() && (isExact || to.type().equals("INTERVAL"))) {
+            int scale = from.durationScale().get();
+            meant = "to_microseconds(" + value + (scale > 6 ? " // 1000" : " * 1" + "0".repeat(6 - scale)) + ")";
+            meant = scale > 6 && isExact
+                    ? unless(
+                            value + " % 1000 <> 0",
+                            meant,
+                            to,
+                            "has nanoseconds, which an INTERVAL cannot hold",
+                            "BIGINT")
+                    : meant;
+        } else if (from.node().isWideDecimal()) {
+            int scale = from.node().scale();
+            if (scale > SchemaNode.MAX_PRECISION) {
+                throw new TableException(problem(to, "has more than 38 decimal places", "DOUBLE"));
+            }
+            narrowed.set(from.node().leaf());
+            String largest =
+                    Sql.cast(Sql.text(new BigDecimal("9".repeat(SchemaNode.MAX_PRECISION)).movePointLeft(scale)), type);
+            meant = unless("abs(" + value + ") > " + largest, value, to, "has more than 38 digits", "DOUBLE");
+        } else if (type.equals("BLOB") && to.type().equals("VARCHAR")) {
+            // A cast would escape the bytes beyond ASCII.
+            return "decode(" + value + ")";
+        }
+        String cast = Sql.cast(meant, to.type());
+        boolean mayRound = (from.meantType().isNumber() || Value.isTime(type))
+                && !to.type().equals("VARCHAR")
+                && !Value.survivesCast(type, to.type());
+        return isExact && mayRound
+                ? unless(
+                        "TRY_CAST(%s AS %s) IS DISTINCT FROM %s".formatted(cast, type, meant),
+                        cast,
+                        to,
+                        "of the type " + type + " would be rounded in the table's type " + to.type(),
+                        to.type())
+                : cast;
+    }
+
+    private String unless(String isLost, String value, TableField field, String cause, String otherType) {
+        return "CASE WHEN %s THEN error(%s) ELSE %s END"
+                .formatted(isLost, Sql.text(problem(field, cause, otherType)), value);
+    }
+
+    private String problem(TableField field, String cause, String otherType) {
+        return "%s, column %s: a value %s; choose a type, as in types = {%s: '%s'}"
+                .formatted(file, ColumnNames.quoted(field.name()), cause, Sql.text(field.name()), otherType);
+    }
+}
