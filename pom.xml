@@ -103,6 +103,7 @@
     <awssdk.version>2.59.7</awssdk.version>
     <delta.version>4.4.1</delta.version>
     <iceberg.version>1.12.0</iceberg.version>
+    <roaring.version>1.6.23</roaring.version>
     <brotli.version>0.1.2</brotli.version>
     <opendal.version>0.48.2</opendal.version>
     <hadoop.version>3.5.0</hadoop.version>

@@ -44,6 +44,18 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <!-- The version that Iceberg asks for, since the launcher has both. -->
+    <dependency>
+      <groupId>org.roaringbitmap</groupId>
+      <artifactId>RoaringBitmap</artifactId>
+      <version>${roaring.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.akkord</groupId>
+      <artifactId>akkord-storage-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.akkord</groupId>
       <artifactId>akkord-execution</artifactId>

@@ -36,6 +36,8 @@ class ModulesTest {
             "image: api storage array",
             "bag: api storage formats",
             "table: api storage formats array bag",
+            "table-delta: api storage table",
+            "table-iceberg: api storage table",
             "stream: api storage formats bag table",
             "learn: api storage array image bag table",
             "network: api storage array image bag table learn",

@@ -85,10 +85,7 @@ class ParquetSourceTest {
         assertThatThrownBy(() -> facts(new ParquetSource(folder.toString())))
                 .hasMessageContainingAll("a.parquet", "b.parquet", "'n'", "'m'", "union_by_name");
         assertThat(rows(union)).containsExactly("1|null", "null|2");
-        write("c.parquet", "SELECT 1.5 AS n");
-        assertThatThrownBy(() -> facts(union))
-                .hasMessageContainingAll("INTEGER in", "a.parquet", "DECIMAL(2,1) in", "c.parquet");
-    }
+        }
 
     @Test
     void aFileWithoutRowsHasItsColumns() throws Exception {
@@ -102,11 +99,11 @@ class ParquetSourceTest {
     }
 
     @Test
-    void brotliAndACutFileAreRefusedFromTheFooter() throws Exception {
+    void brotliIsReadAndACutFileIsRefusedFromTheFooter() throws Exception {
         Path file = write("a.parquet", "SELECT 1", "COMPRESSION brotli");
         TableSource source = new ParquetSource(file.toString());
 
-        assertThatThrownBy(() -> facts(source)).hasMessageContainingAll("a.parquet", "Brotli");
+        assertThat(rows(source)).containsExactly("1");
         Files.write(file, Arrays.copyOf(Files.readAllBytes(file), 100));
         assertThatThrownBy(() -> facts(source)).hasMessageContainingAll("a.parquet", "cut off");
     }

@@ -21,6 +21,7 @@ import io.akkord.table.source.parquet.Deletes;
 import io.akkord.table.source.parquet.MappedParquet;
 import io.akkord.table.source.parquet.TableField;
 import java.io.IOException;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -41,12 +42,12 @@ record LakeListing(String location, LakeSnapshot snapshot, Workspace workspace, 
     private record Share(DataFile file, long number, long of) {}
 
     @Override
-    public TableSource.Listing outline() {
+    public TableSource.Listing outline() throws SQLException {
         return listing(ASSUMED_ROWS, List.of(), Selection.ALL);
     }
 
     @Override
-    public TableSource.Listing list(Pushdown pushdown) throws IOException {
+    public TableSource.Listing list(Pushdown pushdown) throws IOException, SQLException {
         Selection selection = pushdown.selection();
         List<DataFile> files = new ArrayList<>(
                 matchingKeys(snapshot.files(selection.firstRows() > 0 ? Filter.ALL : selection.filter()), pushdown));
@@ -91,17 +92,15 @@ record LakeListing(String location, LakeSnapshot snapshot, Workspace workspace, 
                 workspace);
     }
 
-    private TableSource.Listing listing(long rows, List<Share> shares, Selection selection) {
-        List<Column> columns =
-                snapshot.fields().stream().map(TableField::column).toList();
-        List<String> names = columns.stream().map(Column::name).toList();
-        if (names.isEmpty() || !ColumnNames.unique(names).equals(names)) {
+    private TableSource.Listing listing(long rows, List<Share> shares, Selection selection) throws SQLException {
+        List<String> names = snapshot.fields().stream().map(TableField::name).toList();
+if (names.isEmpty() || !ColumnNames.unique(names).equals(names)) {
             throw new TableException(location + " has the columns " + ColumnNames.shown(names)
                     + ", but a table needs at least one, and names that differ by more than their case");
         }
         return new TableSource.Listing(
                 new TableFacts(
-                        location + " at " + snapshot.version(), columns, rows, List.of(), false, snapshot.guesses()),
+                        location + " at " + snapshot.version(), TableField.columns(snapshot.fields(), workspace), rows, List.of(), false, snapshot.guesses()),
                 PartitionPacking.packFiles(
                                 shares, share -> share.file.bytes() * COMPRESSION_RATIO / share.of, partitionBytes)
                         .stream()

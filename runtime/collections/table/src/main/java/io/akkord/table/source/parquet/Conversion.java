@@ -19,11 +19,14 @@ final class Conversion {
     /** What the SQL calls the position of a row in the file. */
     static final String POSITION = "row_position";
 
-    private final String file;
+    /** An error with these words names its file already. */
+static final String ADVICE = "choose a type";
+
+private final String file;
     private final List<StoredField> stored;
     private final Map<TableField, String> constants;
     private final BitSet leaves = new BitSet();
-    private final BitSet narrowed = new BitSet();
+    private final BitSet asBytes = new BitSet();
     private int variables;
 
     /** @param constants SQL for fields that the file may lack, in place of their fallback */
@@ -37,8 +40,8 @@ final class Conversion {
         return leaves;
     }
 
-    BitSet narrowed() {
-        return narrowed;
+    BitSet asBytes() {
+        return asBytes;
     }
 
     /** Without ids or a mapping of names, every field would silently be null. */
@@ -165,11 +168,9 @@ final class Conversion {
             if (scale > SchemaNode.MAX_PRECISION) {
                 throw new TableException(problem(to, "has more than 38 decimal places", "DOUBLE"));
             }
-            narrowed.set(from.node().leaf());
-            String largest =
-                    Sql.cast(Sql.text(new BigDecimal("9".repeat(SchemaNode.MAX_PRECISION)).movePointLeft(scale)), type);
-            meant = unless("abs(" + value + ") > " + largest, value, to, "has more than 38 digits", "DOUBLE");
-        } else if (type.equals("BLOB") && to.type().equals("VARCHAR")) {
+            asBytes.set(from.node().leaf());
+            meant = decimal(value, scale, type, to);
+} else if (type.equals("BLOB") && to.type().equals("VARCHAR")) {
             // A cast would escape the bytes beyond ASCII.
             return "decode(" + value + ")";
         }
@@ -187,13 +188,21 @@ final class Conversion {
                 : cast;
     }
 
+    /** Decodes a two's complement of any length. It fits if all bytes before its last 16 only repeat its sign. */
+    private String decimal(String bytes, int scale, String type, TableField field) {
+        String hex = "repeat(if(hex(%1$s) >= '8', 'F', '0'), 32) || hex(%1$s)".formatted(bytes);
+        String number = "TRY_CAST(unhex(right(%s, 32))::BIT::HUGEINT || 'e-%d' AS %s)".formatted(hex, scale, type);
+        String isLost = "%s IS NOT NULL AND (%s IS NULL OR NOT regexp_full_match(%s, '(0+[0-7]|F+[8-F]).{31}'))".formatted(bytes, number, hex);
+        return unless(isLost, number, field, "has more than 38 digits", "DOUBLE");
+    }
+
     private String unless(String isLost, String value, TableField field, String cause, String otherType) {
         return "CASE WHEN %s THEN error(%s) ELSE %s END"
                 .formatted(isLost, Sql.text(problem(field, cause, otherType)), value);
     }
 
     private String problem(TableField field, String cause, String otherType) {
-        return "%s, column %s: a value %s; choose a type, as in types = {%s: '%s'}"
-                .formatted(file, ColumnNames.quoted(field.name()), cause, Sql.text(field.name()), otherType);
+        return "%s, column %s: a value %s; %s, as in types = {%s: '%s'}"
+                .formatted(file, ColumnNames.quoted(field.name()), cause, ADVICE, Sql.text(field.name()), otherType);
     }
 }

@@ -45,9 +45,9 @@ final class LocalParquet {
      * A part of a file.
      *
      * @param leaves the numbers of the chunks that are read of each row group
-     * @param narrowed the leaves that are {@linkplain SchemaNode#inCopy narrowed} decimals
+     * @param asBytes the leaves with wide decimals, which the engine is to read as bytes
      */
-    record Excerpt(StoredFile file, Footer footer, List<Footer.RowGroup> groups, BitSet leaves, BitSet narrowed) {}
+    record Excerpt(StoredFile file, Footer footer, List<Footer.RowGroup> groups, BitSet leaves, BitSet asBytes) {}
 
     private record Transfer(Excerpt from, ColumnChunk.Range range, Path to) {}
 
@@ -121,7 +121,7 @@ final class LocalParquet {
                             chunk.isBrotli() && excerpt.leaves.get(leaf)
                                     ? decompress(chunk.data(), copy, excerpt.file)
                                     : chunk.data(),
-                            !excerpt.narrowed.get(leaf)));
+                            !excerpt.asBytes.get(leaf)));
                 }
                 groups.add(group.inCopy(chunks));
             }
@@ -129,7 +129,7 @@ final class LocalParquet {
                     excerpt.footer
                             .root()
                             .flattened()
-                            .map(node -> node.inCopy(node.isWideDecimal() && excerpt.narrowed.get(node.leaf())))
+                            .map(node -> node.inCopy(node.isWideDecimal() && excerpt.asBytes.get(node.leaf())))
                             .toList(),
                     groups,
                     excerpt.groups.stream().mapToLong(Footer.RowGroup::rows).sum());

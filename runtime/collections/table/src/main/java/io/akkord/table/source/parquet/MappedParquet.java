@@ -76,14 +76,14 @@ public record MappedParquet(
     @Override
     public Optional<TableException> diagnose(Workspace workspace, List<Column> columns, SQLException failure)
             throws IOException {
-        String symptom = ParquetPartition.symptom(failure);
+        String symptom = symptom(failure);
         Set<Integer> readable = IntStream.range(0, fields.size()).boxed().collect(Collectors.toSet());
-        for (Part part : symptom.contains("; choose a type") ? List.<Part>of() : parts) {
+        for (Part part : symptom.contains(Conversion.ADVICE) ? List.<Part>of() : parts) {
             try {
                 workspace.execute("SELECT max(hash(COLUMNS(*))) FROM ("
                         + with(List.of(part)).open(workspace, columns, readable) + ")");
             } catch (SQLException e) {
-                if (ParquetPartition.symptom(e).equals(symptom)) {
+                if (symptom(e).equals(symptom)) {
                     return Optional.of(ParquetPartition.unreadable(part.piece.file(), e));
                 }
             } catch (TableException ofAnotherColumn) {
@@ -95,5 +95,10 @@ public record MappedParquet(
 
     private MappedParquet with(List<Part> others) {
         return new MappedParquet(fields, decoding, selection, others, deletes);
+    }
+
+    /** The first line of an error, without the name of a temporary copy. */
+    private static String symptom(SQLException failure) {
+        return String.valueOf(failure.getMessage()).lines().findFirst().orElse("").replaceAll("[-\\p{XDigit}]{36}\\.parquet", "");
     }
 }

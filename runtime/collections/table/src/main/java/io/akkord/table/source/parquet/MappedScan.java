@@ -103,7 +103,7 @@ final class MappedScan {
         String items = items(opened.part, conversion);
         List<String> conditions = deleted.conditions(opened.part, conversion);
         Optional<Path> inPlace =
-                footer.hasBrotli() || !conversion.narrowed().isEmpty() ? Optional.empty() : local.use(opened.file);
+                footer.hasBrotli() || !conversion.asBytes().isEmpty() ? Optional.empty() : local.use(opened.file);
         for (List<Footer.RowGroup> run : runs) {
             long first = run.get(0).firstRow();
             long end = run.get(run.size() - 1).endRow();
@@ -125,7 +125,7 @@ final class MappedScan {
                             inPlace.isPresent()
                                     ? inPlace.get()
                                     : local.copy(new LocalParquet.Excerpt(
-                                            opened.file, footer, run, conversion.leaves(), conversion.narrowed())));
+                                            opened.file, footer, run, conversion.leaves(), conversion.asBytes())));
         }
     }
 

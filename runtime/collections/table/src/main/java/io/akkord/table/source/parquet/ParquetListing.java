@@ -95,8 +95,7 @@ final class ParquetListing implements PrunableSource {
         List<TableField> fields = schema.fields();
         return paths.listing(
                 survey.facts(
-                        set.label(),
-                        fields.stream().map(TableField::column).toList(),
+                        set.label(), TableField.columns(fields, workspace),
                         LocalParquet.inPlace(storage, files.get(0)).isPresent()),
                 survey.partitions(fields, paths));
     }

@@ -104,25 +104,11 @@ public record ParquetPartition(List<Run> runs) implements Partition {
     }
 
     static TableException unreadable(StoredFile file, SQLException cause) {
-        String said = String.valueOf(cause.getMessage()).lines().findFirst().orElse("");
         return new TableException(
-                FileSet.shown(file) + " cannot be read: "
-                        + (said.contains("Invalid decimal encoding")
-                                ? "a decimal has more than 38 digits; to round its column, give a type, as in types = {'amount': 'DOUBLE'}"
-                                : said),
-                cause);
+                FileSet.shown(file) + " cannot be read: " + String.valueOf(cause.getMessage()).lines().findFirst().orElse(""), cause);
     }
 
-    /** The first line of an error, without the name of a temporary copy. */
-    static String symptom(SQLException failure) {
-        return String.valueOf(failure.getMessage())
-                .lines()
-                .findFirst()
-                .orElse("")
-                .replaceAll("[-\\p{XDigit}]{36}\\.parquet", "");
-    }
-
-    private static LocalParquet.Excerpt excerpt(Run run, Footer footer, Set<Integer> needed) {
+private static LocalParquet.Excerpt excerpt(Run run, Footer footer, Set<Integer> needed) {
         BitSet leaves = new BitSet();
         List<SchemaNode> nodes = footer.root().children();
         for (int i = 0; i < nodes.size(); i++) {

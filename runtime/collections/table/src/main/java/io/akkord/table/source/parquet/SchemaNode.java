@@ -115,10 +115,8 @@ record SchemaNode(Struct element, int leaf, List<SchemaNode> children) {
         return element.i32(SCALE);
     }
 
-    /** Describes it for the footer of a copy. The engine reads a narrowed decimal exactly, and fails if a value is too large. */
-    StructBuilder inCopy(boolean narrowsDecimal) {
-        return narrowsDecimal
-                ? StructBuilder.copyOf(element, PRECISION, LOGICAL_TYPE).i32(PRECISION, MAX_PRECISION)
-                : StructBuilder.copyOf(element);
+    /** Describes it for the footer of a copy, in which a decimal may be declared as plain bytes. */
+    StructBuilder inCopy(boolean asBytes) {
+        return asBytes ? StructBuilder.copyOf(element, CONVERTED_TYPE, SCALE, PRECISION, LOGICAL_TYPE): StructBuilder.copyOf(element);
     }
 }

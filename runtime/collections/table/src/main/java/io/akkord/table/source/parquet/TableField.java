@@ -1,7 +1,10 @@
 package io.akkord.table.source.parquet;
 
+import io.akkord.table.engine.Sql;
+import io.akkord.table.engine.Workspace;
 import io.akkord.table.schema.Column;
 import io.akkord.table.value.SqlType;
+import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -73,5 +76,11 @@ public record TableField(
 
     public Column column() {
         return new Column(name, type);
+    }
+
+    /** Returns the columns with their types as the engine spells them. */
+    public static List<Column> columns(List<TableField> fields, Workspace workspace) throws SQLException {
+        List<Column> columns = fields.stream().map(TableField::column).toList();
+        return fields.stream().allMatch(field -> field.children.isEmpty()) ? columns : workspace.describe(Sql.empty(columns));
     }
 }

@@ -5,6 +5,7 @@ import io.akkord.storage.Compression;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.table.format.AvroOptions;
+import io.akkord.storage.TableFormats;
 import io.akkord.table.format.CsvOptions;
 import io.akkord.table.format.ExcelOptions;
 import io.akkord.table.format.JsonOptions;
@@ -13,6 +14,7 @@ import io.akkord.table.format.ParquetOptions;
 import io.akkord.table.internal.avro.AvroSource;
 import io.akkord.table.internal.excel.ExcelSource;
 import io.akkord.table.schema.TableException;
+import io.akkord.table.internal.lake.LakeSource;
 import io.akkord.table.source.TableSource;
 import io.akkord.table.source.csv.CsvSource;
 import io.akkord.table.source.file.FileSet;
@@ -33,6 +35,8 @@ enum FileFormat {
 
     EXCEL("xls[xmb]|xlt[xm]", "read_xlsx"),
     CSV("csv|tsv|tab", "read_csv(_auto)?"),
+    DELTA("(?!)", "delta_scan"),
+ICEBERG("(?!)", "iceberg_scan"),
     JSON("json|jsonl|ndjson", "read_(nd)?json(_auto)?");
 
     private static final Pattern DOCUMENT = Pattern.compile("(?is)(readme|licen[cs]e)(\\.txt)?|.*\\.(md|rst|html?)");
@@ -59,9 +63,20 @@ enum FileFormat {
                 .findFirst();
     }
 
-    /** By the ending of the pattern, else by that of its first file, else by what is in that. */
+    /** The folder of a table format is read as that format. */
     static FileFormat of(String pattern) throws IOException {
-        Optional<FileFormat> named = ofName(pattern);
+        try {
+            return ofFiles(pattern);
+        } catch (TableFormats.TableFolderException table) {
+            if (table.format() == TableFormats.Format.HUDI || !table.root().equals(Optional.of(Storage.absolute(pattern)))) {
+                throw table;
+            }
+            return table.format() == TableFormats.Format.DELTA ? DELTA : ICEBERG;
+        }
+    }
+
+    /** By the ending of the pattern, else by that of its first file, else by what is in that. */
+    private static FileFormat ofFiles(String pattern) throws IOException { Optional<FileFormat> named = ofName(pattern);
         if (named.isPresent()) {
             return named.get();
         }
@@ -104,6 +119,8 @@ enum FileFormat {
             case AVRO -> AvroSource.of(patterns, new AvroOptions(options));
             case EXCEL -> ExcelSource.of(patterns, new ExcelOptions(options));
             case CSV -> CsvSource.of(patterns, new CsvOptions(options));
+            case DELTA -> LakeSource.of(LakeSource.DELTA, patterns, options);
+case ICEBERG -> LakeSource.of(LakeSource.ICEBERG, patterns, options);
             case JSON -> JsonSource.of(patterns, new JsonOptions(options));
         };
     }
