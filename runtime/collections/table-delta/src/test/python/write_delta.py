@@ -37,7 +37,8 @@ DeltaTable(TABLE).create_checkpoint()
 append(24, is_wider=True)
 DeltaTable(TABLE).optimize.compact()
 DeltaTable(TABLE).delete()
-write_deltalake(TABLE, pa.table({"id": ["x"]}), mode="overwrite", schema_mode="overwrite", partition_by=[])
+replacement = pa.table({"id": ["x"], "city": ["Ulm"], "day": [date(2026, 2, 1)]})
+write_deltalake(TABLE, replacement, mode="overwrite", schema_mode="overwrite")
 
 for commit in DeltaTable(TABLE).history():
     version = commit["version"]

@@ -62,8 +62,8 @@ with table.update_schema() as schema:
 with table.update_spec() as spec:
     spec.remove_field("day").add_identity("city")
 append(18)
-updated = table.scan("id = 20").to_arrow().to_pylist()[0] | {"amount": Decimal(-1)}
-table.overwrite(pa.Table.from_pylist([updated], table.schema().as_arrow()), "id = 20")
+updated = table.scan("amount = 5.00").to_arrow().to_pylist()[0] | {"amount": Decimal(-1)}
+table.overwrite(pa.Table.from_pylist([updated], table.schema().as_arrow()), "amount = 5.00")
 
 for snapshot in table.snapshots():
     pq.write_table(table.scan(snapshot_id=snapshot.snapshot_id).to_arrow(), f"{FOLDER}/{snapshot.snapshot_id}.parquet")

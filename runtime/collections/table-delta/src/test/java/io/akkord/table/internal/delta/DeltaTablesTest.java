@@ -69,7 +69,7 @@ class DeltaTablesTest {
                     .isNotEmpty()
                     .containsExactlyInAnyOrderElementsOf(texts(tables.parquet(folder + "/4.parquet").where(condition)));
         }
-        assertThat(texts(tables.sql("FROM '" + orders + "/'"))).containsExactly("{'id': x}");
+        assertThat(texts(tables.sql("FROM '" + orders + "/'"))).containsExactly("{'id': x, 'city': Ulm, 'day': 2026-02-01}");
     }
 
     @ParameterizedTest
