@@ -6,7 +6,7 @@ from decimal import Decimal
 
 import pyarrow as pa
 import pyarrow.parquet as pq
-from deltalake import DeltaTable, QueryBuilder, write_deltalake
+from deltalake import DeltaTable, write_deltalake
 
 TABLE = f"{sys.argv[1]}/orders"
 
@@ -42,6 +42,5 @@ write_deltalake(TABLE, replacement, mode="overwrite", schema_mode="overwrite")
 
 for commit in DeltaTable(TABLE).history():
     version = commit["version"]
-    read = QueryBuilder().register("t", DeltaTable(TABLE, version=version)).execute("select * from t").read_all()
-    pq.write_table(pa.table(read), f"{sys.argv[1]}/{version}.parquet")
+    pq.write_table(DeltaTable(TABLE, version=version).to_pyarrow_table(), f"{sys.argv[1]}/{version}.parquet")
     print(version, commit["timestamp"])

@@ -1,11 +1,8 @@
 package io.akkord.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.akkord.execution.inline.InlineSession;
 import io.akkord.storage.testkit.MockS3;
-import io.akkord.storage.testkit.PythonScript;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
 import java.io.IOException;
@@ -29,10 +26,19 @@ class RemoteParquetTest extends WithTables {
 
     /** Each is a column's value for the row {@code i}, which mostly rises or falls with it. */
     private static final List<String> VALUES = List.of(
-            "(i - 5000)::INTEGER", "(i * 400000)::UINTEGER", "((i - 5000) / 100)::DECIMAL(9,2)", "((5000 - i) / 7)::DECIMAL(30,4)",
-            "CASE WHEN i = 3000 THEN 'NaN'::DOUBLE ELSE (i - 4096) / 10 END", "(i / 10)::FLOAT", "DATE '1969-12-28' + (i // 1000)::INTEGER",
-            "TIMESTAMP '1969-12-29' + to_minutes(i)", "TIMESTAMPTZ '2026-01-01' + to_minutes(i)", "make_timestamp_ns(i * 1001)",
-            "['a', 'z', 'é', '｡', '😀'][1 + i // 2048] || i", "i >= 4096", "CASE WHEN i // 2048 <> 2 AND i <> 5 THEN i END");
+            "(i - 5000)::INTEGER",
+            "(i * 400000)::UINTEGER",
+            "((i - 5000) / 100)::DECIMAL(9,2)",
+            "((5000 - i) / 7)::DECIMAL(30,4)",
+            "CASE WHEN i = 3000 THEN 'NaN'::DOUBLE ELSE (i - 4096) / 10 END",
+            "(i / 10)::FLOAT",
+            "DATE '1969-12-28' + (i // 1000)::INTEGER",
+            "TIMESTAMP '1969-12-29' + to_minutes(i)",
+            "TIMESTAMPTZ '2026-01-01' + to_minutes(i)",
+            "make_timestamp_ns(i * 1001)",
+            "['a', 'z', 'é', '｡', '😀'][1 + i // 2048] || i",
+            "i >= 4096",
+            "CASE WHEN i // 2048 <> 2 AND i <> 5 THEN i END");
 
     @TempDir
     Path folder;
@@ -52,8 +58,10 @@ class RemoteParquetTest extends WithTables {
 
     @Test
     void oneRowGroupOfFiftyCostsLessThanATwentiethOfTheFile() throws Exception {
-        byte[] file = parquet("SELECT DATE '2026-01-01' + (i // 8192)::INTEGER AS day, day + to_hours(1) AS time, 'k' || day AS key,"
-                + " i // 8192 / 2 AS half, hash(i) AS amount FROM range(50 * 8192) t(i)", 8192);
+        byte[] file = parquet(
+                "SELECT DATE '2026-01-01' + (i // 8192)::INTEGER AS day, day + to_hours(1) AS time, 'k' || day AS key,"
+                        + " i // 8192 / 2 AS half, hash(i) AS amount FROM range(50 * 8192) t(i)",
+                8192);
         bucket.put("events.parquet", file);
         Map<String, Integer> rows = Map.of(
                 "WHERE day = '2026-01-20'", 8192,
@@ -66,7 +74,9 @@ class RemoteParquetTest extends WithTables {
 
         rows.forEach((clause, count) -> {
             bucket.resetCounts();
-            assertThat(lines(whole.sql("SELECT count(amount % 2) FROM (FROM 's3://shop/events.parquet' " + clause + ")"))).containsExactly(count.toString());
+            assertThat(lines(whole.sql(
+                            "SELECT count(amount % 2) FROM (FROM 's3://shop/events.parquet' " + clause + ")")))
+                    .containsExactly(count.toString());
             assertThat(bucket.bytesRead()).as(clause).isLessThan(file.length / 20);
         });
     }
@@ -74,11 +84,14 @@ class RemoteParquetTest extends WithTables {
     @Test
     void oneDayOfAYearTakesFewRequestsAndTheWholeYearIsFetchedConcurrently() throws Exception {
         byte[] file = parquet("SELECT 7 AS n", GROUP);
-        LocalDate.of(2025, 1, 1).datesUntil(LocalDate.of(2026, 1, 1)).forEach(day -> bucket.put("lake/sales/day=" + day + "/a.parquet", file));
+        LocalDate.of(2025, 1, 1)
+                .datesUntil(LocalDate.of(2026, 1, 1))
+                .forEach(day -> bucket.put("lake/sales/day=" + day + "/a.parquet", file));
 
         for (String condition : List.of("day = '2025-05-05'", "dayofyear(day) = 100")) {
             bucket.resetCounts();
-            assertThat(lines(whole.sql("SELECT sum(n) FROM 's3://shop/lake/sales' WHERE " + condition))).containsExactly("7");
+            assertThat(lines(whole.sql("SELECT sum(n) FROM 's3://shop/lake/sales' WHERE " + condition)))
+                    .containsExactly("7");
             assertThat(bucket.requests()).hasSizeLessThanOrEqualTo(20);
         }
         bucket.delayEachRequest(Duration.ofMillis(10));
@@ -92,17 +105,24 @@ class RemoteParquetTest extends WithTables {
         bucket.put("t/k=2/a.parquet", parquet("SELECT 2.5::DOUBLE AS n, 'x' AS s", GROUP));
 
         assertThat(lines(whole.sql("SELECT n FROM 's3://shop/t' WHERE k = 2"))).containsExactly("2.5");
-        assertThat(lines(whole.sql("SELECT k FROM 's3://shop/t' WHERE n * 2 = 5"))).containsExactly("2");
-        assertThat(lines(whole.sql("SELECT upper(s) FROM 's3://shop/t' WHERE k = 2"))).containsExactly("X");
+        assertThat(lines(whole.sql("SELECT k FROM 's3://shop/t' WHERE n * 2 = 5")))
+                .containsExactly("2");
+        assertThat(lines(whole.sql("SELECT upper(s) FROM 's3://shop/t' WHERE k = 2")))
+                .containsExactly("X");
     }
 
     @Test
     void randomConditionsGiveTheRowsThatTheEngineFindsWithoutStatistics() throws Exception {
-        String all = "SELECT i AS id, " + Sql.list(VALUES.size(), i -> VALUES.get(i) + " AS v" + i) + " FROM range(5 * 2048) t(i)";
+        String all = "SELECT i AS id, " + Sql.list(VALUES.size(), i -> VALUES.get(i) + " AS v" + i)
+                + " FROM range(5 * 2048) t(i)";
         bucket.put("t.parquet", parquet(all, GROUP));
         List<String> shapes = List.of(
-                "FROM t WHERE %s", "FROM t WHERE %s AND %s", "FROM t WHERE %s OR %s", "FROM t WHERE NOT (%s AND %s)",
-                "FROM (FROM t LIMIT 3000 OFFSET 2000) WHERE %s", "FROM t WHERE %s LIMIT 10",
+                "FROM t WHERE %s",
+                "FROM t WHERE %s AND %s",
+                "FROM t WHERE %s OR %s",
+                "FROM t WHERE NOT (%s AND %s)",
+                "FROM (FROM t LIMIT 3000 OFFSET 2000) WHERE %s",
+                "FROM t WHERE %s LIMIT 10",
                 "FROM t WHERE %s UNION ALL (FROM t LIMIT 2049)",
                 "FROM (FROM t QUALIFY row_number() OVER (ORDER BY id) %% 3 = 0) WHERE %s",
                 "SELECT id FROM (FROM t WHERE %s) ANTI JOIN (FROM t WHERE %s) USING (id)",
@@ -126,12 +146,28 @@ class RemoteParquetTest extends WithTables {
         String value = VALUES.get(column);
         List<String> casts = value.contains("'a'")
                 ? List.of("")
-                : value.matches("(?i).*(date|timestamp).*") ? List.of("", "::DATE", "::TIMESTAMP") : List.of("", "", "::BIGINT", "::DOUBLE", "::VARCHAR");
+                : value.matches("(?i).*(date|timestamp).*")
+                        ? List.of("", "::DATE", "::TIMESTAMP")
+                        : List.of("", "", "::BIGINT", "::DOUBLE", "::VARCHAR");
         String cast = value.contains("NaN") ? "" : casts.get(random.nextInt(casts.size()));
-        Supplier<String> atABorder = () ->
-                "(" + value.replaceAll("\\bi\\b", Math.max(0, random.nextInt(5) * GROUP + random.nextInt(3) - 1) + "::BIGINT") + ")" + cast;
-        List<String> tests = List.of("= %s", "<> %s", "< %s", "<= %s", "> %s", ">= %s", "IN (%s, %s)", "NOT IN (%s, %s)", "BETWEEN %s AND %s", "IS NULL", "IS NOT NULL");
-        return "v" + column + cast + " " + tests.get(random.nextInt(tests.size())).formatted(atABorder.get(), atABorder.get());
+        Supplier<String> atABorder = () -> "("
+                + value.replaceAll(
+                        "\\bi\\b", Math.max(0, random.nextInt(5) * GROUP + random.nextInt(3) - 1) + "::BIGINT")
+                + ")" + cast;
+        List<String> tests = List.of(
+                "= %s",
+                "<> %s",
+                "< %s",
+                "<= %s",
+                "> %s",
+                ">= %s",
+                "IN (%s, %s)",
+                "NOT IN (%s, %s)",
+                "BETWEEN %s AND %s",
+                "IS NULL",
+                "IS NOT NULL");
+        return "v" + column + cast + " "
+                + tests.get(random.nextInt(tests.size())).formatted(atABorder.get(), atABorder.get());
     }
 
     private byte[] parquet(String select, int groupRows) throws Exception {

@@ -19,7 +19,8 @@ public final class PythonScript {
             except ModuleNotFoundError as missing:
                 print(missing)
                 sys.exit(%d)
-            """.formatted(LACKS_A_LIBRARY);
+            """
+                    .formatted(LACKS_A_LIBRARY);
 
     private final String variable;
     private final Function<String, List<String>> skip;
@@ -35,19 +36,29 @@ public final class PythonScript {
 
     /** Returns the lines that the script prints. */
     public List<String> run(String script, Object... arguments) throws InterruptedException {
-        List<String> command = new ArrayList<>(List.of(System.getenv().getOrDefault(variable, "python3"), "-X", "utf8", "-c", RUNNER, "src/test/python/" + script));
+        List<String> command = new ArrayList<>(List.of(
+                System.getenv().getOrDefault(variable, "python3"),
+                "-X",
+                "utf8",
+                "-c",
+                RUNNER,
+                "src/test/python/" + script));
         Stream.of(arguments).map(Object::toString).forEach(command::add);
         Process process;
         try {
-            process = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+            process = new ProcessBuilder(command)
+                    .redirectError(ProcessBuilder.Redirect.INHERIT)
+                    .start();
         } catch (IOException none) {
             return skip.apply(none.getMessage() + "; set " + variable + " to a Python");
         }
         List<String> lines = process.inputReader(StandardCharsets.UTF_8).lines().toList();
         return switch (process.waitFor()) {
             case 0 -> lines;
-            case LACKS_A_LIBRARY -> skip.apply(String.join(" ", lines) + "; set " + variable + " to a Python that has it");
-            default -> throw new AssertionError(script + " has ended with the exit code " + process.exitValue() + ": " + lines);
+            case LACKS_A_LIBRARY -> skip.apply(
+                    String.join(" ", lines) + "; set " + variable + " to a Python that has it");
+            default -> throw new AssertionError(
+                    script + " has ended with the exit code " + process.exitValue() + ": " + lines);
         };
     }
 }

@@ -14,6 +14,7 @@ enum Feature {
     IMAGES(CollectionPrograms::images),
     BAG(CollectionPrograms::groupedBag),
     TABLE(CollectionPrograms::joinedTables),
+    DELTA_TABLE(LakePrograms::changingTable),
     STREAM(CollectionPrograms::windowedStream),
     SEARCH(LearningPrograms::search),
     NETWORK(LearningPrograms::network);

@@ -85,7 +85,7 @@ class ParquetSourceTest {
         assertThatThrownBy(() -> facts(new ParquetSource(folder.toString())))
                 .hasMessageContainingAll("a.parquet", "b.parquet", "'n'", "'m'", "union_by_name");
         assertThat(rows(union)).containsExactly("1|null", "null|2");
-        }
+    }
 
     @Test
     void aFileWithoutRowsHasItsColumns() throws Exception {

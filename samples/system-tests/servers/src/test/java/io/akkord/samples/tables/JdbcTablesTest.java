@@ -98,6 +98,33 @@ class JdbcTablesTest {
     }
 
     @Test
+    void theDatabaseComputesOnlyTheColumnsAndRowsThatAreNeeded() {
+        String query = "SELECT i, 1 / (3000 - i) AS risky, '{}'::jsonb ? 'a' AS has FROM generate_series(1, 5000) i";
+        Table table = read(query, login);
+
+        assertThat(table.select("i").rows()).hasSize(5000);
+        assertThat(table.where("i < 10 OR i IN (3001, 4000)").rows()).hasSize(11);
+        assertThat(table.limit(2500).rows()).hasSize(2500);
+        assertThat(read(query, login.splitBy("i", 3)).where("i <> 3000").rows()).hasSize(4999);
+        assertThatThrownBy(read(query, login.pushdown(false))::count).hasMessageContaining("division by zero");
+    }
+
+    @Test
+    void aFilterThatReachesTheDatabaseKeepsItsMeaning() {
+        String query = "SELECT *, (ARRAY['a', 'B', 'it''s \\ é'])[i % 4] AS word, 'x'::char(3) AS padded, (i / 10.0)::float4 AS rough,"
+                + " i > 9 AS flag, md5('')::uuid AS id FROM (" + NUMBERED + "\n) n";
+        Table pushed = read(query, login);
+        Table plain = read(query, login.pushdown(false));
+
+        for (String condition : List.of(
+                "Whole IS NULL OR exact > 12.7135", "tiny <= 7 / 3e9 AND NOT flag", "day > TIMESTAMP '2024-04-08 12:00:00'",
+                "moment::DATE = '2024-03-31' AND instant < '2024-03-31 04:30:00+02'", "word = 'it''s \\ é'",
+                "word < 'a' AND padded = 'x  '", "rough = 0.1 OR id = 'none'", "rough = 0.1")) {
+            assertThat(pushed.where(condition).count()).as(condition).isPositive().isEqualTo(plain.where(condition).count());
+        }
+    }
+
+    @Test
     void aQueryWithoutRowsHasItsColumns() {
         Table table = read("SELECT 1 AS n WHERE false", login.splitBy("n", 2));
 

@@ -62,33 +62,51 @@ class DeltaTablesTest {
                     .containsExactlyInAnyOrderElementsOf(texts(tables.parquet(folder + "/" + version + ".parquet")));
             assertThat(tables.delta(orders, TableVersion.asOf(time)).explain()).contains("at version " + version);
         }
-        for (String condition : List.of("city = 'a/b=50%+é'", "city IS NULL", "length(city) = 2 AND day > '2026-01-01'", "note IS NULL",
-                "amount = 12345678901234602.89", "time > '2026-01-01 00:00:35.0005'", "local <= '2026-01-01'")) {
+        for (String condition : List.of(
+                "city = 'a/b=50%+é'",
+                "city IS NULL",
+                "length(city) = 2 AND day > '2026-01-01'",
+                "note IS NULL",
+                "amount = 12345678901234602.89",
+                "time > '2026-01-01 00:00:35.0005'",
+                "local <= '2026-01-01'")) {
             assertThat(texts(tables.sql("FROM delta_scan('" + orders + "', version = 4) WHERE " + condition)))
                     .as(condition)
                     .isNotEmpty()
-                    .containsExactlyInAnyOrderElementsOf(texts(tables.parquet(folder + "/4.parquet").where(condition)));
+                    .containsExactlyInAnyOrderElementsOf(
+                            texts(tables.parquet(folder + "/4.parquet").where(condition)));
         }
-        assertThat(texts(tables.sql("FROM '" + orders + "/'"))).containsExactly("{'id': x, 'city': Ulm, 'day': 2026-02-01}");
+        assertThat(texts(tables.sql("FROM '" + orders + "/'")))
+                .containsExactly("{'id': x, 'city': Ulm, 'day': 2026-02-01}");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"name", "id"})
     void aRenamedColumnKeepsItsValuesAndANewOneWithItsNameHasNone(String mode) throws Exception {
         String mapping = "'delta.columnMapping.mode':'" + mode + "'";
-        commit(PROTOCOL.formatted("columnMapping"), metadata(mapping, field("a", "long", 1)), add("0.parquet", "SELECT 5 AS p0, 7 AS p1", ""));
+        commit(
+                PROTOCOL.formatted("columnMapping"),
+                metadata(mapping, field("a", "long", 1)),
+                add("0.parquet", "SELECT 5 AS p0, 7 AS p1", ""));
         commit(metadata(mapping, field("a", "long", 2), field("b", "long", 1)));
 
-        assertThat(texts(tables.delta(folder.toString(), TableVersion.number(0)))).containsExactly("{'a': 7}");
+        assertThat(texts(tables.delta(folder.toString(), TableVersion.number(0))))
+                .containsExactly("{'a': 7}");
         assertThat(texts(tables.delta(folder.toString()))).containsExactly("{'a': NULL, 'b': 7}");
     }
 
     @Test
     void aDeletionVectorAppliesToEveryPartOfARemoteFile() throws Exception {
-        byte[] vector = vector(LongStream.range(0, 10_000).filter(n -> n < 3000 || n % 2 == 1).toArray());
-        commit(PROTOCOL.formatted("deletionVectors"), metadata("", field("n", "long", 0)),
-                add("0.parquet", "FROM range(10000) t(n)",
-                        ",'deletionVector':{'storageType':'p','pathOrInlineDv':'s3://shop/t/v.bin','offset':1,'sizeInBytes':%d,'cardinality':6500}".formatted(vector.length - 9)));
+        byte[] vector = vector(
+                LongStream.range(0, 10_000).filter(n -> n < 3000 || n % 2 == 1).toArray());
+        commit(
+                PROTOCOL.formatted("deletionVectors"),
+                metadata("", field("n", "long", 0)),
+                add(
+                        "0.parquet",
+                        "FROM range(10000) t(n)",
+                        ",'deletionVector':{'storageType':'p','pathOrInlineDv':'s3://shop/t/v.bin','offset':1,'sizeInBytes':%d,'cardinality':6500}"
+                                .formatted(vector.length - 9)));
         try (MockS3 bucket = new MockS3()) {
             bucket.allowOnly("t/");
             bucket.put("t/v.bin", vector);
@@ -108,12 +126,19 @@ class DeltaTablesTest {
 
     @Test
     void aFileIsOpenedOnlyIfItsStatisticsAllowAMatch() throws Exception {
-        commit(PROTOCOL.formatted("timestampNtz"), metadata("", field("n", "long", 0)), add("0.parquet", "SELECT 1 AS n", ""),
-                add("1.parquet", "SELECT 9 AS n", ",'stats':'{`numRecords`:1,`minValues`:{`n`:9},`maxValues`:{`n`:9}}'"));
+        commit(
+                PROTOCOL.formatted("timestampNtz"),
+                metadata("", field("n", "long", 0)),
+                add("0.parquet", "SELECT 1 AS n", ""),
+                add(
+                        "1.parquet",
+                        "SELECT 9 AS n",
+                        ",'stats':'{`numRecords`:1,`minValues`:{`n`:9},`maxValues`:{`n`:9}}'"));
         Files.delete(folder.resolve("1.parquet"));
 
         assertThat(tables.delta(folder.toString()).where("n < 9").count()).isEqualTo(1);
-        assertThatThrownBy(tables.delta(folder.toString()).where("n <= 9")::count).hasMessageContainingAll("1.parquet", "vacuum");
+        assertThatThrownBy(tables.delta(folder.toString()).where("n <= 9")::count)
+                .hasMessageContainingAll("1.parquet", "vacuum");
     }
 
     @Test
@@ -121,11 +146,17 @@ class DeltaTablesTest {
         Table table = tables.delta(folder.toString());
         assertThatThrownBy(table::count).hasMessageContaining("not a Delta table");
 
-        commit(PROTOCOL.formatted("variantType"), metadata("", field("n", "long", 0), field("v", "variant", 1)), add("0.parquet", "SELECT 1 AS n", ""));
+        commit(
+                PROTOCOL.formatted("variantType"),
+                metadata("", field("n", "long", 0), field("v", "variant", 1)),
+                add("0.parquet", "SELECT 1 AS n", ""));
         assertThat(texts(table.select("n"))).containsExactly("{'n': 1}");
         assertThatThrownBy(table::rows).hasMessageContainingAll("'v'", "variant");
-        assertThatThrownBy(tables.delta(folder.toString(), TableVersion.number(3))::count).hasMessageContainingAll("no version 3", "0 to 0");
-        assertThatThrownBy(() -> tables.sql("FROM '" + folder + "' AT (VERSION => 3)").count()).isInstanceOf(TableException.class);
+        assertThatThrownBy(tables.delta(folder.toString(), TableVersion.number(3))::count)
+                .hasMessageContainingAll("no version 3", "0 to 0");
+        assertThatThrownBy(() ->
+                        tables.sql("FROM '" + folder + "' AT (VERSION => 3)").count())
+                .isInstanceOf(TableException.class);
 
         for (String feature : List.of("timeMachine", "catalogManaged")) {
             commit(PROTOCOL.formatted(feature));
@@ -134,7 +165,9 @@ class DeltaTablesTest {
     }
 
     private List<Object> texts(Table table) {
-        return tables.sql("SELECT t::VARCHAR FROM {0} t", table).rows().stream().<Object>map(row -> row.values().get(0)).toList();
+        return tables.sql("SELECT t::VARCHAR FROM {0} t", table).rows().stream()
+                .<Object>map(row -> row.values().get(0))
+                .toList();
     }
 
     /** In the actions, an apostrophe stands for a quote, and a backtick for an escaped one. */
@@ -145,19 +178,22 @@ class DeltaTablesTest {
     }
 
     private static String metadata(String configuration, String... fields) {
-        return "{'metaData':{'id':'t','format':{'provider':'parquet','options':{}},'partitionColumns':[],'configuration':{" + configuration
-                + "},'schemaString':'{`type`:`struct`,`fields`:[" + String.join(",", fields) + "]}'}}";
+        return "{'metaData':{'id':'t','format':{'provider':'parquet','options':{}},'partitionColumns':[],'configuration':{"
+                + configuration + "},'schemaString':'{`type`:`struct`,`fields`:[" + String.join(",", fields) + "]}'}}";
     }
 
     private static String field(String name, String type, int id) {
-        return "{`name`:`%s`,`type`:`%s`,`nullable`:true,`metadata`:{`delta.columnMapping.id`:%d,`delta.columnMapping.physicalName`:`p%d`}}".formatted(name, type, id, id);
+        return "{`name`:`%s`,`type`:`%s`,`nullable`:true,`metadata`:{`delta.columnMapping.id`:%d,`delta.columnMapping.physicalName`:`p%d`}}"
+                .formatted(name, type, id, id);
     }
 
     private String add(String name, String select, String more) throws Exception {
         try (Workspace workspace = Workspace.open()) {
-            workspace.execute("COPY (" + select + ") TO " + Sql.text(folder.resolve(name)) + " (FIELD_IDS 'auto', ROW_GROUP_SIZE 2048)");
+            workspace.execute("COPY (" + select + ") TO " + Sql.text(folder.resolve(name))
+                    + " (FIELD_IDS 'auto', ROW_GROUP_SIZE 2048)");
         }
-        return "{'add':{'path':'%s','partitionValues':{},'size':%d,'modificationTime':1,'dataChange':true%s}}".formatted(name, Files.size(folder.resolve(name)), more);
+        return "{'add':{'path':'%s','partitionValues':{},'size':%d,'modificationTime':1,'dataChange':true%s}}"
+                .formatted(name, Files.size(folder.resolve(name)), more);
     }
 
     /** A file with one deletion vector, as the protocol lays it out. */
@@ -168,6 +204,11 @@ class DeltaTablesTest {
         Roaring64NavigableMap.bitmapOf(positions).serializePortable(out);
         CRC32 checksum = new CRC32();
         checksum.update(bytes.toByteArray());
-        return ByteBuffer.allocate(bytes.size() + 9).put((byte) 1).putInt(bytes.size()).put(bytes.toByteArray()).putInt((int) checksum.getValue()).array();
+        return ByteBuffer.allocate(bytes.size() + 9)
+                .put((byte) 1)
+                .putInt(bytes.size())
+                .put(bytes.toByteArray())
+                .putInt((int) checksum.getValue())
+                .array();
     }
 }

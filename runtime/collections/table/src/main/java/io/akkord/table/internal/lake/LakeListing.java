@@ -9,7 +9,6 @@ import io.akkord.table.internal.scan.Filter;
 import io.akkord.table.internal.scan.PrunableSource;
 import io.akkord.table.internal.scan.Pushdown;
 import io.akkord.table.internal.scan.Selection;
-import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.source.TableFacts;
 import io.akkord.table.source.TableSource;
@@ -94,13 +93,18 @@ record LakeListing(String location, LakeSnapshot snapshot, Workspace workspace, 
 
     private TableSource.Listing listing(long rows, List<Share> shares, Selection selection) throws SQLException {
         List<String> names = snapshot.fields().stream().map(TableField::name).toList();
-if (names.isEmpty() || !ColumnNames.unique(names).equals(names)) {
+        if (names.isEmpty() || !ColumnNames.unique(names).equals(names)) {
             throw new TableException(location + " has the columns " + ColumnNames.shown(names)
                     + ", but a table needs at least one, and names that differ by more than their case");
         }
         return new TableSource.Listing(
                 new TableFacts(
-                        location + " at " + snapshot.version(), TableField.columns(snapshot.fields(), workspace), rows, List.of(), false, snapshot.guesses()),
+                        location + " at " + snapshot.version(),
+                        TableField.columns(snapshot.fields(), workspace),
+                        rows,
+                        List.of(),
+                        false,
+                        snapshot.guesses()),
                 PartitionPacking.packFiles(
                                 shares, share -> share.file.bytes() * COMPRESSION_RATIO / share.of, partitionBytes)
                         .stream()

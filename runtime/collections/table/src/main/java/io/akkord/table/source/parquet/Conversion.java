@@ -7,7 +7,6 @@ import io.akkord.table.schema.TableException;
 import io.akkord.table.source.file.ColumnNames;
 import io.akkord.table.source.file.FileSet;
 import io.akkord.table.value.SqlType;
-import java.math.BigDecimal;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -20,9 +19,9 @@ final class Conversion {
     static final String POSITION = "row_position";
 
     /** An error with these words names its file already. */
-static final String ADVICE = "choose a type";
+    static final String ADVICE = "choose a type";
 
-private final String file;
+    private final String file;
     private final List<StoredField> stored;
     private final Map<TableField, String> constants;
     private final BitSet leaves = new BitSet();
@@ -120,7 +119,7 @@ private final String file;
     private static boolean isUnchanged(StoredField from, TableField to) {
         return to.reading() != TableField.Reading.REFUSED
                 && from.type().toString().equals(to.type())
-                && (!from.node().isWideDecimal() || to.reading() == TableField.Reading.CAST)
+                && !from.node().isWideDecimal()
                 && IntStream.range(0, from.children().size())
                         .allMatch(i -> isUnchanged(
                                         from.children().get(i), to.children().get(i))
@@ -165,12 +164,15 @@ private final String file;
                     : meant;
         } else if (from.node().isWideDecimal()) {
             int scale = from.node().scale();
-            if (scale > SchemaNode.MAX_PRECISION) {
+            asBytes.set(from.node().leaf());
+            if (!isExact && Value.isFloating(to.type())) {
+                return Sql.cast(rounded(value, scale), to.type());
+            } else if (scale > SchemaNode.MAX_PRECISION) {
                 throw new TableException(problem(to, "has more than 38 decimal places", "DOUBLE"));
             }
-            asBytes.set(from.node().leaf());
+
             meant = decimal(value, scale, type, to);
-} else if (type.equals("BLOB") && to.type().equals("VARCHAR")) {
+        } else if (type.equals("BLOB") && to.type().equals("VARCHAR")) {
             // A cast would escape the bytes beyond ASCII.
             return "decode(" + value + ")";
         }
@@ -192,8 +194,16 @@ private final String file;
     private String decimal(String bytes, int scale, String type, TableField field) {
         String hex = "repeat(if(hex(%1$s) >= '8', 'F', '0'), 32) || hex(%1$s)".formatted(bytes);
         String number = "TRY_CAST(unhex(right(%s, 32))::BIT::HUGEINT || 'e-%d' AS %s)".formatted(hex, scale, type);
-        String isLost = "%s IS NOT NULL AND (%s IS NULL OR NOT regexp_full_match(%s, '(0+[0-7]|F+[8-F]).{31}'))".formatted(bytes, number, hex);
+        String isLost = "%s IS NOT NULL AND (%s IS NULL OR NOT regexp_full_match(%s, '(0+[0-7]|F+[8-F]).{31}'))"
+                .formatted(bytes, number, hex);
         return unless(isLost, number, field, "has more than 38 digits", "DOUBLE");
+    }
+
+    /** The engine's own conversion to a double gives NaN for some lengths. */
+    private static String rounded(String bytes, int scale) {
+        return ("list_reduce(list_transform(regexp_extract_all(hex(%1$s), '..'), lambda b: ('0x' || b)::INTEGER::DOUBLE),"
+                        + " lambda total, b: 256 * total + b, if(hex(%1$s) >= '8', -1, 0)::DOUBLE) / 1e%2$d")
+                .formatted(bytes, scale);
     }
 
     private String unless(String isLost, String value, TableField field, String cause, String otherType) {

@@ -99,6 +99,10 @@ public record MappedParquet(
 
     /** The first line of an error, without the name of a temporary copy. */
     private static String symptom(SQLException failure) {
-        return String.valueOf(failure.getMessage()).lines().findFirst().orElse("").replaceAll("[-\\p{XDigit}]{36}\\.parquet", "");
+        return String.valueOf(failure.getMessage())
+                .lines()
+                .findFirst()
+                .orElse("")
+                .replaceAll("[-\\p{XDigit}]{36}\\.parquet", "");
     }
 }

@@ -95,7 +95,8 @@ final class ParquetListing implements PrunableSource {
         List<TableField> fields = schema.fields();
         return paths.listing(
                 survey.facts(
-                        set.label(), TableField.columns(fields, workspace),
+                        set.label(),
+                        TableField.columns(fields, workspace),
                         LocalParquet.inPlace(storage, files.get(0)).isPresent()),
                 survey.partitions(fields, paths));
     }

@@ -105,10 +105,12 @@ public record ParquetPartition(List<Run> runs) implements Partition {
 
     static TableException unreadable(StoredFile file, SQLException cause) {
         return new TableException(
-                FileSet.shown(file) + " cannot be read: " + String.valueOf(cause.getMessage()).lines().findFirst().orElse(""), cause);
+                FileSet.shown(file) + " cannot be read: "
+                        + String.valueOf(cause.getMessage()).lines().findFirst().orElse(""),
+                cause);
     }
 
-private static LocalParquet.Excerpt excerpt(Run run, Footer footer, Set<Integer> needed) {
+    private static LocalParquet.Excerpt excerpt(Run run, Footer footer, Set<Integer> needed) {
         BitSet leaves = new BitSet();
         List<SchemaNode> nodes = footer.root().children();
         for (int i = 0; i < nodes.size(); i++) {

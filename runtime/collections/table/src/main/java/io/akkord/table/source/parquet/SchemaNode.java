@@ -117,6 +117,8 @@ record SchemaNode(Struct element, int leaf, List<SchemaNode> children) {
 
     /** Describes it for the footer of a copy, in which a decimal may be declared as plain bytes. */
     StructBuilder inCopy(boolean asBytes) {
-        return asBytes ? StructBuilder.copyOf(element, CONVERTED_TYPE, SCALE, PRECISION, LOGICAL_TYPE): StructBuilder.copyOf(element);
+        return asBytes
+                ? StructBuilder.copyOf(element, CONVERTED_TYPE, SCALE, PRECISION, LOGICAL_TYPE)
+                : StructBuilder.copyOf(element);
     }
 }

@@ -81,6 +81,8 @@ public record TableField(
     /** Returns the columns with their types as the engine spells them. */
     public static List<Column> columns(List<TableField> fields, Workspace workspace) throws SQLException {
         List<Column> columns = fields.stream().map(TableField::column).toList();
-        return fields.stream().allMatch(field -> field.children.isEmpty()) ? columns : workspace.describe(Sql.empty(columns));
+        return fields.stream().allMatch(field -> field.children.isEmpty())
+                ? columns
+                : workspace.describe(Sql.empty(columns));
     }
 }

@@ -81,6 +81,10 @@ final class FileFinder {
     }
 
     private void visitTable(JsonNode table, List<String> known) throws IOException {
+        if (table.hasNonNull("at_clause")) {
+            throw new TableException(
+                    "AT is not supported; choose a version with the options of delta_scan or iceberg_scan");
+        }
         List<String> parts = parts(table);
         String name = String.join(".", parts);
         boolean isPath =

@@ -1,0 +1,55 @@
+package io.akkord.recovery;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.akkord.storage.Storage;
+import io.akkord.table.JavaFunction;
+import io.akkord.table.Row;
+import io.akkord.table.Table;
+import io.akkord.table.Tables;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** A query over a Delta table, to which another writer commits while the query runs. */
+final class LakePrograms {
+    private static final String CREATE =
+            """
+            {"protocol":{"minReaderVersion":1,"minWriterVersion":2}}
+            {"metaData":{"id":"t","format":{"provider":"parquet","options":{}},"partitionColumns":[],"configuration":{},\
+            "schemaString":"{\\"type\\":\\"struct\\",\\"fields\\":[{\\"name\\":\\"n\\",\\"type\\":\\"long\\",\\"nullable\\":true,\\"metadata\\":{}}]}"}}
+            """;
+    private static final String ADD =
+            "{\"add\":{\"path\":\"%s\",\"partitionValues\":{},\"size\":%d,\"modificationTime\":1,\"dataChange\":true}}\n";
+
+    private LakePrograms() {}
+
+    static void changingTable(Run run) throws IOException {
+        Gate gate = run.gate();
+        Tables tables = Tables.in(run.session());
+        Path folder = gate.file("delta");
+        if (!run.isRestart()) {
+            Path first = folder.resolve("a.parquet");
+            tables.sql("FROM range(10) t(n)").write().file(first.toString());
+            Files.copy(first, folder.resolve("b.parquet"));
+            commit(gate, 0, CREATE + ADD.formatted("a.parquet", Files.size(first)) + ADD.formatted("b.parquet", Files.size(first)));
+        }
+        JavaFunction held = tables.function(Long.class, Long.class, n -> {
+            commit(gate, 1, "{\"remove\":{\"path\":\"b.parquet\",\"dataChange\":true}}\n");
+            return gate.holdIf(n == 0, n);
+        });
+        Table table = tables.delta(folder.toString());
+
+        List<Row> total = tables.sql("SELECT sum({1}(n))::BIGINT FROM {0}", table, held).named(run.name()).rows();
+
+        assertThat(total.get(0).values()).containsExactly(90L);
+        assertThat(table.count()).isEqualTo(10);
+    }
+
+    private static void commit(Gate gate, int version, String actions) throws IOException {
+        Storage.unguarded().createIfAbsent(
+                gate.file("delta") + "/_delta_log/%020d.json".formatted(version), Storage.Content.of(actions.getBytes(StandardCharsets.UTF_8)));
+    }
+}
