@@ -64,11 +64,6 @@ public final class GivenOptions {
         return List.copyOf(additional.values());
     }
 
-    /** Returns all options, whether or not they were read. */
-    public List<Option> all() {
-        return List.copyOf(all.values());
-    }
-
     /** Fails if an option is given that DuckDB has and Akkord does not. */
     public void refuse(String name, String reason) {
         if (all.containsKey(name)) {
