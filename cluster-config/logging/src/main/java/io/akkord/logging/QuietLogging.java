@@ -81,6 +81,8 @@ public final class QuietLogging extends ContextAwareBase implements Configurator
         // means.
         if (level.isGreaterOrEqual(Level.WARN)) {
             CONNECTIONS.forEach(name -> context.getLogger(name).setLevel(Level.ERROR));
+            // It warns of every Delta table that has no checkpoint yet.
+            context.getLogger("io.delta.kernel.internal.snapshot").setLevel(Level.ERROR);
         }
         // At the level DEBUG the connection pool prints the database's URL, and masks only some of the passwords in it.
         if (!level.isGreaterOrEqual(Level.INFO)) {
