@@ -114,6 +114,7 @@ class ExcelTablesTest extends WithTables {
 
         assertUnread(book("country|2023", "Peru|5", "Chad|7"), "row 1", "header = true");
         assertUnread(book("Staff", "name|city", "Ada|Ulm"), "title");
+        assertUnread(book("Cover page"), "no rows of data", "set sheet");
         assertUnread(totals, "row 3", "skip_footer");
         assertUnread(notes, "row 4", "stop_at_empty");
         assertThat(lines(tables.excel(totals, EXCEL.skipFooter(1)))).containsExactly("Ulm 1");
@@ -145,6 +146,16 @@ class ExcelTablesTest extends WithTables {
                 .containsExactly("1.50", "2.00");
         assertRefused(
                 () -> tables.excel(file, EXCEL.types(Map.of("n", "BIGINT"))).rows(), "'1.5' in cell A2 is no BIGINT");
+    }
+
+    @Test
+    void theNotationOfValuesThatAreStoredAsTextMustBeGiven() throws IOException {
+        String file = book("n|day", "1,234|01/02/2024", "0.5|" + styled(1, 61));
+        ExcelOptions typed = EXCEL.types(Map.of("n", "DOUBLE", "day", "DATE"));
+
+        assertRefused(() -> tables.excel(file, typed).rows(), "'1,234' in cell A2", "decimal_separator");
+        assertThat(lines(tables.excel(file, typed.with("decimal_separator", ",").with("date_order", "dmy"))))
+                .containsExactly("1.234 2024-02-01", "0.5 1900-03-01");
     }
 
     @Test

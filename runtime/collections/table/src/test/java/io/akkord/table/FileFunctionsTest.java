@@ -1,7 +1,14 @@
 package io.akkord.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.api.TaskEnvironment;
+import io.akkord.api.scratch.Provisions;
+import io.akkord.table.source.ConfiguredSource;
+import io.akkord.table.source.GivenOptions;
+import io.akkord.table.source.TableSource;
+import io.akkord.table.source.sql.FileReferences;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,6 +17,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,5 +80,23 @@ class FileFunctionsTest extends WithTables {
         Files.writeString(folder.resolve("README.md"), "# Sales\n");
 
         assertRefused(() -> tables.sql("from '" + folder + "'"), "README.md is not of the same format");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"glob", "parquet_metadata", "read_xlsx", "read_avro"})
+    void aFunctionReachesOnlyTheAllowedFolders(String function) throws Exception {
+        Provisions.Limits limits =
+                new Provisions.Limits(32 << 20, 1, List.of(folder.resolve("sub").toString()));
+        try (Provisions worker = new Provisions(folder, limits, bytes -> {});
+                TaskEnvironment.Binding bound = new TaskEnvironment(worker).bind()) {
+            TableSource source = FileReferences.resolve(
+                            "from " + function + "('sub/../' || '*.parquet')", folder.toString(), List.of())
+                    .tables()
+                    .get(0)
+                    .source();
+
+            assertThatThrownBy(() -> ((ConfiguredSource.Configurable) source).listWith(GivenOptions.none(), 1 << 20))
+                    .hasMessageContaining("akkord.files.allow");
+        }
     }
 }

@@ -1,5 +1,7 @@
 package io.akkord.formats.json;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonMappingException;
@@ -51,7 +53,9 @@ public final class JsonText {
             }
             return record;
         } catch (JsonProcessingException e) {
-            throw new IllegalArgumentException(describe(e), e);
+            boolean isObject = new String(json, UTF_8).strip().endsWith("}");
+            throw new IllegalArgumentException(
+                    describe(e) + (isObject ? "" : "; a file must have one record in each line"), e);
         }
     }
 

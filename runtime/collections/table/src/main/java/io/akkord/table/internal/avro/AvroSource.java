@@ -15,6 +15,7 @@ import io.akkord.table.source.GivenOptions;
 import io.akkord.table.source.TableFacts;
 import io.akkord.table.source.TableSource;
 import io.akkord.table.source.file.ColumnNames;
+import io.akkord.table.source.file.Concurrently;
 import io.akkord.table.source.file.FileSet;
 import io.akkord.table.source.file.PartitionPacking;
 import io.akkord.table.source.file.PathColumns;
@@ -54,10 +55,7 @@ public record AvroSource(FileSet files) implements ConfiguredSource.Configurable
     public Listing listWith(GivenOptions additional, long partitionBytes) throws IOException, SQLException {
         Storage storage = Storage.guarded();
         List<StoredFile> stored = files.list(storage);
-        List<Header> headers = new ArrayList<>();
-        for (StoredFile file : stored) {
-            headers.add(header(storage, file));
-        }
+        List<Header> headers = Concurrently.map(stored, file -> header(storage, file));
         Set<String> guesses = new LinkedHashSet<>();
         List<Column> columns = merge(headers, guesses);
         headers.stream()

@@ -26,7 +26,7 @@ final class CellWriter {
         this.type = type;
         this.buffer = buffer;
         this.values = new CellFormat(type, Convention.DECIMAL_POINT, "", true).reader();
-        this.texts = new CellFormat(type, Convention.NEUTRAL, "", true).reader();
+        this.texts = settings.formatOfTexts(type).reader();
         this.isText = type.equals(CellType.VARCHAR);
         this.ignoresErrors = settings.ignoresErrors();
         this.showsErrors = isText && !ignoresErrors && settings.givenType(name).isPresent();
@@ -41,7 +41,7 @@ final class CellWriter {
                     case UNCALCULATED -> "is a formula that was saved without its result; open and save the workbook in a spreadsheet program";
                     case ERROR -> "is an error in the workbook; correct it, set all_varchar = true to see it as text";
                     default -> "is no " + type.name()
-                            + ", or is ambiguous; read the column as VARCHAR and convert it in the query";
+                            + ", or its notation is unknown; give another type, the decimal_separator, date_order or date_format";
                 };
         throw new TableException("%s, column %s: %s %s, or set ignore_errors = true to read such cells as null"
                 .formatted(place, ColumnNames.quoted(name), cell, problem));

@@ -1,10 +1,10 @@
 package io.akkord.table.internal.excel;
 
-import io.akkord.table.format.Option;
 import io.akkord.table.source.GivenOptions;
+import io.akkord.table.source.cell.CellFormat;
 import io.akkord.table.source.cell.CellType;
+import io.akkord.table.source.cell.Convention;
 import io.akkord.table.source.cell.Typing;
-import java.util.List;
 import java.util.Optional;
 
 /** The options of a sheet. {@link io.akkord.table.format.ExcelOptions} says what each means. They travel as a list of options. */
@@ -27,7 +27,10 @@ record ExcelSettings(
                 options.flag("header"),
                 options.flag("stop_at_empty"),
                 options.count("skip_footer"),
-                Typing.of(GivenOptions.of(List.of(new Option("types", options.list("types")))), Optional.empty()),
+                Typing.of(
+                        options,
+                        options.text("decimal_separator", "[.,]", "a point or a comma")
+                                .map(mark -> mark.equals(",") ? Convention.DECIMAL_COMMA : Convention.DECIMAL_POINT)),
                 options.flag("all_varchar").orElse(false),
                 options.flag("empty_as_varchar").orElse(true),
                 options.flag("ignore_errors").orElse(false),
@@ -37,5 +40,21 @@ record ExcelSettings(
 
     Optional<CellType> givenType(String column) {
         return typing.givenType(column).or(() -> isAllText ? Optional.of(CellType.VARCHAR) : Optional.empty());
+    }
+
+    /** How values of a type are spelled in cells that store them as text. */
+    CellFormat formatOfTexts(CellType type) {
+        Convention convention = typing.conventions().stream()
+                .filter(given ->
+                        type.isNumber() == (given == Convention.DECIMAL_POINT || given == Convention.DECIMAL_COMMA))
+                .findFirst()
+                .orElse(Convention.NEUTRAL);
+        String pattern =
+                switch (type.kind()) {
+                    case DATE -> typing.dateFormat();
+                    case TIMESTAMP, INSTANT -> typing.timestampFormat();
+                    default -> "";
+                };
+        return new CellFormat(type, convention, pattern, true);
     }
 }

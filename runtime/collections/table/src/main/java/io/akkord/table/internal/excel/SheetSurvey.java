@@ -44,6 +44,10 @@ final class SheetSurvey {
         SheetRows all = workbook.rows(sheet, settings.range());
         readData(withoutHeader(readHead(all)), all);
         requireNoTotals();
+        if (rows == 0 && settings.sheet().isEmpty() && workbook.sheetNames().size() > 1) {
+            throw new TableException(
+                    place + " has no rows of data; set sheet to one of " + ColumnNames.shown(workbook.sheetNames()));
+        }
         if (workbook.asksForCalculation() && all.hasZeroResult()) {
             guesses.add(
                     "formulas of " + place
