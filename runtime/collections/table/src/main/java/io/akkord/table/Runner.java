@@ -3,12 +3,15 @@ package io.akkord.table;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
+import io.akkord.table.query.Notices;
 import io.akkord.table.query.Query;
+import io.akkord.table.query.RejectTables;
 import io.akkord.table.query.Relation;
+import io.akkord.table.query.SkippedRows;
 import io.akkord.table.schema.TableException;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -16,12 +19,26 @@ import java.util.function.Supplier;
  *
  * @param name of the action's graph; its other graphs get names that begin with it
  */
-record Runner(Session session, long partitionBytes, long resultBytes, Consumer<String> guesses, Optional<String> name) {
+record Runner(
+        Session session,
+        long partitionBytes,
+        long resultBytes,
+        Notices notices,
+        RejectTables rejects,
+        Optional<String> name) {
     /** Leaves room for the steps. */
     static final int LONGEST_NAME = 80;
 
     Runner named(Optional<String> other) {
-        return new Runner(session, partitionBytes, resultBytes, guesses, other);
+        return new Runner(session, partitionBytes, resultBytes, notices, rejects, other);
+    }
+
+    Runner sized(long partition, long result) {
+        return new Runner(session, partition, result, notices, rejects, name);
+    }
+
+    Runner telling(Notices other) {
+        return new Runner(session, partitionBytes, resultBytes, other, rejects, name);
     }
 
     /** For a further graph of the same action. */
@@ -37,8 +54,19 @@ record Runner(Session session, long partitionBytes, long resultBytes, Consumer<S
     Query plan(Relation relation) {
         Query query = reported(
                 () -> Query.plan(session, relation, partitionBytes, step("plan").name()));
-        query.facts().guesses().forEach(guesses);
+        notices.planned(query);
         return query;
+    }
+
+    /** Plans an action that reads rows, and reports those that it will skip. */
+    Query planReading(Relation relation) {
+        Query query = plan(relation);
+        skippedBy(query).forEach(source -> source.reports().forEach(notices::skipped));
+        return query;
+    }
+
+    List<SkippedRows> skippedBy(Query query) {
+        return reported(() -> rejects.count(session, query, step("rejects").name()));
     }
 
     <T> T compute(Task<T> task) {

@@ -4,6 +4,7 @@ import io.akkord.bag.Bag;
 import io.akkord.bag.Bags;
 import io.akkord.table.query.Query;
 import io.akkord.table.query.Relation;
+import io.akkord.table.query.SkippedRows;
 import io.akkord.table.schema.Column;
 import io.akkord.table.value.Names;
 import io.akkord.table.value.ToJava;
@@ -45,6 +46,16 @@ public abstract sealed class TableActions permits Table {
     /** What was guessed about the files, a line each, with the option that says otherwise. */
     public List<String> guesses() {
         return runner.unnamed().plan(relation).facts().guesses();
+    }
+
+    /**
+     * The rows that this table's files lose under {@link io.akkord.table.format.TextOptions#ignoreErrors}. The columns are
+     * {@code scan_id}, {@code file_id}, {@code file}, {@code line}, {@code column_name}, {@code error_type},
+     * {@code csv_line} and {@code error_message}. Waits until the files are checked, unless an action has done that.
+     */
+    public Table rejects() {
+        Runner unnamed = runner.unnamed();
+        return new Table(unnamed, SkippedRows.errorsOf(unnamed.skippedBy(unnamed.plan(relation))));
     }
 
     /** Sources and stages, with their expected rows and bytes and their SQL. */
@@ -120,7 +131,7 @@ public abstract sealed class TableActions permits Table {
     }
 
     public TableWriter write() {
-        return new TableWriter(self(), false, List.of());
+        return new TableWriter(self(), false, List.of(), false);
     }
 
     /** Actions as tasks, for who submits them. */
@@ -129,7 +140,7 @@ public abstract sealed class TableActions permits Table {
     }
 
     Query plan() {
-        return runner.plan(relation);
+        return runner.planReading(relation);
     }
 
     @SuppressWarnings({"unchecked", "NullAway"

@@ -8,25 +8,36 @@ import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.storage.TableFormats;
 import io.akkord.table.engine.Rows;
+import io.akkord.table.engine.Sql;
 import io.akkord.table.query.Query;
+import io.akkord.table.schema.Column;
 import io.akkord.table.schema.OutputFormat;
 import io.akkord.table.schema.TableException;
+import io.akkord.table.source.csv.CsvOutput;
+import io.akkord.table.value.Extent;
 import io.akkord.table.value.Names;
 import io.akkord.table.write.FilePiece;
+import io.akkord.table.write.OutputFile;
 import io.akkord.table.write.PartSink;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.List;
+import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 
 /** Writes a table. Readers see all of it or nothing, whichever process dies. Immutable. */
 public final class TableWriter {
+    /** What makes a spreadsheet run a cell, also after spaces and in the full-width forms of East Asian text. */
+    private static final String FORMULA = "^([\\t\\r\\n]|\\s*[-=+@\uff0d\uff1d\uff0b\uff20])";
+
     private final Table table;
     private final boolean overwrites;
     private final List<String> keys;
+    private final boolean escapesFormulas;
 
-    TableWriter(Table table, boolean overwrites, List<String> keys) {
+    TableWriter(Table table, boolean overwrites, List<String> keys, boolean escapesFormulas) {
+        this.escapesFormulas = escapesFormulas;
         this.table = table;
         this.overwrites = overwrites;
         this.keys = keys;
@@ -34,12 +45,21 @@ public final class TableWriter {
 
     /** Replaces all that is at the URL, which may be the table's own source. Without this, a URL that is taken is refused. */
     public TableWriter overwrite() {
-        return new TableWriter(table, true, keys);
+        return new TableWriter(table, true, keys, escapesFormulas);
     }
 
     /** Puts the rows into folders {@code column=value}; the files do not repeat these columns. */
     public TableWriter partitionBy(String... columns) {
-        return new TableWriter(table, overwrites, Names.requireDistinct(List.of(columns)));
+        return new TableWriter(table, overwrites, Names.requireDistinct(List.of(columns)), escapesFormulas);
+    }
+
+    /**
+     * Protects people who open CSV or TSV in a spreadsheet: texts and column names that begin with {@code =}, {@code +},
+     * {@code -}, {@code @}, a tab or a line break get an apostrophe in front, so they are not run as formulas. Programs
+     * read the apostrophe as part of the text. Numbers are not changed, and other formats are refused.
+     */
+    public TableWriter escapeFormulas() {
+        return new TableWriter(table, overwrites, keys, true);
     }
 
     /** Has the workers write a folder with a file for each partition, and gives the files. */
@@ -59,7 +79,7 @@ public final class TableWriter {
 
     /** One writing of a folder as a task: see {@link TableTasks}. */
     public Task<List<StoredFile>> task(OutputFormat format, String folder) {
-        Query query = table.plan();
+        Query query = plan(format);
         List<String> names = Names.of(query.columns());
         List<String> spelled = keys.stream()
                 .map(key -> names.get(Names.require(key, names, "the table")))
@@ -75,13 +95,15 @@ public final class TableWriter {
                         PartSink::atLeastOne, sink, query.columns(), Task.gather(query.partitions(sink)))));
     }
 
-    /** Writes one file, {@linkplain OutputFormat#ofName by its ending}, from this program: see {@link #to}. */
+    /** Writes one file, {@linkplain OutputFormat#ofName by its ending}, from this program: see {@link #to}. A {@code .json} file is one array. */
     public long file(String url) {
         OutputFormat format = OutputFormat.ofName(url);
+        boolean isArray =
+                Compression.withoutEnding(url).toLowerCase(Locale.ROOT).endsWith(".json");
         AtomicLong rows = new AtomicLong();
         Storage.Content content = out -> {
             try (OutputStream compressed = Compression.ofName(url).compress(out)) {
-                rows.set(to(format, compressed));
+                rows.set(write(format, isArray, CsvOutput.Target.FILE, compressed));
             }
         };
         try {
@@ -107,36 +129,65 @@ public final class TableWriter {
      * @return the number of rows
      */
     public long to(OutputFormat format, OutputStream out) throws IOException {
+        return write(format, false, CsvOutput.Target.STREAM, out);
+    }
+
+    private long write(OutputFormat format, boolean isJsonArray, CsvOutput.Target target, OutputStream out)
+            throws IOException {
         if (!keys.isEmpty()) {
             throw new TableException(
                     "one file cannot be partitioned by " + keys + "; write a folder, as by parquet(folder)");
         }
-        Query query = table.plan();
+        Query query = plan(format);
         List<Task<FilePiece>> pieces = query.partitions(new FilePiece.Writer(format));
-        if (pieces.size() == 1) {
-            return copy(table.runner.compute(pieces.get(0)), out);
-        } else if (format == OutputFormat.PARQUET) {
-            return copy(
-                    table.runner.compute(Task.combine(
-                            FilePiece::parquet, query.columns(), Task.gather(query.partitions(new Rows.Keep())))),
-                    out);
+        OutputFile file = new OutputFile(
+                format, query.columns(), isJsonArray, escapesFormulas ? CsvOutput.Target.SPREADSHEET : target);
+        if (pieces.size() == 1 || format == OutputFormat.PARQUET) {
+            FilePiece whole = table.runner.compute(
+                    pieces.size() == 1
+                            ? pieces.get(0)
+                            : Task.combine(
+                                    FilePiece::parquet,
+                                    query.columns(),
+                                    Task.gather(query.partitions(new Rows.Keep()))));
+            file.write(List.of(whole.bytes()::open), out);
+            return whole.rows();
         }
         KeptPartitions<FilePiece> stored = KeptPartitions.temporary(table.runner, pieces, FilePiece::extent);
         try {
-            long rows = 0;
-            for (int i = 0; i < pieces.size(); i++) {
-                rows += copy(stored.fetch(i), out);
-            }
-            return rows;
+            file.write(
+                    IntStream.range(0, pieces.size())
+                            .<CsvOutput.Bytes>mapToObj(
+                                    i -> () -> stored.fetch(i).bytes().open())
+                            .toList(),
+                    out);
+            return stored.extents().stream().mapToLong(Extent::rows).sum();
         } finally {
             stored.release();
         }
     }
 
-    private static long copy(FilePiece piece, OutputStream out) throws IOException {
-        try (InputStream in = piece.bytes().open()) {
-            in.transferTo(out);
+    private Query plan(OutputFormat format) {
+        if (!escapesFormulas) {
+            return table.plan();
         }
-        return piece.rows();
+        if (!OutputFile.isCsv(format)) {
+            throw new TableException("formulas are escaped only in CSV and TSV; leave out that option for " + format);
+        }
+        return table.select(table.schema().stream().map(this::withoutFormulas).toArray(Expr[]::new))
+                .plan();
+    }
+
+    private Expr withoutFormulas(Column column) {
+        Expr value = Exprs.col(column.name());
+        if (Names.indexOf(column.name(), keys) >= 0) {
+            return value;
+        }
+        return (CsvOutput.isText(column)
+                        ? Exprs.expr(
+                                "regexp_replace({0}::VARCHAR, " + Sql.text(FORMULA) + ", " + Sql.text("'\\1") + ")",
+                                value)
+                        : value)
+                .as(column.name().replaceFirst(FORMULA, "'$1"));
     }
 }

@@ -14,10 +14,12 @@ import io.akkord.table.format.ExcelOptions;
 import io.akkord.table.format.JdbcOptions;
 import io.akkord.table.format.JsonOptions;
 import io.akkord.table.format.ParquetOptions;
+import io.akkord.table.format.TableVersion;
 import io.akkord.table.internal.avro.AvroSource;
 import io.akkord.table.internal.excel.ExcelSource;
-import io.akkord.table.format.TableVersion;
 import io.akkord.table.internal.lake.LakeSource;
+import io.akkord.table.query.Notices;
+import io.akkord.table.query.RejectTables;
 import io.akkord.table.query.Relation;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
@@ -53,25 +55,26 @@ public final class Tables {
     }
 
     public static Tables in(Session session) {
-        return new Tables(new Runner(session, PARTITION_BYTES, RESULT_BYTES, guess -> {}, Optional.empty()));
+        return new Tables(new Runner(
+                session, PARTITION_BYTES, RESULT_BYTES, new Notices.Logged(), new RejectTables(), Optional.empty()));
     }
 
     /** About so many bytes of uncompressed files are read by one task. Default: 64 MiB. */
     public Tables withPartitionBytes(long bytes) {
-        return new Tables(
-                new Runner(runner.session(), positive(bytes), runner.resultBytes(), runner.guesses(), runner.name()));
+        return new Tables(runner.sized(positive(bytes), runner.resultBytes()));
     }
 
     /** Rows that would take more of this program's heap at once are refused. Default: 256 MiB. */
     public Tables withResultBytes(long bytes) {
-        return new Tables(new Runner(
-                runner.session(), runner.partitionBytes(), positive(bytes), runner.guesses(), runner.name()));
+        return new Tables(runner.sized(runner.partitionBytes(), positive(bytes)));
     }
 
-    /** Tells a listener the {@linkplain Table#guesses guesses} of each plan, in the thread that has asked for it. */
+    /**
+     * Tells a listener the {@linkplain Table#guesses guesses} of each plan and the number of rows that each action skips,
+     * in the thread that has asked for it. Without a listener, they go to the {@link System.Logger} named after this class.
+     */
     public Tables onGuess(Consumer<String> listener) {
-        return new Tables(
-                new Runner(runner.session(), runner.partitionBytes(), runner.resultBytes(), listener, runner.name()));
+        return new Tables(runner.telling(Notices.to(listener)));
     }
 
     /** @param url of a file or a folder, or a pattern such as {@code s3://bucket/sales/2026-*.parquet} */
@@ -220,7 +223,9 @@ public final class Tables {
 
     /** As {@link #sql(String, Object...)}, and knows tables by names. Those that the text does not mention are not looked at. */
     public Table sql(String text, Map<String, ? extends Table> tables, @Nullable Object... arguments) {
-        Map<String, Relation> inputs = new HashMap<>();
+        Map<String, Relation> inputs = new HashMap<>(runner.rejects()
+                .tables(name -> SqlScript.mayName(text, name)
+                        && tables.keySet().stream().noneMatch(name::equalsIgnoreCase)));
         tables.forEach((name, table) -> inputs.put(name, table.relation));
         inputs.keySet().removeIf(name -> !SqlScript.mayName(text, name));
         List<BoundSql> filled = new ArrayList<>();

@@ -65,8 +65,7 @@ class TableFilesTest extends WithTables {
                         "SELECT 'é', names.name, n FROM " + sales + " JOIN '" + folder + "/names' USING (k);")))
                 .containsExactly("é Ada 1000");
         assertRefused(() -> tables.sql("FROM '" + folder + "/sales.csv'").rows(), "sales.csv, row 2", "ambiguous");
-        assertRefused(
-                () -> tables.sql("FROM read_csv('" + folder + "', ignore_errors = true)"), "no option ignore_errors");
+        assertRefused(() -> tables.sql("FROM read_csv('" + folder + "', skip_errors = true)"), "no option skip_errors");
     }
 
     @Test

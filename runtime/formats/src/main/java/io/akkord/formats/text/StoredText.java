@@ -28,6 +28,7 @@ public final class StoredText {
     private final Storage storage;
     private final StoredFile file;
     private final Compression compression;
+    private final byte[] first;
     private final byte[] head;
     private final TextEncoding encoding;
 
@@ -36,11 +37,18 @@ public final class StoredText {
      * @throws UnreadableText as {@link TextEncoding#of} does
      */
     public StoredText(Storage storage, StoredFile file, Optional<Charset> given) throws IOException {
+        this(storage, file, given, 0);
+    }
+
+    /** @param prefetched so many bytes are fetched by the first request, and reading them needs no other */
+    public StoredText(Storage storage, StoredFile file, Optional<Charset> given, int prefetched) throws IOException {
         this.storage = storage;
         this.file = file;
-        byte[] first = storage.read(file, 0, TextEncoding.HEAD_BYTES);
+        this.first = storage.read(file, 0, Math.max(prefetched, TextEncoding.HEAD_BYTES));
         this.compression = BinaryFormat.compression(first, file.name());
-        this.head = compression == Compression.NONE ? first : decompressedHead(first);
+        try (InputStream in = decompress(new PrefetchedStream(storage, file, first, file.size()))) {
+            this.head = in.readNBytes(TextEncoding.HEAD_BYTES);
+        }
         this.encoding = TextEncoding.of(head, given.isPresent() || isEvidentlyUnicode() ? given : declared());
     }
 
@@ -59,13 +67,6 @@ public final class StoredText {
                 .filter(Charset::isSupported)
                 .map(Charset::forName)
                 .filter(charset -> !DEFAULTS.contains(charset));
-    }
-
-    private byte[] decompressedHead(byte[] first) throws IOException {
-        try (InputStream in =
-                decompress(first.length == file.size() ? new ByteArrayInputStream(first) : storage.open(file))) {
-            return in.readNBytes(TextEncoding.HEAD_BYTES);
-        }
     }
 
     public TextEncoding encoding() {
@@ -88,7 +89,12 @@ public final class StoredText {
      */
     public InputStream open(long from, long to) throws IOException {
         boolean isInHead = head.length < TextEncoding.HEAD_BYTES && to - from == file.size();
-        InputStream in = isInHead ? new ByteArrayInputStream(head) : decompress(storage.open(file, from, to - from));
+        InputStream in = isInHead
+                ? new ByteArrayInputStream(head)
+                : decompress(
+                        from == 0
+                                ? new PrefetchedStream(storage, file, first, to)
+                                : storage.open(file, from, to - from));
         in.skipNBytes(Math.max(0, encoding.markBytes() - from));
         return in;
     }

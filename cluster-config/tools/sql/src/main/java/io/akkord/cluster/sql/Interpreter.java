@@ -4,6 +4,7 @@ import io.akkord.api.Session;
 import io.akkord.api.SettingsException;
 import io.akkord.table.SqlScript;
 import io.akkord.table.Table;
+import io.akkord.table.TableWriter;
 import io.akkord.table.Tables;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
@@ -26,7 +27,8 @@ final class Interpreter {
             summarize QUERY;  summarize 'FILE';  counts, least and greatest values, means
             explain QUERY;                       its stages, without running it
             create view NAME as QUERY;           a name for it, until the end; also drop view NAME; and show tables;
-            copy (QUERY) to 'FILE';              writes one file, in the format of its ending""";
+            copy (QUERY) to 'FILE';              writes one file, in the format of its ending
+            copy ... (escape_formulas);          the same, for CSV that people will open in a spreadsheet""";
 
     private static final String NAME = "([\\p{L}_][\\p{L}\\w]*+|(?:\"[^\"]*+\")++)";
     private static final String TEXT = "((?:'[^']*+')++)";
@@ -36,7 +38,8 @@ final class Interpreter {
     private static final Pattern DROP = statement("drop\\s+view\\s+(if\\s+exists\\s+)?" + NAME);
     private static final Pattern SHOW = statement("show\\s+(?:all\\s+)?(?:tables|views)");
     private static final Pattern ABOUT = statement("(explain|describe|summarize)\\b(.+)");
-    private static final Pattern COPY = statement("copy\\b(.+)\\bto\\s*" + TEXT);
+    private static final Pattern COPY = statement("copy\\b(.+)\\bto\\s*" + TEXT
+            + "(\\s*(?:with\\s*)?\\(\\s*escape_formulas\\b\\s*=?\\s*(true|false)?\\s*\\))?");
     private static final Pattern OTHER =
             statement("(create|drop|show|copy|insert|update|delete|alter|set|pragma|install|load|attach|call)\\b.*");
 
@@ -96,7 +99,9 @@ final class Interpreter {
         } else if (parts.usePattern(ABOUT).matches()) {
             tellAbout(tableOrQuery(parts.group(2)), parts.group(1));
         } else if (parts.usePattern(COPY).matches()) {
-            writer.write(tableOrQuery(parts.group(1)), unquoted(parts.group(2)));
+            TableWriter table = tableOrQuery(parts.group(1)).write();
+            boolean escapes = parts.group(3) != null && !"false".equalsIgnoreCase(parts.group(4));
+            writer.write(escapes ? table.escapeFormulas() : table, unquoted(parts.group(2)));
         } else if (parts.usePattern(OTHER).matches()) {
             throw new TableException("this " + parts.group(1) + " is no statement of akkord sql, which has these:\n"
                     + STATEMENTS.indent(2).stripTrailing());

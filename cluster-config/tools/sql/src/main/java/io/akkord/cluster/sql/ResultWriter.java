@@ -3,6 +3,8 @@ package io.akkord.cluster.sql;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.storage.Storage;
 import io.akkord.table.Table;
+import io.akkord.table.TableWriter;
+import io.akkord.table.query.SkippedRows;
 import io.akkord.table.schema.OutputFormat;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.value.Printable;
@@ -37,10 +39,14 @@ public record ResultWriter(Terminal terminal, Optional<OutputFormat> format, int
     }
 
     public void write(Table table, String file) throws IOException {
+        write(table.write(), file);
+    }
+
+    void write(TableWriter table, String file) throws IOException {
         if (!overwrites && Storage.unguarded().find(file).isPresent()) {
             throw new TableException(file + " exists; take another name, or give --overwrite");
         }
-        long written = (overwrites ? table.write().overwrite() : table.write()).file(file);
+        long written = (overwrites ? table.overwrite() : table).file(file);
         remark(String.format(Locale.ROOT, "wrote %,d %s to %s", written, written == 1 ? "row" : "rows", file));
     }
 
@@ -48,11 +54,13 @@ public record ResultWriter(Terminal terminal, Optional<OutputFormat> format, int
         terminal.say(Printable.line(line));
     }
 
-    /** Tells each guess about files once. */
+    /** Tells each guess about files once, and skipped rows each time. */
     public Consumer<String> guesses() {
         Set<String> told = new HashSet<>();
         return guess -> {
-            if (told.add(guess)) {
+            if (guess.startsWith(SkippedRows.REPORT)) {
+                remark(guess);
+            } else if (told.add(guess)) {
                 remark("guessed: " + guess);
             }
         };

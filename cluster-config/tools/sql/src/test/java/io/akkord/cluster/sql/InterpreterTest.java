@@ -118,4 +118,20 @@ class InterpreterTest extends WithInterpreter {
             assertThat(shown.toString(StandardCharsets.UTF_8)).isEqualTo("\u00e4\t\\u001b\\r\n\\u202e\u00f6");
         }
     }
+
+    @Test
+    void skippedRowsAreReportedAndCanBeQueried() throws IOException {
+        Files.writeString(folder.resolve("bad.csv"), "a,b\n1,2\n3,4,5\n");
+        assertThat(run("from read_csv('./bad.csv', store_rejects = true); select line, csv_line from reject_errors"))
+                .containsExactly("a,b", "1,2", "line,csv_line", "3,\"3,4,5\"");
+        assertThat(messages()).containsOnlyOnce("\nskipped 1 bad row").containsOnlyOnce("separated by");
+    }
+
+    @Test
+    void copyEscapesFormulasOnRequest() {
+        run(
+                "copy (select '=1' s, 2 n) to './a.csv' (escape_formulas); copy (select '=1' s) to './b.csv' (escape_formulas false)");
+        assertThat(folder.resolve("a.csv")).hasContent("\"s\",n\n\"'=1\",2");
+        assertThat(folder.resolve("b.csv")).hasContent("s\n=1");
+    }
 }

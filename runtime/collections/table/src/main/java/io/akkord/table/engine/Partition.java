@@ -33,4 +33,12 @@ public interface Partition {
             throws SQLException, IOException {
         return Optional.empty();
     }
+
+    /**
+     * If this partition fails at a column that its table lacks, such as a JSON field beyond the sample, returns one that
+     * passes over such columns.
+     */
+    default Optional<Partition> ignoringUnknownColumns() {
+        return Optional.empty();
+    }
 }

@@ -22,6 +22,11 @@ public record CsvOptions(List<Option> given) implements TextOptions<CsvOptions> 
         return with("delim", separator);
     }
 
+    /** A delimiter of any characters, such as {@code ::}. */
+    public CsvOptions delim(String separator) {
+        return with("delim", separator);
+    }
+
     /** The character around cells; empty if there is none. Default: {@code "}. */
     public CsvOptions quote(String quote) {
         return with("quote", quote);

@@ -38,4 +38,17 @@ public sealed interface TextOptions<O extends TextOptions<O>> extends FileOption
     default O maxLineSize(int bytes) {
         return with("max_line_size", bytes);
     }
+
+    /**
+     * Whether bad rows are skipped. Each action reports their number, and {@code Table.rejects()} lists them. Default: a
+     * bad row fails the query.
+     */
+    default O ignoreErrors(boolean areSkipped) {
+        return with("ignore_errors", areSkipped);
+    }
+
+    /** The same as {@link #ignoreErrors}, because skipped rows are always listed. DuckDB lists them only with this option. */
+    default O storeRejects(boolean areStored) {
+        return with("store_rejects", areStored);
+    }
 }

@@ -17,9 +17,11 @@ public final class Query {
     private final Plan plan;
     private final Map<Integer, Relation.Computed> leaves;
     private final StageGraph graph;
+    private final List<TableSource.Listing> listings;
 
     private Query(Definitions definitions, Planner.Answer answer) {
         this.plan = answer.plan();
+        this.listings = answer.listings();
         this.leaves = definitions.leaves(answer);
         this.graph = new StageGraph(plan, definitions.bindings(), leaves);
     }
@@ -59,5 +61,9 @@ public final class Query {
     /** What a sink makes of each partition of the result, in the order of the rows. */
     public <R> List<Task<R>> partitions(Sink<R> sink) {
         return graph.into(sink);
+    }
+
+    List<TableSource.Listing> listings() {
+        return listings;
     }
 }

@@ -11,7 +11,7 @@ public enum OutputFormat {
     /** In UTF-8, with a header. */
     CSV(".csv"),
     TSV(".tsv"),
-    /** An object a line. */
+    /** An object on each line; a file whose name ends in {@code .json} is one array. NaN and infinities are strings. */
     JSON(".jsonl", ".json", ".ndjson");
 
     private final List<String> endings;

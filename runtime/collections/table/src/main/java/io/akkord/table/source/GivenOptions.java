@@ -100,6 +100,15 @@ public final class GivenOptions {
         return text(name, "\\d{1,9}", "a number from 0 to 999999999").map(Integer::valueOf);
     }
 
+    /** As {@link #refuse}, but accepts the values that match a regular expression, which ask for what is done anyway. */
+    public void refuseUnless(String name, String harmless, String reason) {
+        left.remove(name);
+        Option option = all.get(name);
+        if (option != null && !String.join(",", option.values()).matches("(?i)" + harmless)) {
+            throw new TableException("The option " + option + " is not supported: " + reason);
+        }
+    }
+
     public static TableException wrong(String name, String value, String expected) {
         return new TableException("The option %s is '%s', and must be %s".formatted(name, value, expected));
     }

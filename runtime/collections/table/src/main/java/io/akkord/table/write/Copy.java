@@ -4,6 +4,7 @@ import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.OutputFormat;
+import io.akkord.table.source.csv.CsvOutput;
 import io.akkord.table.value.Names;
 import io.akkord.table.value.SqlType;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ record Copy(OutputFormat format, boolean hasHeader, List<String> keys, List<Stri
                 true,
                 keys,
                 Names.of(columns.stream()
-                        .filter(column -> column.type().equals("VARCHAR") && !keys.contains(column.name()))
+                        .filter(column -> CsvOutput.isText(column) && !keys.contains(column.name()))
                         .toList()));
     }
 

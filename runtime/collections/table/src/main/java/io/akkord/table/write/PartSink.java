@@ -2,7 +2,6 @@ package io.akkord.table.write;
 
 import io.akkord.storage.OutputFolder;
 import io.akkord.storage.OutputFolder.Part;
-import io.akkord.storage.Storage;
 import io.akkord.table.engine.Sink;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
@@ -30,16 +29,18 @@ public record PartSink(OutputFolder folder, OutputFormat format, List<String> ke
             return List.of();
         }
         if (keys.isEmpty()) {
-            return List.of(part(nameOf(partition), written));
+            return List.of(part(nameOf(partition), written, columns));
         }
         String types = RecordedKeyTypes.infix(keys.stream()
                 .flatMap(key -> columns.stream().filter(column -> column.name().equals(key)))
                 .toList());
+        List<Column> inFiles =
+                columns.stream().filter(column -> !keys.contains(column.name())).toList();
         List<Part> parts = new ArrayList<>();
         try (Stream<Path> tree = Files.walk(written)) {
             for (Path file : tree.filter(Files::isRegularFile).sorted().toList()) {
                 String values = written.relativize(file.getParent()).toString().replace(File.separatorChar, '/');
-                parts.add(part(escaped(values + "/") + nameOf(partition) + "-" + parts.size() + types, file));
+                parts.add(part(escaped(values + "/") + nameOf(partition) + "-" + parts.size() + types, file, inFiles));
             }
         }
         return List.copyOf(parts);
@@ -54,7 +55,7 @@ public record PartSink(OutputFolder folder, OutputFormat format, List<String> ke
         try (Workspace workspace = Workspace.open()) {
             Path file = workspace.newFile("");
             Copy.ofOneFile(format, true).run(workspace, Sql.empty(columns), columns, file);
-            return List.of(part(nameOf(0), file));
+            return List.of(part(nameOf(0), file, columns));
         }
     }
 
@@ -69,7 +70,7 @@ public record PartSink(OutputFolder folder, OutputFormat format, List<String> ke
         return String.format(Locale.ROOT, "part-%06d", partition);
     }
 
-    private Part part(String name, Path file) throws IOException {
-        return folder.write(name + format.ending(), Storage.Content.of(file));
+    private Part part(String name, Path file, List<Column> columns) throws IOException {
+        return folder.write(name + format.ending(), OutputFile.ofPart(format, columns, file));
     }
 }

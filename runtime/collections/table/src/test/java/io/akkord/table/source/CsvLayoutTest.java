@@ -130,7 +130,7 @@ class CsvLayoutTest extends WithFiles {
     void anUnknownOptionOrAWrongValueIsRefusedAtOnce() {
         assertThatThrownBy(() -> csv(CSV.with("decimal", ",")))
                 .hasMessageContainingAll("decimal ", "decimal_separator");
-        assertThatThrownBy(() -> csv(CSV.delim('§'))).hasMessageContainingAll("delim", "§", "ASCII");
+        assertThatThrownBy(() -> csv(CSV.escape('§'))).hasMessageContainingAll("escape", "§", "ASCII");
         assertThatThrownBy(() -> csv(CSV.encoding("ansi"))).hasMessageContainingAll("encoding", "ansi");
     }
 

@@ -2,7 +2,10 @@ package io.akkord.table.source.cell;
 
 import io.akkord.table.source.file.ColumnNames;
 import io.akkord.table.source.staging.ColumnBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * How the values of a column are written.
@@ -12,6 +15,9 @@ import java.util.List;
  */
 public record CellFormat(CellType type, Convention convention, String pattern, boolean isGiven) {
     public static final CellFormat TEXT = new CellFormat(CellType.VARCHAR, Convention.NEUTRAL, "", false);
+
+    /** Text for lack of any value in the sample. Readers check that the column does not turn out to hold numbers. */
+    public static final CellFormat UNSAMPLED = new CellFormat(CellType.VARCHAR, Convention.NEUTRAL, "unsampled", false);
 
     /** In pairs; only the first is guessed. */
     private static final List<String> BOOLEANS = List.of("false", "true", "0", "1", "f", "t", "n", "y", "no", "yes");
@@ -32,6 +38,9 @@ public record CellFormat(CellType type, Convention convention, String pattern, b
         if (type.kind() == CellType.Kind.TEXT) {
             return ColumnNames.quoted(value) + " is not UTF-8; say what it is, such as encoding = 'windows-1252'";
         }
+        if (needsDateOrder(value)) {
+            return Convention.DAY_FIRST.question(value);
+        }
         String form = convention == Convention.NEUTRAL ? "" : " with " + convention.meaning;
         return "%s is no %s%s; give %s type, as in types = {%s: 'VARCHAR'}%s"
                 .formatted(
@@ -40,7 +49,32 @@ public record CellFormat(CellType type, Convention convention, String pattern, b
                         pattern.isEmpty() ? form : " of the form " + pattern,
                         isGiven ? "another" : "its",
                         ColumnNames.quoted(column),
-                        isGiven ? optionForForm() : ", or have it guessed from all rows by sample_size = -1");
+                        (isGiven ? optionForForm() : ", or have it guessed from all rows by sample_size = -1")
+                                + dateOrdersOf(value)
+                                        .map(order -> ", or set " + order.option)
+                                        .collect(Collectors.joining()));
+    }
+
+    /** Whether a refused value is a date in both orders of day and month, between which the sample has not decided. */
+    public boolean needsDateOrder(String value) {
+        return dateOrdersOf(value).count() == 2;
+    }
+
+    /** What to do if an {@link #UNSAMPLED} column has values of another type than text. */
+    public static String unsampledRefusal(String column, String value, String type) {
+        return ("%s is no text, but the column is read as text because no sampled row has a value in it;"
+                        + " give its type, as in types = {%s: '%s'}, or set sample_size = -1")
+                .formatted(ColumnNames.quoted(value), ColumnNames.quoted(column), type);
+    }
+
+    private Stream<Convention> dateOrdersOf(String value) {
+        if (convention != Convention.NEUTRAL || type.isNumber()) {
+            return Stream.empty();
+        }
+        byte[] text = value.getBytes(StandardCharsets.UTF_8);
+        return type.conventions().stream().filter(order -> new CellFormat(type, order, pattern, isGiven)
+                .reader()
+                .read(text, 0, text.length, new ColumnBuffer()));
     }
 
     private String optionForForm() {

@@ -41,21 +41,22 @@ public record CellType(String name, Kind kind, int precision, int scale) {
     public static CellType of(String written) {
         String name = written.strip().toUpperCase(Locale.ROOT);
         return switch (name) {
-            case "VARCHAR", "TEXT", "STRING" -> VARCHAR;
+            case "VARCHAR", "TEXT", "STRING", "CHAR" -> VARCHAR;
             case "JSON" -> new CellType(name, Kind.TEXT, 0, 0);
             case "BOOLEAN", "BOOL" -> new CellType("BOOLEAN", Kind.BOOLEAN, 0, 0);
             case "TINYINT" -> new CellType(name, Kind.INTEGER, Byte.SIZE, 0);
             case "SMALLINT" -> new CellType(name, Kind.INTEGER, Short.SIZE, 0);
-            case "INTEGER", "INT" -> new CellType("INTEGER", Kind.INTEGER, Integer.SIZE, 0);
-            case "BIGINT", "LONG" -> new CellType("BIGINT", Kind.INTEGER, Long.SIZE, 0);
-            case "FLOAT", "REAL" -> new CellType("FLOAT", Kind.FLOATING, Float.SIZE, 0);
-            case "DOUBLE" -> new CellType(name, Kind.FLOATING, Double.SIZE, 0);
+            case "INTEGER", "INT", "INT4", "INT32" -> new CellType("INTEGER", Kind.INTEGER, Integer.SIZE, 0);
+            case "BIGINT", "LONG", "INT8", "INT64" -> new CellType("BIGINT", Kind.INTEGER, Long.SIZE, 0);
+            case "FLOAT", "REAL", "FLOAT4" -> new CellType("FLOAT", Kind.FLOATING, Float.SIZE, 0);
+            case "DOUBLE", "FLOAT8", "DOUBLE PRECISION" -> new CellType("DOUBLE", Kind.FLOATING, Double.SIZE, 0);
             case "DATE" -> new CellType(name, Kind.DATE, 0, 0);
             case "TIME" -> new CellType(name, Kind.TIME, 0, 0);
             case "TIMESTAMP", "DATETIME" -> new CellType("TIMESTAMP", Kind.TIMESTAMP, 0, 0);
             case "TIMESTAMPTZ", "TIMESTAMP WITH TIME ZONE" -> new CellType(
                     "TIMESTAMP WITH TIME ZONE", Kind.INSTANT, 0, 0);
-            default -> decimal(name);
+            case "DECIMAL", "NUMERIC" -> decimal("DECIMAL(18,3)");
+            default -> name.matches("(VAR)?CHAR *\\(\\d+\\)") ? VARCHAR : decimal(name);
         };
     }
 

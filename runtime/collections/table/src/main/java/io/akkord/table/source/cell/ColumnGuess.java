@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the formats that fit a column, by striking out each one that cannot read one of its values. */
 public final class ColumnGuess {
     private static final int LOOKED_AT = 32;
+    private static final int DOUBLE_DIGITS = 17;
 
     /** A value, and its file and row. */
     record Witness(String place, String value) {
@@ -28,6 +30,7 @@ public final class ColumnGuess {
     private final Set<Long> numberShapes = new HashSet<>();
     private final ColumnBuffer scratch = new ColumnBuffer();
     private final ValueCounter counter = new ValueCounter();
+    private final DigitGroups groups = new DigitGroups();
     private final boolean isGiven;
     private CellFormat lastLeft;
     private boolean isNumeric;
@@ -35,6 +38,8 @@ public final class ColumnGuess {
     private int likeValues;
     private Witness lastDecisive = new Witness("", "");
     private Witness notNeutral = lastDecisive;
+    private @Nullable Witness notANumber;
+    private @Nullable Witness rounded;
 
     ColumnGuess(List<CellFormat> formats) {
         formats.forEach(format -> left.add(new Candidate(format, format.reader())));
@@ -48,6 +53,7 @@ public final class ColumnGuess {
         if (values++ < LOOKED_AT && Cells.resemblesValue(Cells.text(text, from, to))) {
             likeValues++;
         }
+        groups.add(text, from, to);
         if (left.isEmpty() || (isNumeric && hasKnownShape(text, from, to))) {
             return;
         }
@@ -60,6 +66,58 @@ public final class ColumnGuess {
             isNumeric =
                     left.stream().allMatch(candidate -> candidate.format.type().isNumber());
         }
+        if (notANumber == null && Cells.isWord(text, from, to, "nan")) {
+            notANumber = new Witness(place.get(), Cells.text(text, from, to));
+        }
+        if (rounded == null && isNumeric && !isGiven && significantDigits(text, from, to) > DOUBLE_DIGITS) {
+            rounded = new Witness(place.get(), Cells.text(text, from, to));
+        }
+    }
+
+    /** Whether no other type than text fits the values so far. */
+    public boolean isText() {
+        return left.isEmpty();
+    }
+
+    /** The type of the values so far, if they are numbers or dates that would be compared wrongly as text. */
+    public Optional<CellType> typeUnlikeText() {
+        CellFormat first = formats().get(0);
+        return !groups.areAddresses() && (first.type().isNumber() || first.convention() != Convention.NEUTRAL)
+                ? Optional.of(first.type())
+                : Optional.empty();
+    }
+
+    /** Whether an option has settled the type. */
+    public boolean isGiven() {
+        return isGiven;
+    }
+
+    DigitGroups groups() {
+        return groups;
+    }
+
+    /** The last value that has ruled out a format. */
+    Witness lastDecisive() {
+        return lastDecisive;
+    }
+
+    Optional<Witness> notANumber() {
+        return Optional.ofNullable(notANumber);
+    }
+
+    /** The first number with more digits than a double keeps. */
+    Optional<Witness> rounded() {
+        return Optional.ofNullable(rounded);
+    }
+
+    private static int significantDigits(byte[] text, int from, int to) {
+        int digits = 0;
+        int significant = 0;
+        for (int i = from; i < to && text[i] <= '9'; i++) {
+            digits += text[i] > '0' || (text[i] == '0' && digits > 0) ? 1 : 0;
+            significant = text[i] > '0' ? digits : significant;
+        }
+        return significant;
     }
 
     public TableFacts.Statistics statistics(long rows) {
@@ -75,7 +133,7 @@ public final class ColumnGuess {
     }
 
     /** Whether it is text only because no value was seen. */
-    boolean isUnknown() {
+    public boolean isUnknown() {
         return values == 0 && !isGiven;
     }
 

@@ -1,5 +1,7 @@
 package io.akkord.table.source.cell;
 
+import io.akkord.table.source.file.ColumnNames;
+
 /** Decides what {@code 1.234} and {@code 01/02/2024} mean. */
 public enum Convention {
     /** Reads only what means the same everywhere. */
@@ -15,6 +17,12 @@ public enum Convention {
     Convention(String meaning, String option) {
         this.meaning = meaning;
         this.option = option;
+    }
+
+    /** Asks the user to choose between this and its opposite. */
+    String question(String value) {
+        return "%s is ambiguous; set %s for %s, or %s"
+                .formatted(ColumnNames.quoted(value), option, meaning, opposite().option);
     }
 
     Convention opposite() {

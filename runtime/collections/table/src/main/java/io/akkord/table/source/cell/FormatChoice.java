@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 /** Chooses the format of each column. Where two conventions fit one, the other columns decide, or else the user must. */
 public final class FormatChoice {
     private final Set<Convention> proven = EnumSet.noneOf(Convention.class);
+    private final Set<Convention> provenByFractions = EnumSet.noneOf(Convention.class);
     private final Typing typing;
     private final boolean isPointUsual;
     private final List<String> guesses = new ArrayList<>();
@@ -24,13 +25,82 @@ public final class FormatChoice {
         this.isPointUsual = isPointUsual;
         for (ColumnGuess column : columns) {
             Convention first = column.formats().get(0).convention();
-            if (with(first.opposite(), column).isEmpty()) {
-                proven.add(first);
+            if (with(first.opposite(), column).isEmpty()
+                    && !isWhole(column.formats().get(0))) {
+                provenByFractions.add(first);
+            }
+        }
+        proven.addAll(provenByFractions);
+        for (ColumnGuess column : columns) {
+            CellFormat first = column.formats().get(0);
+            if (with(first.convention().opposite(), column).isEmpty() && !hasFalseGroups(first, column)) {
+                proven.add(first.convention());
             }
         }
     }
 
     public CellFormat choose(String name, ColumnGuess column) {
+        String shown = "column " + ColumnNames.quoted(name);
+        if (hasFalseGroups(column.formats().get(0), column)) {
+            guesses.add(shown + " is text, because the marks in " + column.notNeutral()
+                    + " hardly separate thousands here; else set types");
+            return CellFormat.TEXT;
+        }
+        CellFormat chosen = chooseNotation(name, column);
+        if (isWhole(chosen) && isGuessed(chosen) && column.groups().mayBeLists()) {
+            requireNoLists(name, chosen, column);
+        }
+        if (chosen.type().kind() == CellType.Kind.FLOATING) {
+            column.notANumber()
+                    .ifPresent(
+                            value -> guesses.add(
+                                    shown + " has " + value
+                                            + ", which is not null and makes sums and means NaN; else set nullstr for CSV, or filter by isnan"));
+            column.rounded()
+                    .ifPresent(value ->
+                            guesses.add(shown + " is DOUBLE, which rounds " + value + "; else set types to a DECIMAL"));
+        }
+        return chosen;
+    }
+
+    /** Points and commas also stand in lists and versions. Spaces and apostrophes do not, so they are only reported. */
+    private void requireNoLists(String name, CellFormat chosen, ColumnGuess column) {
+        String quoted = ColumnNames.quoted(name);
+        if (chosen.convention() != Convention.NEUTRAL) {
+            throw new TableException(
+                    "%s, column %s: %s is ambiguous; set types = {%s: 'VARCHAR'} for lists or codes, or %s for numbers"
+                            .formatted(
+                                    column.notNeutral().place(),
+                                    quoted,
+                                    ColumnNames.quoted(column.notNeutral().value()),
+                                    quoted,
+                                    chosen.convention().option));
+        }
+        guesses.add("column " + quoted + " has groups of digits like " + column.lastDecisive()
+                + ", which are read as numbers; else set types");
+    }
+
+    /** Whether the values are addresses, or their only reading as numbers contradicts the fractions of other columns. */
+    private boolean hasFalseGroups(CellFormat format, ColumnGuess column) {
+        Convention opposite = format.convention().opposite();
+        boolean isContradicted = with(opposite, column).isEmpty()
+                && provenByFractions.contains(opposite)
+                && !provenByFractions.contains(format.convention());
+        return isWhole(format)
+                && !format.isGiven()
+                && (column.groups().areAddresses() || (isGuessed(format) && isContradicted));
+    }
+
+    private boolean isGuessed(CellFormat format) {
+        return !format.isGiven() && !typing.conventions().contains(format.convention());
+    }
+
+    private static boolean isWhole(CellFormat format) {
+        CellType type = format.type();
+        return type.isNumber() && type.kind() != CellType.Kind.FLOATING && type.scale() == 0;
+    }
+
+    private CellFormat chooseNotation(String name, ColumnGuess column) {
         CellFormat first = column.formats().get(0);
         String shown = "column " + ColumnNames.quoted(name);
         column.spoiler().ifPresent(value -> guesses.add(shown + " is text because of " + value + "; else set types"));
@@ -86,13 +156,6 @@ public final class FormatChoice {
     }
 
     private static TableException ambiguous(String column, ColumnGuess.Witness witness, Convention one) {
-        return new TableException("%s, %s: %s is ambiguous; set %s for %s, or %s"
-                .formatted(
-                        witness.place(),
-                        column,
-                        ColumnNames.quoted(witness.value()),
-                        one.option,
-                        one.meaning,
-                        one.opposite().option));
+        return new TableException(witness.place() + ", " + column + ": " + one.question(witness.value()));
     }
 }

@@ -22,6 +22,9 @@ public record Typing(List<Column> types, List<Convention> conventions, String da
     public static final List<CellType> ALL =
             Stream.of(BOOLEANS, DATES, NUMBERS).flatMap(List::stream).toList();
 
+    /** Nothing is given. */
+    public static final Typing OPEN = new Typing(List.of(), List.of(), "", "");
+
     /** @param decimalMark what the format, or its own options, have settled */
     public static Typing of(GivenOptions options, Optional<Convention> decimalMark) {
         List<String> pairs = options.list("types");

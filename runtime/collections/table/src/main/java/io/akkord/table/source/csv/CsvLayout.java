@@ -2,6 +2,7 @@ package io.akkord.table.source.csv;
 
 import io.akkord.table.source.cell.Cells;
 import io.akkord.table.source.file.ColumnNames;
+import io.akkord.table.source.text.BadRow;
 import io.akkord.table.source.text.TextFile;
 import java.io.IOException;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.stream.IntStream;
  * @param madeUp those of the names that stand for missing or repeated ones in the header
  * @param maxCells how many a row may have; those after the named ones are empty
  * @param quotesNulls whether an empty pair of quotes is no empty text, but null
+ * @param table the first rows, from the header on
  */
 record CsvLayout(
         Dialect dialect,
@@ -28,13 +30,23 @@ record CsvLayout(
         List<String> names,
         List<String> madeUp,
         int maxCells,
-        boolean quotesNulls) {
+        boolean quotesNulls,
+        boolean hasRowNames,
+        Quoting quoting,
+        List<Head.Row> table) {
     private static final int BYTE_ORDER_MARK = 3;
 
-    static CsvLayout of(TextFile file, CsvSettings settings) throws IOException {
-        Head head = Head.of(file, settings);
+    static CsvLayout of(TextFile file, CsvSettings settings, CsvExtras extras) throws IOException {
+        try {
+            return of(Head.of(file, settings, extras), settings, extras);
+        } catch (BadRow bad) {
+            throw bad.in(file, 0);
+        }
+    }
+
+    static CsvLayout of(Head head, CsvSettings settings, CsvExtras extras) {
         if (head.failure().isPresent()) {
-            throw head.failure().get().in(file, 0);
+            throw head.failure().get();
         }
         if (head.rows().isEmpty()) {
             return new CsvLayout(
@@ -42,19 +54,36 @@ record CsvLayout(
                     List.of(),
                     false,
                     Long.MAX_VALUE,
-                    file.stored().size(),
+                    Long.MAX_VALUE,
                     List.of(),
                     List.of(),
                     0,
-                    false);
+                    false,
+                    false,
+                    Quoting.USUAL,
+                    List.of());
         }
-        int titles = settings.skip().isPresent() || !settings.header().orElse(true) ? 0 : Headers.countTitles(head);
+        boolean mayHaveHeader = settings.header().orElse(true);
+        int titles = settings.skip().isEmpty() && (mayHaveHeader || extras.hasTitles())
+                ? Headers.countTitles(head, mayHaveHeader)
+                : 0;
+        if (titles == 1
+                && settings.dialect().separator() == Dialect.NONE
+                && head.dialect().separator() != ',') {
+            Headers.requireNoColumnOfLists(head.rows());
+        }
         List<Head.Row> table = head.rows().subList(titles, head.rows().size());
         Head.Row first = table.get(0);
-        boolean hasHeader = settings.header().orElseGet(() -> Headers.startsWithNames(table));
+        boolean hasRowNames = mayHaveHeader && settings.names().isEmpty() && Headers.hasRowNames(table, head.dialect());
+        boolean hasHeader = hasRowNames || settings.header().orElseGet(() -> Headers.startsWithNames(table));
+        Quoting quoting = hasHeader && !hasRowNames && first.number() == 1 ? Quoting.of(table) : Quoting.USUAL;
+        int width = hasHeader
+                ? usedWidth(table)
+                : extras.skipsBadRows() && !settings.nullPadding() ? commonWidth(table, head) : first.width();
+        List<String> inFile = !hasHeader ? List.of() : quoting == Quoting.USUAL ? first.cells() : first.written();
         List<String> names = IntStream.range(
-                        0, Math.max(settings.names().size(), hasHeader ? usedWidth(table) : first.width()))
-                .mapToObj(i -> i < settings.names().size() ? settings.names().get(i) : name(first, i, hasHeader))
+                        hasRowNames ? -1 : 0, Math.max(settings.names().size(), width))
+                .mapToObj(i -> name(i < settings.names().size() ? settings.names() : inFile, i))
                 .toList();
         List<String> unique = ColumnNames.unique(names);
         Set<String> written = Set.copyOf(names);
@@ -70,7 +99,26 @@ record CsvLayout(
                         .filter(name -> hasHeader && !written.contains(name))
                         .toList(),
                 Math.max(names.size(), Math.max(first.width(), head.usualWidth())),
-                settings.quotedNulls().orElseGet(() -> quotesEvenNumbers(table)));
+                settings.quotedNulls().orElseGet(() -> quoting == Quoting.USUAL && quotesEvenNumbers(table)),
+                hasRowNames,
+                quoting,
+                table);
+    }
+
+    /** Whether the first rows leave it open that the file uses quotes at all. */
+    boolean mayHaveStrayQuotes() {
+        return quoting == Quoting.USUAL
+                && (!hasHeader || table.get(0).quoted().isEmpty())
+                && (dialect.separator() == '\t'
+                        || table.stream().filter(row -> !row.quoted().isEmpty()).count() <= 1);
+    }
+
+    /** Where bad rows are expected, the first row may be one of them. */
+    private static int commonWidth(List<Head.Row> table, Head head) {
+        int usual = head.usualWidth();
+        return 2 * table.stream().filter(row -> row.width() == usual).count() > table.size()
+                ? usual
+                : table.get(0).width();
     }
 
     /** Who quotes only texts can write null without quotes. */
@@ -79,8 +127,8 @@ record CsvLayout(
                 && table.stream().flatMap(row -> row.cells().stream()).anyMatch(Cells::looksLikeValue);
     }
 
-    private static String name(Head.Row first, int column, boolean hasHeader) {
-        return hasHeader ? first.cell(column).replace("\0", "") : "";
+    private static String name(List<String> names, int column) {
+        return column >= 0 && column < names.size() ? names.get(column).replace("\0", "") : "";
     }
 
     /** Without the columns at the right that have neither a name nor a value. */

@@ -3,61 +3,82 @@ package io.akkord.table.source.csv;
 import io.akkord.storage.StoredFile;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
+import io.akkord.table.source.GivenOptions;
 import io.akkord.table.source.TableFacts;
 import io.akkord.table.source.cell.CellFormat;
-import io.akkord.table.source.cell.CellType;
-import io.akkord.table.source.cell.ColumnGuess;
-import io.akkord.table.source.cell.FormatChoice;
-import io.akkord.table.source.cell.Typing;
 import io.akkord.table.source.file.ColumnNames;
 import io.akkord.table.source.file.FileSet;
 import io.akkord.table.source.text.Sampler;
 import io.akkord.table.source.text.TextFile;
 import java.io.IOException;
+import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Guesses the separator and the header from the first file, and the types from all that it is shown. */
 final class CsvSampler implements Sampler {
     private final CsvSource source;
-    private final List<String> names = new ArrayList<>();
-    private final Map<String, ColumnGuess> columns = new LinkedHashMap<>();
-    private final Map<ColumnGuess, String> nullWords = new HashMap<>();
+    private final ColumnOptions options;
+    private final CsvColumns columns;
 
     /** The first of each kind, by the option that says otherwise. */
     private final Map<String, String> guesses = new LinkedHashMap<>();
 
     private CsvSettings settings;
+    private CsvExtras extras;
     private @Nullable StoredFile first;
 
-    CsvSampler(CsvSource source) {
+    CsvSampler(CsvSource source, GivenOptions additional) {
         this.source = source;
         this.settings = source.settings();
+        this.extras = CsvExtras.of(additional);
+        this.options = ColumnOptions.of(additional);
+        this.columns = new CsvColumns(source, options);
     }
 
     @Override
     public Extent sample(TextFile file, Extent limit) throws IOException {
-        CsvLayout layout = CsvLayout.of(file, settings);
+        CsvLayout layout = CsvLayout.of(
+                file, settings, extras.withTitles(source.settings().header().isEmpty()));
         if (layout.names().isEmpty()) {
             return new Extent(0, 0);
         }
         match(file, layout);
         noteGuesses(file, layout);
-        List<ColumnGuess> own = layout.names().stream().map(this::column).toList();
+        if (!layout.hasHeader() && !layout.titles().isEmpty()) {
+            extras = extras.withTitles(true);
+        }
+        return read(file, layout, limit, false);
+    }
+
+    @Override
+    public boolean hasEmptyColumns() {
+        return columns.hasEmpty();
+    }
+
+    @Override
+    public void sampleEmptyColumns(TextFile file, Extent limit) throws IOException {
+        read(file, CsvLayout.of(file, settings, extras), limit, true);
+    }
+
+    private Extent read(TextFile file, CsvLayout layout, Extent limit, boolean onlyEmpty) throws IOException {
         try (DataRows rows =
-                new DataRows(file, settings, layout, 0, file.stored().size())) {
+                new DataRows(file, settings, extras, layout, 0, file.stored().size())) {
             CsvScanner row = rows.scanner();
+            Runnable sampler = columns.sampler(file, layout, rows, onlyEmpty);
             long count = 0;
             for (; limit.isBeyond(count, row.offset()) && rows.next(); count++) {
-                add(rows, own, () -> file.place(row.row()));
+                sampler.run();
+            }
+            if (rows.firstRowOfNulls() > 0) {
+                guesses.putIfAbsent(
+                        "a filter in the query",
+                        "empty rows are rows of nulls (" + file.place(rows.firstRowOfNulls()) + ")");
             }
             if (rows.firstEmptyRow() > 0) {
                 guesses.putIfAbsent(
@@ -71,55 +92,48 @@ final class CsvSampler implements Sampler {
     }
 
     @Override
-    public Guess guess(String label, long rows) {
-        for (Column given : source.typing().types()) {
-            if (!names.isEmpty() && !columns.containsKey(ColumnNames.key(given.name()))) {
-                throw new TableException("The option types names %s, but the columns of %s are %s"
-                        .formatted(ColumnNames.quoted(given.name()), label, ColumnNames.shown(names)));
-            }
+    public Guess guess(String label, long rows, boolean isComplete) throws IOException, SQLException {
+        List<String> names = columns.names();
+        if (!names.isEmpty()) {
+            resolveNamesOfOptions(label);
         }
-        FormatChoice choice = new FormatChoice(
-                source.typing(), columns.values(), settings.dialect().separator() != ';');
-        List<CellFormat> formats =
-                names.stream().map(name -> choose(name, choice)).toList();
-        Stream<String> own =
-                guesses.entrySet().stream().map(guess -> guess.getValue() + "; else set " + guess.getKey());
+        List<String> lines = new ArrayList<>();
+        guesses.forEach((option, guess) -> lines.add(guess + "; else set " + option));
+        List<CellFormat> formats = columns.formats(settings.dialect().separator() != ';', lines);
+        CsvFormat format = new CsvFormat(
+                settings, formats, source.files().unionByName() ? Optional.empty() : Optional.ofNullable(first));
+        List<String> inTable = options.inTable(names);
         return new Guess(
-                new CsvFormat(
-                        settings,
-                        formats,
-                        source.files().unionByName() ? Optional.empty() : Optional.ofNullable(first)),
+                extras.equals(CsvExtras.NONE) && inTable.equals(names) ? format : new CsvReader(format, extras, names),
                 new TableFacts(
                         label,
                         IntStream.range(0, names.size())
                                 .mapToObj(i -> new Column(
-                                        names.get(i), formats.get(i).type().name()))
+                                        inTable.get(i), formats.get(i).type().name()))
                                 .toList(),
                         rows,
-                        columns.values().stream()
-                                .map(column -> column.statistics(rows))
-                                .toList(),
+                        columns.statistics(rows),
                         false,
-                        Stream.concat(own, choice.guesses().stream()).toList()));
+                        List.copyOf(lines)));
     }
 
-    private CellFormat choose(String name, FormatChoice choice) {
-        CellFormat format = choice.choose(name, column(name));
-        if (format.type().kind() != CellType.Kind.TEXT && nullWords.containsKey(column(name))) {
-            guesses.putIfAbsent(
-                    "nullstr", nullWords.get(column(name)) + " means null in column " + ColumnNames.quoted(name));
+    private void resolveNamesOfOptions(String label) {
+        source.typing().types().forEach(given -> columns.require(given.name(), "types", label));
+        if (options.typesFromLeft().size() > columns.names().size()) {
+            throw new TableException("The option types lists more types than %s has columns: %s"
+                    .formatted(label, ColumnNames.shown(columns.names())));
         }
-        return format;
+        extras = extras.withNotNull(extras.notNull().stream()
+                .map(given -> columns.require(given, "force_not_null", label))
+                .toList());
     }
 
     private void match(TextFile file, CsvLayout layout) throws IOException {
+        List<String> names = columns.names();
         if (first == null) {
             first = file.stored();
             if (settings.dialect().separator() == Dialect.NONE) {
-                guesses.put(
-                        "delim",
-                        "cells are separated by '"
-                                + Dialect.shown(layout.dialect().separator()) + "'");
+                guesses.put("delim", "cells are separated by '" + extras.shown(layout.dialect()) + "'");
             }
             if (settings.header().isEmpty()) {
                 guesses.put(
@@ -130,20 +144,49 @@ final class CsvSampler implements Sampler {
             }
             settings = settings.like(layout);
         } else if (layout.names().size() == 1
-                && !Head.of(file, source.settings()).dialect().equals(layout.dialect())
+                && !Head.of(file, source.settings(), extras).dialect().equals(layout.dialect())
                 && names.size() > 1) {
             throw new TableException(
                     "%s has '%s' between its cells, but %s has not; read them as two tables, or set delim"
                             .formatted(
                                     FileSet.shown(first),
-                                    Dialect.shown(layout.dialect().separator()),
+                                    extras.shown(layout.dialect()),
                                     FileSet.shown(file.stored())));
+        } else if (mayLackHeader(file, layout)) {
+            throw new TableException(("%s and %s differ in their columns, %s and %s, but these may be rows of values;"
+                            + " set header = false if the files have no header, or else header = true and union_by_name = true")
+                    .formatted(
+                            FileSet.shown(first),
+                            FileSet.shown(file.stored()),
+                            ColumnNames.shown(names),
+                            ColumnNames.shown(layout.names())));
         } else if (!source.files().unionByName()) {
             ColumnNames.requireSame(first, names, file.stored(), layout.names());
         }
     }
 
+    /**
+     * Nothing shows whether a first row of words above words is a header. Files that begin differently suggest that it is
+     * not. With {@code union_by_name} differences are expected, but not among the parts that Spark writes.
+     */
+    private boolean mayLackHeader(TextFile file, CsvLayout layout) {
+        List<String> names = columns.names();
+        return source.settings().header().isEmpty()
+                && layout.hasHeader()
+                && layout.quoting() == Quoting.USUAL
+                && layout.names().size() == names.size()
+                && !ColumnNames.positions(names)
+                        .keySet()
+                        .equals(ColumnNames.positions(layout.names()).keySet())
+                && !Headers.hasWordsAboveValues(layout.table())
+                && (!source.files().unionByName() || file.stored().name().startsWith("part-"));
+    }
+
     private void noteGuesses(TextFile file, CsvLayout layout) {
+        if (layout.hasRowNames()) {
+            guesses.putIfAbsent(
+                    "names", "the header lacks a name, so the first column holds row names, as R writes them");
+        }
         if (!layout.madeUp().isEmpty()) {
             guesses.putIfAbsent("names", ColumnNames.shown(layout.madeUp()) + " stand for missing or repeated names");
         }
@@ -158,30 +201,6 @@ final class CsvSampler implements Sampler {
                             + file.place(layout.titles()
                                     .get(layout.titles().size() - 1)
                                     .number()) + ")");
-        }
-    }
-
-    private ColumnGuess column(String name) {
-        return columns.computeIfAbsent(ColumnNames.key(name), key -> {
-            names.add(name);
-            Typing typing = source.typing();
-            return typing.givenType(name)
-                    .map(typing::given)
-                    .orElseGet(() -> typing.among(source.allVarchar() ? List.of() : Typing.ALL));
-        });
-    }
-
-    private void add(DataRows rows, List<ColumnGuess> own, Supplier<String> place) {
-        CsvScanner row = rows.scanner();
-        for (int cell = 0; cell < own.size(); cell++) {
-            if (rows.isNull(cell)) {
-                continue;
-            }
-            if (!rows.isMissing(cell)) {
-                own.get(cell).add(row.bytes(), row.start(cell), row.end(cell), place);
-            } else if (!nullWords.containsKey(own.get(cell))) {
-                nullWords.put(own.get(cell), ColumnNames.quoted(row.text(cell)));
-            }
         }
     }
 }

@@ -3,12 +3,14 @@ package io.akkord.table.source.csv;
 import io.akkord.table.source.cell.Cells;
 import io.akkord.table.source.file.ColumnNames;
 import io.akkord.table.source.text.BadRow;
+import io.akkord.table.source.text.SkipListener;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
@@ -27,6 +29,8 @@ final class CsvScanner implements Closeable {
     private final int padding;
     private final long separators;
     private final long quotes;
+    private final byte[] longDelimiter;
+    private final boolean keepsText;
 
     private byte[] buffer = new byte[FIRST_BYTES + Long.BYTES];
     private long dropped;
@@ -37,11 +41,17 @@ final class CsvScanner implements Closeable {
     private long row;
     private int cells;
     private int[] bounds = new int[32];
+    private int rowStart;
+    private int rowEnd;
+    private String escapedText = "";
+    private boolean spansLines;
     private boolean hasEscapes;
     private boolean hasTrimmed;
 
-    CsvScanner(InputStream in, Dialect dialect) {
+    CsvScanner(InputStream in, Dialect dialect, CsvExtras extras) {
         this.in = in;
+        this.longDelimiter = extras.delimiter().getBytes(StandardCharsets.UTF_8);
+        this.keepsText = extras.skipsBadRows();
         this.dialect = dialect;
         this.padding = dialect.padding();
         this.separators = ONES * dialect.separator();
@@ -56,7 +66,9 @@ final class CsvScanner implements Closeable {
                 throw BadRow.tooLong(row + 1, dialect.maxRowBytes());
             }
             if (end + 1 < limit || isAllRead) {
-                position = Math.min(limit, buffer[end] == '\r' && buffer[end + 1] == '\n' ? end + 2 : end + 1);
+                rowStart = position;
+                rowEnd = end;
+                position = afterLineEnd(end);
                 row++;
                 if (hasEscapes) {
                     unescape();
@@ -66,6 +78,42 @@ final class CsvScanner implements Closeable {
             fill();
         }
         return false;
+    }
+
+    /**
+     * Goes on after {@link #next} has failed. Only the first line of the bad row is skipped, so an open quote costs one row,
+     * and every line end still lies between two rows or inside a well-formed one, as {@link RowBorders} assumes.
+     */
+    void skipLine(BadRow cause, SkipListener listener) throws IOException {
+        while (lineEnd(position) == limit && !isAllRead && limit - position <= dialect.maxRowBytes()) {
+            fill();
+        }
+        String text =
+                Cells.text(buffer, position, position + Math.min(lineEnd(position) - position, dialect.maxRowBytes()));
+        for (position = lineEnd(position); position + 1 >= limit && !isAllRead; position = lineEnd(position)) {
+            fill();
+        }
+        position = afterLineEnd(position);
+        row++;
+        // What was found on later lines depends on where the piece ends.
+        listener.skipped(
+                spansLines
+                        ? new BadRow(
+                                BadRow.Kind.UNQUOTED_VALUE,
+                                row,
+                                "a quote is not closed properly within max_line_size; set quote = '' if quotes are just text")
+                        : cause,
+                text);
+    }
+
+    /** The present row as it is written. If it has escapes, this is only known where bad rows are skipped. */
+    String rowText() {
+        return hasEscapes ? escapedText : Cells.text(buffer, rowStart, rowEnd);
+    }
+
+    /** Whether the present row has a line break inside quotes, and no escaped quote. */
+    boolean spansLinesWithoutEscapes() {
+        return spansLines && !hasEscapes;
     }
 
     /** From 1. */
@@ -111,12 +159,13 @@ final class CsvScanner implements Closeable {
     private int scanRow() {
         cells = 0;
         hasEscapes = false;
+        spansLines = false;
         int at = position;
         if (buffer[at] == dialect.comment()) {
-            while (buffer[at] != '\n' && buffer[at] != '\r') {
-                at++;
-            }
-            return at;
+            return lineEnd(at);
+        }
+        if (longDelimiter.length > 0) {
+            return scanWithLongDelimiter();
         }
         while (true) {
             at = afterPadding(at);
@@ -128,17 +177,58 @@ final class CsvScanner implements Closeable {
         }
     }
 
+    private int scanWithLongDelimiter() {
+        for (int at = position; ; at += longDelimiter.length) {
+            int start = afterPadding(at);
+            if (buffer[start] == dialect.quote()) {
+                at = scanQuoted(start + 1);
+            } else {
+                at = start;
+                while (!dialect.endsCell(buffer[at]) && !isLongDelimiter(at)) {
+                    at++;
+                }
+                addTrimmed(start, at);
+            }
+            if (!isLongDelimiter(at)) {
+                return at;
+            }
+        }
+    }
+
+    private boolean isLongDelimiter(int at) {
+        int length = longDelimiter.length;
+        return length > 0
+                && buffer[at] == longDelimiter[0]
+                && Arrays.equals(buffer, at, Math.min(limit, at + length), longDelimiter, 0, length);
+    }
+
+    private int lineEnd(int from) {
+        int at = from;
+        while (buffer[at] != '\n' && buffer[at] != '\r') {
+            at++;
+        }
+        return at;
+    }
+
+    private int afterLineEnd(int end) {
+        return Math.min(limit, buffer[end] == '\r' && buffer[end + 1] == '\n' ? end + 2 : end + 1);
+    }
+
     private int scanPlain(int start) {
         int at = nextSpecial(start, separators);
         while (!dialect.endsCell(buffer[at])) {
             at = nextSpecial(at + 1, separators);
         }
-        int end = at;
+        addTrimmed(start, at);
+        return at;
+    }
+
+    private void addTrimmed(int start, int paddedEnd) {
+        int end = paddedEnd;
         for (; end > start && buffer[end - 1] == padding; end--) {
             hasTrimmed = true;
         }
         add(start, end);
-        return at;
     }
 
     /** The next wanted byte or one up to CR: subtracting from all bytes at once sets the top bit of the first that is smaller. */
@@ -160,7 +250,10 @@ final class CsvScanner implements Closeable {
                 at++;
             } else if (buffer[at] == dialect.quote()) {
                 int after = afterPadding(at + 1);
-                if (!dialect.endsCell(buffer[after])) {
+                if (!dialect.endsCell(buffer[after]) && !isLongDelimiter(after)) {
+                    if (after + longDelimiter.length > limit && !isAllRead) {
+                        return limit;
+                    }
                     throw badQuote(
                             start,
                             after + 1,
@@ -168,6 +261,8 @@ final class CsvScanner implements Closeable {
                 }
                 add(start, at);
                 return after;
+            } else if (buffer[at] == '\n' || buffer[at] == '\r') {
+                spansLines |= at < limit;
             }
         }
         if (isAllRead) {
@@ -183,7 +278,7 @@ final class CsvScanner implements Closeable {
 
     private int afterPadding(int from) {
         int at = from;
-        for (; buffer[at] == padding; at++) {
+        for (; buffer[at] == padding && !isLongDelimiter(at); at++) {
             hasTrimmed = true;
         }
         return at;
@@ -192,7 +287,7 @@ final class CsvScanner implements Closeable {
     private void add(int start, int end) {
         if (2 * cells == bounds.length) {
             if (cells == ColumnNames.LIMIT) {
-                throw new BadRow(row + 1, "it has " + ColumnNames.TOO_MANY);
+                throw new BadRow(BadRow.Kind.TOO_MANY_COLUMNS, row + 1, "it has " + ColumnNames.TOO_MANY);
             }
             bounds = Arrays.copyOf(bounds, 2 * Math.min(2 * cells, ColumnNames.LIMIT));
         }
@@ -202,6 +297,9 @@ final class CsvScanner implements Closeable {
     }
 
     private void unescape() {
+        if (keepsText) {
+            escapedText = Cells.text(buffer, rowStart, rowEnd);
+        }
         for (int cell = 0; cell < cells; cell++) {
             if (isQuoted(cell)) {
                 int to = start(cell);
@@ -231,8 +329,9 @@ final class CsvScanner implements Closeable {
 
     private BadRow badQuote(int start, int end, String problem) {
         return new BadRow(
+                BadRow.Kind.UNQUOTED_VALUE,
                 row + 1,
-                String.valueOf(cells + 1),
+                cells + 1,
                 ColumnNames.quoted(Cells.text(buffer, start - 1, end)) + " " + problem
                         + " quote = '' if quotes are just text");
     }

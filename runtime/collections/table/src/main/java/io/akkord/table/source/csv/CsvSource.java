@@ -2,12 +2,14 @@ package io.akkord.table.source.csv;
 
 import io.akkord.api.Task;
 import io.akkord.table.format.CsvOptions;
+import io.akkord.table.format.Option;
 import io.akkord.table.source.ConfiguredSource;
 import io.akkord.table.source.GivenOptions;
 import io.akkord.table.source.TableSource;
 import io.akkord.table.source.cell.Convention;
 import io.akkord.table.source.cell.Typing;
 import io.akkord.table.source.file.FileSet;
+import io.akkord.table.source.text.CommonOptions;
 import io.akkord.table.source.text.TextListing;
 import io.akkord.table.source.text.TextSettings;
 import java.io.IOException;
@@ -22,12 +24,17 @@ public record CsvSource(FileSet files, TextSettings text, CsvSettings settings, 
 
     /** @param patterns files, folders or patterns; relative paths become absolute here */
     public static TableSource of(List<String> patterns, CsvOptions options) {
-        return ConfiguredSource.of(options.given(), given -> {
+        return ConfiguredSource.of(withoutDetection(options), given -> {
+            if (!Dialect.longDelimiter(GivenOptions.of(options.given())).isEmpty()) {
+                given.additional(Dialect::longDelimiter);
+            }
             TextSettings text = TextSettings.of(given, MAX_ROW_BYTES);
+            CsvSettings settings = CsvSettings.of(given, text.maxRowBytes());
+            checkAdditional(given);
             return new CsvSource(
                     FileSet.of(patterns, given),
                     text,
-                    CsvSettings.of(given, text.maxRowBytes()),
+                    settings,
                     Typing.of(given, decimalMark(given)),
                     given.flag("all_varchar").orElse(false));
         });
@@ -44,7 +51,38 @@ public record CsvSource(FileSet files, TextSettings text, CsvSettings settings, 
 
     @Override
     public Listing listWith(GivenOptions additional, long partitionBytes) throws IOException, SQLException {
-        return new TextListing(files, text, additional).list(new CsvSampler(this), partitionBytes);
+        return new TextListing(files, text, additional).list(new CsvSampler(this, additional), partitionBytes);
+    }
+
+    /** With {@code auto_detect = false}, DuckDB's defaults take the place of the guesses. */
+    private static List<Option> withoutDetection(CsvOptions options) {
+        GivenOptions given = GivenOptions.of(options.given());
+        if (given.flag("auto_detect").orElse(true)) {
+            return options.given();
+        }
+        if (given.list("names").isEmpty()) {
+            throw GivenOptions.wrong("auto_detect", "false", "true unless columns is given");
+        }
+        CsvOptions all = CsvOptions.defaults().delim(',').header(false).skip(0).allVarchar(true);
+        for (Option option : options.given()) {
+            all = all.with(option);
+        }
+        return all.given();
+    }
+
+    private static void checkAdditional(GivenOptions given) {
+        CommonOptions.check(given);
+        given.additional(CsvExtras::of);
+        given.additional(ColumnOptions::of);
+        given.refuseUnless(
+                "strict_mode",
+                "true|1",
+                "it would change malformed rows without a word; set ignore_errors, null_padding or quote = ''");
+        given.flag("auto_detect");
+        // These cannot change the result: all line ends are recognized, and rows keep their order.
+        given.text("new_line", "\\\\r|\\\\n|\\\\r\\\\n|\r|\n|\r\n", "\\n, \\r or \\r\\n");
+        given.flag("parallel");
+        given.text("buffer_size", "\\d+", "a number of bytes");
     }
 
     private static Optional<Convention> decimalMark(GivenOptions given) {

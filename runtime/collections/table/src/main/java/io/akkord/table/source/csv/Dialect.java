@@ -12,12 +12,16 @@ public record Dialect(int separator, int quote, int escape, int comment, boolean
     /** Equal to no byte. */
     static final int NONE = 256;
 
+    /** Stands for a separator of several bytes, which is in {@link CsvExtras}. It is equal to no byte either. */
+    static final int LONG = 512;
+
     static Dialect of(GivenOptions options, int maxRowBytes) {
-        int separator = character(options, "delim", NONE);
+        String delimiter = longDelimiter(options);
+        int separator = delimiter.isEmpty() ? character(options, "delim", NONE) : LONG;
         int quote = character(options, "quote", '"');
         int escape = character(options, "escape", NONE);
-        if (separator != NONE && separator == quote) {
-            throw GivenOptions.wrong("delim", shown(separator), "another character than the quote");
+        if (quote != NONE && (separator == quote || delimiter.indexOf(quote) >= 0)) {
+            throw GivenOptions.wrong("delim", options.list("delim").get(0), "another character than the quote");
         }
         return new Dialect(
                 separator,
@@ -41,8 +45,12 @@ public record Dialect(int separator, int quote, int escape, int comment, boolean
         return next == separator || next == '\n' || next == '\r';
     }
 
-    static String shown(int character) {
-        return character == '\t' ? "\\t" : Character.toString(character);
+    /** The given delimiter if it has several bytes, or else an empty text. */
+    static String longDelimiter(GivenOptions options) {
+        return options.text("delim", "[^\r\n]{0,16}", "at most 16 characters without a line break")
+                .map(given -> given.replace("\\t", "\t"))
+                .filter(given -> !given.matches("\\p{ASCII}"))
+                .orElse("");
     }
 
     private static int character(GivenOptions options, String name, int otherwise) {

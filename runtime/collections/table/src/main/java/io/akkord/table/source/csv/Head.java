@@ -3,9 +3,11 @@ package io.akkord.table.source.csv;
 import io.akkord.storage.Compression;
 import io.akkord.table.source.file.ColumnNames;
 import io.akkord.table.source.text.BadRow;
+import io.akkord.table.source.text.SkipListener;
 import io.akkord.table.source.text.TextFile;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -22,7 +24,8 @@ import java.util.stream.IntStream;
  * @param failure what ended them early
  */
 record Head(Dialect dialect, int skipped, List<Row> rows, Optional<BadRow> failure, boolean isTooWide) {
-    private static final int ROWS = 64;
+    static final int ROWS = 64;
+    private static final int MOST_BAD_ROWS = 1_000;
     private static final int BYTES = 1 << 20;
 
     /** Of two that fit equally well, the first is less likely to be part of a value. */
@@ -30,8 +33,35 @@ record Head(Dialect dialect, int skipped, List<Row> rows, Optional<BadRow> failu
 
     private static final Pattern ANNOUNCED = Pattern.compile("\"?sep=([\\p{Punct}\t ])\"?\\1*[\r\n]");
 
-    /** @param end offset after it */
-    record Row(long number, long end, List<String> cells, boolean isAllQuoted) {
+    /** How R's {@code write.table} begins by default. */
+    private static final Pattern NAMES_BETWEEN_SPACES = Pattern.compile("\"[^\"\r\n]++\"( \"[^\"\r\n]++\")++[\r\n]");
+
+    /**
+     * @param end offset after it
+     * @param written the cells with the spaces inside their quotes
+     */
+    record Row(long number, long end, List<String> cells, List<String> written, BitSet quoted) {
+        static Row of(CsvScanner scanner) {
+            List<String> written =
+                    IntStream.range(0, scanner.cells()).mapToObj(scanner::text).toList();
+            BitSet quoted = new BitSet();
+            IntStream.range(0, scanner.cells()).filter(scanner::isQuoted).forEach(quoted::set);
+            return new Row(
+                    scanner.row(),
+                    scanner.offset(),
+                    written.stream().map(String::strip).toList(),
+                    written,
+                    quoted);
+        }
+
+        boolean isQuoted(int column) {
+            return quoted.get(column);
+        }
+
+        boolean isAllQuoted() {
+            return quoted.cardinality() == width();
+        }
+
         int width() {
             return cells.size();
         }
@@ -46,23 +76,33 @@ record Head(Dialect dialect, int skipped, List<Row> rows, Optional<BadRow> failu
     }
 
     /** With the separator that is given, or announced as Excel does it, or that gives most rows the same number of cells. */
-    static Head of(TextFile file, CsvSettings settings) throws IOException {
-        String text = file.head();
+    static Head of(TextFile file, CsvSettings settings, CsvExtras extras) throws IOException {
+        return of(file::open, file.head(), file.stored().name(), settings, extras);
+    }
+
+    /** @param text the first characters of the file */
+    static Head of(CsvOutput.Bytes file, String text, String name, CsvSettings settings, CsvExtras extras)
+            throws IOException {
         Matcher announced = ANNOUNCED.matcher(text);
         int skip = Math.max(settings.skip().orElse(0), announced.lookingAt() ? 1 : 0);
         Dialect given = settings.dialect();
         if (given.separator() != Dialect.NONE) {
-            return read(file, given, skip);
+            return read(file, given, extras, skip);
         }
         if (announced.lookingAt()) {
-            return read(file, given.withSeparator(announced.group(1).charAt(0)), skip);
+            return read(file, given.withSeparator(announced.group(1).charAt(0)), extras, skip);
         }
-        char usual = Compression.withoutEnding(file.stored().name()).matches("(?i).*\\.(tsv|tab)") ? '\t' : ',';
+        if (given.quote() == '"'
+                && skip == 0
+                && NAMES_BETWEEN_SPACES.matcher(text).lookingAt()) {
+            return read(file, given.withSeparator(' '), extras, skip);
+        }
+        char usual = Compression.withoutEnding(name).matches("(?i).*\\.(tsv|tab)") ? '\t' : ',';
         List<Head> heads = new ArrayList<>();
         for (int i = 0; i < SEPARATORS.length(); i++) {
             char separator = SEPARATORS.charAt(i);
             if (separator == usual || text.indexOf(separator) >= 0) {
-                heads.add(read(file, given.withSeparator(separator), skip));
+                heads.add(read(file, given.withSeparator(separator), extras, skip));
             }
         }
         return Collections.max(
@@ -70,6 +110,10 @@ record Head(Dialect dialect, int skipped, List<Row> rows, Optional<BadRow> failu
                 Comparator.comparingLong(Head::score)
                         .thenComparing(Head::isTooWide)
                         .thenComparing(head -> head.score() == 0 && head.dialect.separator() == usual));
+    }
+
+    static boolean needsMore(int rows, long bytes) {
+        return rows < ROWS && (rows < 2 || bytes < BYTES);
     }
 
     /** The most frequent number of cells among the rows that have several. */
@@ -103,20 +147,29 @@ record Head(Dialect dialect, int skipped, List<Row> rows, Optional<BadRow> failu
                 : 0;
     }
 
-    private static Head read(TextFile file, Dialect dialect, int skip) throws IOException {
+    private static Head read(CsvOutput.Bytes file, Dialect dialect, CsvExtras extras, int skip) throws IOException {
         List<Row> rows = new ArrayList<>();
-        CsvScanner scanner = new CsvScanner(file.open(), dialect);
+        CsvScanner scanner = new CsvScanner(file.open(), dialect, extras);
         try (scanner) {
-            while (rows.size() < ROWS && (rows.size() < 2 || scanner.offset() < BYTES) && scanner.next()) {
-                Row row = new Row(
-                        scanner.row(),
-                        scanner.offset(),
-                        IntStream.range(0, scanner.cells())
-                                .mapToObj(cell -> scanner.text(cell).strip())
-                                .toList(),
-                        IntStream.range(0, scanner.cells()).allMatch(scanner::isQuoted));
-                if (row.number > skip && row.filled() > 0) {
-                    rows.add(row);
+            int badRows = 0;
+            while (needsMore(rows.size(), scanner.offset()) && badRows < MOST_BAD_ROWS) {
+                try {
+                    if (!scanner.next()) {
+                        break;
+                    }
+                    Row row = Row.of(scanner);
+                    if (row.number > skip && row.filled() > 0) {
+                        rows.add(row);
+                    }
+                } catch (BadRow bad) {
+                    if (!extras.skipsBadRows()) {
+                        throw bad;
+                    }
+                    if (rows.isEmpty() && scanner.row() >= skip) {
+                        throw bad.fatal("the first row may be the header, so only skip leaves it out");
+                    }
+                    scanner.skipLine(bad, SkipListener.NONE);
+                    badRows += rows.isEmpty() ? 0 : 1;
                 }
             }
             return new Head(dialect, skip, rows, Optional.empty(), false);

@@ -11,6 +11,7 @@ import java.io.IOException;
 final class RowBorders {
     private final ByteScan scan;
     private final Dialect dialect;
+    private final String longDelimiter;
 
     private enum Ahead {
         NO_CLOSING_QUOTE,
@@ -18,7 +19,8 @@ final class RowBorders {
         ANY_QUOTE
     }
 
-    RowBorders(ByteScan scan, Dialect dialect) {
+    RowBorders(ByteScan scan, Dialect dialect, String longDelimiter) {
+        this.longDelimiter = longDelimiter;
         this.scan = scan;
         this.dialect = dialect;
     }
@@ -47,10 +49,10 @@ final class RowBorders {
             }
             if (passAll(dialect.quote()) % 2 == 1) {
                 passAll(dialect.padding());
-                if (scan.peek() >= 0 && !dialect.endsCell(scan.peek())) {
+                if (scan.peek() >= 0 && !mayEndCell(scan.peek())) {
                     return Ahead.NO_CLOSING_QUOTE;
                 }
-                boolean mayOpen = before < 0 || before == dialect.padding() || dialect.endsCell(before);
+                boolean mayOpen = before < 0 || before == dialect.padding() || mayEndCell(before);
                 return mayOpen ? Ahead.ANY_QUOTE : Ahead.END_OF_A_CELL;
             }
         }
@@ -70,5 +72,11 @@ final class RowBorders {
             scan.next();
         }
         return scan.position() - start;
+    }
+
+    /** Any byte that may belong to a long delimiter counts, in whichever encoding. That only makes the search longer. */
+    private boolean mayEndCell(int next) {
+        return dialect.endsCell(next)
+                || (!longDelimiter.isEmpty() && (next >= 0x80 || longDelimiter.indexOf(next) >= 0));
     }
 }

@@ -3,7 +3,6 @@ package io.akkord.table.source.csv;
 import io.akkord.table.source.cell.Cells;
 import io.akkord.table.source.file.ColumnNames;
 import io.akkord.table.source.text.BadRow;
-import java.util.List;
 
 /** Notices a row of totals at the end of a file, which would make every sum twice as large. */
 final class TotalsWatch {
@@ -14,6 +13,7 @@ final class TotalsWatch {
     private int cell;
     private int length;
     private long row;
+    private boolean isQuoted;
 
     void see(CsvScanner scanner) {
         cell = 0;
@@ -27,16 +27,22 @@ final class TotalsWatch {
         } else {
             System.arraycopy(scanner.bytes(), start, firstValue, 0, length);
             row = scanner.row();
+            isQuoted = scanner.isQuoted(cell);
         }
     }
 
+    boolean endsWithTotals() {
+        return Cells.isLabelOfTotals(Cells.text(firstValue, 0, length));
+    }
+
     /** After the last row of the file. */
-    void requireNone(List<String> names) {
+    void requireNone(CsvLayout layout) {
         String label = Cells.text(firstValue, 0, length);
-        if (Cells.isLabelOfTotals(label)) {
+        if (endsWithTotals() && !(isQuoted && layout.quoting() == Quoting.BY_TYPE)) {
             throw new BadRow(
+                    BadRow.Kind.FATAL,
                     row,
-                    ColumnNames.quoted(names.get(cell)),
+                    layout.names().get(cell),
                     ColumnNames.quoted(label)
                             + " seems to begin a row of totals; skip_footer = 1 leaves it out, skip_footer = 0 reads it");
         }

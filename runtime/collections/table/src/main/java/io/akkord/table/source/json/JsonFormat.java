@@ -1,26 +1,20 @@
 package io.akkord.table.source.json;
 
-import com.fasterxml.jackson.core.JsonParser;
-import io.akkord.table.source.staging.ColumnBuffer;
 import io.akkord.table.source.staging.Encoding;
 import io.akkord.table.source.text.ByteScan;
 import io.akkord.table.source.text.RowFormat;
 import io.akkord.table.source.text.RowOutput;
 import io.akkord.table.source.text.TextFile;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Reads the files of a table. A field that a row lacks is null; one that the table lacks is an error. */
+/** Describes the files of a table. A field that the table lacks is an error, unless the last shape is {@link Shape#OTHER_FIELDS}. */
 public record JsonFormat(List<Shape> shapes, int maxRowBytes) implements RowFormat {
-    /** @param buffer none if the column is not needed */
-    private record Field(ValueReader reader, @Nullable ColumnBuffer buffer) {}
-
     @Override
     public List<Encoding> encodings() {
-        return shapes.stream().map(Shape::encoding).toList();
+        return columns().stream().map(Shape::encoding).toList();
     }
 
     @Override
@@ -41,32 +35,24 @@ public record JsonFormat(List<Shape> shapes, int maxRowBytes) implements RowForm
 
     @Override
     public long read(TextFile file, long from, long to, RowOutput out) throws IOException {
-        JsonRows rows = new JsonRows(maxRowBytes);
-        Map<String, Field> fields = new HashMap<>();
-        for (int i = 0; i < shapes.size(); i++) {
-            ValueReader reader = new ValueReader(shapes.get(i), shapes.get(i).name(), rows);
-            fields.put(shapes.get(i).name(), new Field(reader, out.column(i).orElse(null)));
-        }
-        rows.read(file.open(from, to), new JsonRows.Visitor() {
-            @Override
-            public void field(String name, JsonParser value) throws IOException {
-                Field field = fields.get(name);
-                if (field == null) {
-                    throw ValueReader.unforeseen(rows, name, "no sampled row has this field");
-                }
-                if (field.buffer == null) {
-                    value.skipChildren();
-                } else {
-                    field.reader.read(value, field.buffer);
-                }
-            }
+        return new JsonReader(this, JsonExtras.NONE).read(file, from, to, out);
+    }
 
-            @Override
-            public boolean endRow() throws IOException {
-                out.endRow();
-                return true;
-            }
-        });
-        return rows.count();
+    @Override
+    public Optional<RowFormat> ignoringUnknownColumns() {
+        return allowsOtherFields() ? Optional.empty() : Optional.of(withOtherFields());
+    }
+
+    JsonFormat withOtherFields() {
+        return new JsonFormat(
+                Stream.concat(columns().stream(), Stream.of(Shape.OTHER_FIELDS)).toList(), maxRowBytes);
+    }
+
+    boolean allowsOtherFields() {
+        return shapes.contains(Shape.OTHER_FIELDS);
+    }
+
+    List<Shape> columns() {
+        return allowsOtherFields() ? shapes.subList(0, shapes.size() - 1) : shapes;
     }
 }

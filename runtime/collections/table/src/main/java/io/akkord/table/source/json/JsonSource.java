@@ -8,6 +8,7 @@ import io.akkord.table.source.TableSource;
 import io.akkord.table.source.cell.Convention;
 import io.akkord.table.source.cell.Typing;
 import io.akkord.table.source.file.FileSet;
+import io.akkord.table.source.text.CommonOptions;
 import io.akkord.table.source.text.TextListing;
 import io.akkord.table.source.text.TextSettings;
 import java.io.IOException;
@@ -21,12 +22,30 @@ public record JsonSource(FileSet files, TextSettings text, Typing typing) implem
 
     /** @param patterns files, folders or patterns; relative paths become absolute here */
     public static TableSource of(List<String> patterns, JsonOptions options) {
-        return ConfiguredSource.of(
-                options.given(),
-                given -> new JsonSource(
-                        FileSet.of(patterns, given),
-                        TextSettings.of(given, MAX_ROW_BYTES),
-                        Typing.of(given, Optional.of(Convention.DECIMAL_POINT))));
+        return ConfiguredSource.of(options.given(), given -> {
+            checkAdditional(given);
+            return new JsonSource(
+                    FileSet.of(patterns, given),
+                    TextSettings.of(given, MAX_ROW_BYTES),
+                    Typing.of(given, Optional.of(Convention.DECIMAL_POINT)));
+        });
+    }
+
+    private static void checkAdditional(GivenOptions given) {
+        CommonOptions.check(given);
+        given.additional(JsonExtras::of);
+        given.refuseUnless(
+                "convert_strings_to_integers",
+                "false|0",
+                "it would change codes such as 007; name the columns in types");
+        given.refuseUnless(
+                "field_appearance_threshold",
+                "0(\\.0*)?",
+                "rare fields never make a MAP here; set map_inference_threshold, or give the type JSON");
+        given.refuseUnless(
+                "geojson",
+                "false|0",
+                "there are no geometries here; read the file as plain JSON and unnest its features");
     }
 
     @Override
@@ -42,6 +61,6 @@ public record JsonSource(FileSet files, TextSettings text, Typing typing) implem
     @Override
     public Listing listWith(GivenOptions additional, long partitionBytes) throws IOException, SQLException {
         return new TextListing(files, text, additional)
-                .list(new JsonSampler(typing, text.maxRowBytes()), partitionBytes);
+                .list(new JsonSampler(typing, text.maxRowBytes(), additional), partitionBytes);
     }
 }

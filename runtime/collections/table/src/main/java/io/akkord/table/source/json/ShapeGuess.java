@@ -19,9 +19,6 @@ import java.util.function.Supplier;
 
 /** Finds the shape of the values at one place of the rows. Where they have none in common, they stay text or JSON. */
 final class ShapeGuess {
-    /** An object with more keys is a map rather than a record. */
-    private static final int MAX_FIELDS = 200;
-
     private enum Seen {
         NOTHING,
         BOOLEANS,
@@ -34,19 +31,23 @@ final class ShapeGuess {
     }
 
     /** @param places how many more nested places may get a guess, which bounds the memory of all */
-    record Context(Typing typing, AtomicInteger places) {}
+    record Context(Typing typing, ShapeOptions options, AtomicInteger places) {}
 
     private final Context context;
     private final boolean isColumn;
+    private final int depth;
     private final Map<String, ShapeGuess> parts = new LinkedHashMap<>();
-    private Seen seen = Seen.NOTHING;
+    private Seen seen;
     private ColumnGuess scalars;
     private boolean isGiven;
+    private boolean hasOnlyNotFinite = true;
     private String mixedAt = "";
 
-    ShapeGuess(Context context, boolean isColumn) {
-        this.context = context;
+    ShapeGuess(Context context, boolean isColumn, int depth) {
         this.isColumn = isColumn;
+        this.context = context;
+        this.depth = depth;
+        this.seen = depth >= context.options.maxDepth() ? Seen.ANYTHING : Seen.NOTHING;
         this.scalars = context.typing.among(List.of());
     }
 
@@ -62,7 +63,16 @@ final class ShapeGuess {
             return;
         }
         if (!isGiven) {
-            see(kindOf(parser.currentToken()), place);
+            boolean isNotFinite = (seen == Seen.NOTHING || seen == Seen.NUMBERS)
+                    && parser.hasToken(JsonToken.VALUE_STRING)
+                    && ValueReader.NOT_FINITE.contains(parser.getText());
+            if (seen == Seen.NUMBERS && hasOnlyNotFinite && !isNotFinite && parser.hasToken(JsonToken.VALUE_STRING)) {
+                // They were words among other words.
+                seen = Seen.STRINGS;
+                scalars = context.typing.among(List.of());
+            }
+            hasOnlyNotFinite &= isNotFinite;
+            see(isNotFinite ? Seen.NUMBERS : kindOf(parser.currentToken()), place);
         }
         if (parser.currentToken().isScalarValue()) {
             byte[] text = parser.getText().getBytes(StandardCharsets.UTF_8);
@@ -74,6 +84,16 @@ final class ShapeGuess {
                 addPart(seen == Seen.OBJECTS ? parser.currentName() : "element", parser, place);
             }
         }
+    }
+
+    /** Whether this place or one inside it has had only nulls. */
+    boolean hasEmptyPlace() {
+        return seen == Seen.NOTHING || parts.values().stream().anyMatch(ShapeGuess::hasEmptyPlace);
+    }
+
+    /** Whether all values are strings, and get another type by a guess. */
+    boolean convertsStrings() {
+        return (seen == Seen.STRINGS && !scalars.isText()) || (seen == Seen.NUMBERS && hasOnlyNotFinite);
     }
 
     ColumnGuess scalars() {
@@ -91,6 +111,7 @@ final class ShapeGuess {
                 .toList();
         Shape any = new Shape(name, Shape.Kind.ANY, CellFormat.TEXT, List.of());
         return switch (seen) {
+            case NOTHING -> new Shape(name, Shape.Kind.SCALAR, CellFormat.UNSAMPLED, List.of());
             case ANYTHING -> any;
             case OBJECTS -> canBeStruct() ? new Shape(name, Shape.Kind.OBJECT, CellFormat.TEXT, shapes) : any;
             case ARRAYS -> new Shape(name, Shape.Kind.ARRAY, CellFormat.TEXT, shapes.isEmpty() ? List.of(any) : shapes);
@@ -110,8 +131,9 @@ final class ShapeGuess {
 
     private void addPart(String name, JsonParser parser, Supplier<String> place) throws IOException {
         if ((seen == Seen.OBJECTS || seen == Seen.ARRAYS) && !parts.containsKey(name)) {
-            if (parts.size() < MAX_FIELDS && context.places.getAndDecrement() > 0) {
-                parts.put(name, new ShapeGuess(context, false));
+            if ((seen == Seen.ARRAYS || parts.size() < context.options.maxFields())
+                    && context.places.getAndDecrement() > 0) {
+                parts.put(name, new ShapeGuess(context, false, depth + 1));
             } else {
                 seen = Seen.ANYTHING;
                 parts.clear();

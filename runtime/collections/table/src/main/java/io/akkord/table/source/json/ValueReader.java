@@ -4,8 +4,10 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import io.akkord.api.internal.UnicodeText;
+import io.akkord.table.source.cell.CellFormat;
 import io.akkord.table.source.cell.CellReader;
 import io.akkord.table.source.cell.CellType;
+import io.akkord.table.source.cell.Typing;
 import io.akkord.table.source.file.ColumnNames;
 import io.akkord.table.source.staging.ColumnBuffer;
 import io.akkord.table.source.text.BadRow;
@@ -15,9 +17,20 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Pattern;
 
 /** Reads the values of one shape. Nested ones are checked while they are copied, so that DuckDB neither rounds nor drops a part. */
 final class ValueReader {
+    /** JSON has no such numbers, so Spark, Protocol Buffers and Akkord write them as these strings. */
+    static final Set<String> NOT_FINITE = Set.of("NaN", "Infinity", "-Infinity");
+
+    /** The dates and times that the engine converts inside nested values. */
+    private static final Pattern ISO_TIME =
+            Pattern.compile("(\\d{4}-\\d\\d-\\d\\d[T ]?)?(\\d\\d:\\d\\d:\\d\\d(\\.\\d+)?(Z|[-+]\\d\\d(:?\\d\\d)?)?)?");
+
+    private final boolean refusesNumbers;
+    private final boolean isTime;
     private final Shape shape;
     private final String column;
     private final JsonRows rows;
@@ -29,19 +42,21 @@ final class ValueReader {
     private long objects;
     private long lastOwner = -1;
 
-    ValueReader(Shape shape, String column, JsonRows rows) {
+    ValueReader(Shape shape, String column, JsonRows rows, boolean isNeeded) {
+        this.refusesNumbers = isNeeded && shape.format().equals(CellFormat.UNSAMPLED);
+        this.isTime = Typing.DATES.contains(shape.format().type());
         this.shape = shape;
         this.column = column;
         this.rows = rows;
         this.scalars = shape.format().reader();
         this.parts = shape.parts().stream()
-                .map(part -> new ValueReader(part, column, rows))
+                .map(part -> new ValueReader(part, column, rows, isNeeded))
                 .toList();
         parts.forEach(part -> fields.put(part.shape.name(), part));
     }
 
     void read(JsonParser parser, ColumnBuffer out) throws IOException {
-        requireFirstIn(rows.count());
+        requireFirstIn(rows.serial());
         if (parser.hasToken(JsonToken.VALUE_NULL)) {
             return;
         }
@@ -60,9 +75,19 @@ final class ValueReader {
         int length = encode(parser);
         boolean isOtherKind = parser.hasToken(JsonToken.VALUE_STRING)
                 && shape.format().type().isNumber()
-                && !shape.format().isGiven();
+                && !shape.format().isGiven()
+                && !NOT_FINITE.contains(parser.getText());
         if (isOtherKind || !scalars.read(text, 0, length, out)) {
-            throw badRow((isOtherKind ? "the string " : "") + shape.format().refusal(column, parser.getText()));
+            BadRow bad = BadRow.ofValue(rows.count() + 1, column, shape.format(), parser.getText(), "");
+            throw isOtherKind ? bad.withProblem("the string " + bad.getMessage()) : bad;
+        }
+        if (refusesNumbers && parser.currentToken().isNumeric()) {
+            throw new BadRow(
+                    BadRow.Kind.FATAL,
+                    rows.count() + 1,
+                    column,
+                    CellFormat.unsampledRefusal(
+                            column, parser.getText(), column.equals(shape.name()) ? "DOUBLE" : "JSON"));
         }
     }
 
@@ -98,7 +123,7 @@ final class ValueReader {
     }
 
     private BadRow badRow(String problem) {
-        return new BadRow(rows.count() + 1, ColumnNames.quoted(column), problem);
+        return new BadRow(BadRow.Kind.MALFORMED_JSON, rows.count() + 1, column, problem);
     }
 
     private void copy(JsonParser parser, JsonGenerator out) throws IOException {
@@ -107,6 +132,14 @@ final class ValueReader {
         if (token != JsonToken.VALUE_NULL && token.isScalarValue() && shape.kind() == Shape.Kind.SCALAR) {
             scratch.clear();
             readScalar(parser, scratch);
+            if (isTime && !ISO_TIME.matcher(parser.getText()).matches()) {
+                throw new BadRow(
+                        BadRow.Kind.CAST,
+                        rows.count() + 1,
+                        column,
+                        ColumnNames.quoted(parser.getText())
+                                + " is not ISO 8601, as a nested date or time must be; read it as VARCHAR");
+            }
             // As a string, so that it does not pass through a double.
             out.writeString(parser.getText());
         } else if (token == JsonToken.VALUE_NULL || takesAnything) {
@@ -121,6 +154,7 @@ final class ValueReader {
             copyFields(parser, out);
         } else {
             throw unforeseen(
+                    BadRow.Kind.CAST,
                     rows,
                     column,
                     ColumnNames.quoted(parser.getText()) + " begins no " + ColumnNames.quoted(shape.type()));
@@ -133,7 +167,12 @@ final class ValueReader {
         for (String name = parser.nextFieldName(); name != null; name = parser.nextFieldName()) {
             ValueReader field = fields.get(name);
             if (field == null) {
-                throw unforeseen(rows, column, "no sampled row has its field " + ColumnNames.quoted(name));
+                if (!shape.format().isGiven()) {
+                    rows.skipUnknown(name, column, "no sampled row has its field " + ColumnNames.quoted(name));
+                }
+                parser.nextToken();
+                parser.skipChildren();
+                continue;
             }
             field.requireFirstIn(objects);
             out.writeFieldName(name);
@@ -160,11 +199,12 @@ final class ValueReader {
         } while (depth > 0 && parser.nextToken() != null);
     }
 
-    static BadRow unforeseen(JsonRows rows, String column, String problem) {
+    static BadRow unforeseen(BadRow.Kind kind, JsonRows rows, String column, String problem) {
         String name = ColumnNames.quoted(column);
         return new BadRow(
+                kind,
                 rows.count() + 1,
-                name,
+                UnicodeText.escapeLoneSurrogates(column),
                 problem + "; have types guessed from all rows by sample_size = -1, or set types = {" + name
                         + ": 'JSON'}");
     }

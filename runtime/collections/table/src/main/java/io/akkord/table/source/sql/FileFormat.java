@@ -4,8 +4,8 @@ import io.akkord.formats.text.BinaryFormat;
 import io.akkord.storage.Compression;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
-import io.akkord.table.format.AvroOptions;
 import io.akkord.storage.TableFormats;
+import io.akkord.table.format.AvroOptions;
 import io.akkord.table.format.CsvOptions;
 import io.akkord.table.format.ExcelOptions;
 import io.akkord.table.format.JsonOptions;
@@ -13,8 +13,8 @@ import io.akkord.table.format.Option;
 import io.akkord.table.format.ParquetOptions;
 import io.akkord.table.internal.avro.AvroSource;
 import io.akkord.table.internal.excel.ExcelSource;
-import io.akkord.table.schema.TableException;
 import io.akkord.table.internal.lake.LakeSource;
+import io.akkord.table.schema.TableException;
 import io.akkord.table.source.TableSource;
 import io.akkord.table.source.csv.CsvSource;
 import io.akkord.table.source.file.FileSet;
@@ -36,7 +36,7 @@ enum FileFormat {
     EXCEL("xls[xmb]|xlt[xm]", "read_xlsx"),
     CSV("csv|tsv|tab", "read_csv(_auto)?"),
     DELTA("(?!)", "delta_scan"),
-ICEBERG("(?!)", "iceberg_scan"),
+    ICEBERG("(?!)", "iceberg_scan"),
     JSON("json|jsonl|ndjson", "read_(nd)?json(_auto)?");
 
     private static final Pattern DOCUMENT = Pattern.compile("(?is)(readme|licen[cs]e)(\\.txt)?|.*\\.(md|rst|html?)");
@@ -68,7 +68,8 @@ ICEBERG("(?!)", "iceberg_scan"),
         try {
             return ofFiles(pattern);
         } catch (TableFormats.TableFolderException table) {
-            if (table.format() == TableFormats.Format.HUDI || !table.root().equals(Optional.of(Storage.absolute(pattern)))) {
+            if (table.format() == TableFormats.Format.HUDI
+                    || !table.root().equals(Optional.of(Storage.absolute(pattern)))) {
                 throw table;
             }
             return table.format() == TableFormats.Format.DELTA ? DELTA : ICEBERG;
@@ -76,7 +77,8 @@ ICEBERG("(?!)", "iceberg_scan"),
     }
 
     /** By the ending of the pattern, else by that of its first file, else by what is in that. */
-    private static FileFormat ofFiles(String pattern) throws IOException { Optional<FileFormat> named = ofName(pattern);
+    private static FileFormat ofFiles(String pattern) throws IOException {
+        Optional<FileFormat> named = ofName(pattern);
         if (named.isPresent()) {
             return named.get();
         }
@@ -120,7 +122,7 @@ ICEBERG("(?!)", "iceberg_scan"),
             case EXCEL -> ExcelSource.of(patterns, new ExcelOptions(options));
             case CSV -> CsvSource.of(patterns, new CsvOptions(options));
             case DELTA -> LakeSource.of(LakeSource.DELTA, patterns, options);
-case ICEBERG -> LakeSource.of(LakeSource.ICEBERG, patterns, options);
+            case ICEBERG -> LakeSource.of(LakeSource.ICEBERG, patterns, options);
             case JSON -> JsonSource.of(patterns, new JsonOptions(options));
         };
     }

@@ -13,27 +13,19 @@ import java.util.stream.IntStream;
 /** The arguments of a call such as {@code read_csv('a.csv', delim = ';')}. */
 record ReadCall(List<String> patterns, List<Option> options) {
     /** Other names that DuckDB has for the same options. */
-    private static final Map<String, String> SYNONYMS = Map.of(
-            "sep",
-            "delim",
-            "delimiter",
-            "delim",
-            "separator",
-            "delim",
-            "dateformat",
-            "date_format",
-            "timestampformat",
-            "timestamp_format",
-            "column_types",
-            "types",
-            "dtypes",
-            "types",
-            "column_names",
-            "names",
-            "maximum_line_size",
-            "max_line_size",
-            "maximum_object_size",
-            "max_line_size");
+    private static final Map<String, String> SYNONYMS = Map.ofEntries(
+            Map.entry("sep", "delim"),
+            Map.entry("delimiter", "delim"),
+            Map.entry("separator", "delim"),
+            Map.entry("dateformat", "date_format"),
+            Map.entry("timestampformat", "timestamp_format"),
+            Map.entry("column_types", "types"),
+            Map.entry("dtypes", "types"),
+            Map.entry("column_names", "names"),
+            Map.entry("null", "nullstr"),
+            Map.entry("maximum_sample_files", "files_to_sniff"),
+            Map.entry("maximum_line_size", "max_line_size"),
+            Map.entry("maximum_object_size", "max_line_size"));
 
     static ReadCall of(JsonNode function, FileFormat format) {
         String called = function.path("function_name").asText();
@@ -54,7 +46,15 @@ record ReadCall(List<String> patterns, List<Option> options) {
                 patterns.addAll(values);
                 continue;
             }
-            for (Option option : options(SYNONYMS.getOrDefault(name, name), values, format)) {
+            String usual = SYNONYMS.getOrDefault(name, name);
+            boolean isList = (isEquation ? value.path("right") : value)
+                    .path("function_name")
+                    .asText()
+                    .equals("list_value");
+            for (Option option : options(
+                    usual.equals("types") && isList && format == FileFormat.CSV ? "types_by_position" : usual,
+                    values,
+                    format)) {
                 if (options.put(option.name(), option) != null) {
                     throw new TableException(called + " is given the option " + option.name() + " twice");
                 }

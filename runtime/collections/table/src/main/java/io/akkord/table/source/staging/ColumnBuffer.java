@@ -19,6 +19,8 @@ public final class ColumnBuffer {
     private byte[] bytes = new byte[64];
     private int size;
     private int count;
+    private int markedSize;
+    private int markedCount;
 
     public void addNull() {
         nulls.set(count++);
@@ -56,6 +58,19 @@ public final class ColumnBuffer {
         nulls.clear();
         size = 0;
         count = 0;
+    }
+
+    /** Remembers the present end for {@link #reset}. */
+    public void mark() {
+        markedSize = size;
+        markedCount = count;
+    }
+
+    /** Removes the values that were added since {@link #mark}. */
+    public void reset() {
+        nulls.clear(markedCount, count);
+        size = markedSize;
+        count = markedCount;
     }
 
     int size() {

@@ -3,6 +3,7 @@ package io.akkord.table.source.text;
 import io.akkord.table.source.staging.Encoding;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 
 /** How the rows of a table stand in its files, with all that was guessed: a record, as it travels. */
 public interface RowFormat {
@@ -21,4 +22,9 @@ public interface RowFormat {
      * @throws BadRow for the first row that cannot be read exactly
      */
     long read(TextFile file, long from, long to, RowOutput out) throws IOException;
+
+    /** See {@link io.akkord.table.engine.Partition#ignoringUnknownColumns}. */
+    default Optional<RowFormat> ignoringUnknownColumns() {
+        return Optional.empty();
+    }
 }

@@ -6,19 +6,25 @@ import io.akkord.table.source.staging.ColumnBuffer;
 import io.akkord.table.source.staging.StagedRows;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Where the rows of one piece go; it adds the values of the path to each. */
-public final class RowOutput {
+public final class RowOutput implements SkipListener {
     private record Constant(ColumnBuffer column, byte[] value) {}
 
     private final StagedRows staged;
     private final List<Column> columns;
     private final Constant[] constants;
+    private final SkipListener listener;
+    private final ColumnBuffer discarded = new ColumnBuffer();
+    private final List<ColumnBuffer> checked = new ArrayList<>();
+    private boolean maySkip;
 
-    RowOutput(StagedRows staged, List<Column> all, Piece piece) {
+    RowOutput(StagedRows staged, List<Column> all, Piece piece, SkipListener listener) {
+        this.listener = listener;
         this.staged = staged;
         this.columns = all.subList(0, all.size() - piece.pathValues().size());
         this.constants = IntStream.range(0, piece.pathValues().size())
@@ -38,10 +44,39 @@ public final class RowOutput {
         return staged.column(number);
     }
 
+    /**
+     * For a reader that skips bad rows. It must check every column, so that all queries skip the same rows. The values
+     * of a column that is not needed are discarded.
+     */
+    public ColumnBuffer checkedColumn(int number) {
+        maySkip = true;
+        Optional<ColumnBuffer> needed = column(number);
+        needed.ifPresent(ColumnBuffer::mark);
+        needed.ifPresent(checked::add);
+        return needed.orElse(discarded);
+    }
+
+    /** Takes back the values that the present row has added to checked columns. */
+    @Override
+    public void skipped(BadRow cause, String text) throws IOException {
+        checked.forEach(ColumnBuffer::reset);
+        discarded.clear();
+        listener.skipped(cause, text);
+    }
+
+    @Override
+    public void skippedField(String name) {
+        listener.skippedField(name);
+    }
+
     public void endRow() throws IOException {
         for (Constant constant : constants) {
             constant.column.addBytes(constant.value);
         }
         staged.endRow();
+        if (maySkip) {
+            checked.forEach(ColumnBuffer::mark);
+            discarded.clear();
+        }
     }
 }

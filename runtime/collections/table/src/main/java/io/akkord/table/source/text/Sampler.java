@@ -24,6 +24,16 @@ public interface Sampler {
      */
     Extent sample(TextFile file, Extent limit) throws IOException;
 
-    /** After the last file. */
-    Guess guess(String label, long rows) throws IOException, SQLException;
+    /** Whether a column has had no value so far, so that its type is unknown. */
+    boolean hasEmptyColumns();
+
+    /** Reads more of a file that was sampled, and looks only at the columns that were empty. */
+    void sampleEmptyColumns(TextFile file, Extent limit) throws IOException;
+
+    /**
+     * Is called after the last file.
+     *
+     * @param isComplete whether all rows of all files were sampled
+     */
+    Guess guess(String label, long rows, boolean isComplete) throws IOException, SQLException;
 }

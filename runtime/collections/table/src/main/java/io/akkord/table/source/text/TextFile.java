@@ -16,16 +16,24 @@ public final class TextFile {
     private static final String ADVICE =
             "; say what it is, such as encoding = 'windows-1250', 'windows-1251', 'windows-1254', 'MacRoman' or 'Shift_JIS'";
 
-    private final Storage storage = Storage.guarded();
+    private final Storage storage;
     private final StoredFile stored;
     private final StoredText text;
 
     /** @param encoding empty if it is to be guessed */
     public TextFile(StoredFile stored, String encoding) throws IOException {
+        this(Storage.guarded(), stored, encoding, 0);
+    }
+
+    TextFile(Storage storage, StoredFile stored, String encoding, int prefetched) throws IOException {
+        this.storage = storage;
         this.stored = stored;
         try {
             this.text = new StoredText(
-                    storage, stored, encoding.isEmpty() ? Optional.empty() : Optional.of(Charset.forName(encoding)));
+                    storage,
+                    stored,
+                    encoding.isEmpty() ? Optional.empty() : Optional.of(Charset.forName(encoding)),
+                    prefetched);
         } catch (UnreadableText e) {
             throw new TableException(e.describe(FileSet.shown(stored), ADVICE));
         }

@@ -8,6 +8,7 @@ import io.akkord.table.source.staging.Encoding;
 import io.akkord.table.source.staging.StagedRows;
 import java.io.IOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -22,20 +23,14 @@ public record TextPartition(RowFormat format, String encoding, List<Piece> piece
     public String open(Workspace workspace, List<Column> columns, Set<Integer> needed) throws IOException {
         try (StagedRows staged = stage(workspace, columns, needed)) {
             for (Piece piece : pieces) {
-                TextFile file = new TextFile(piece.file(), encoding);
-                long from = aligned(file, piece.from());
-                try {
-                    format.read(file, from, aligned(file, piece.to()), new RowOutput(staged, columns, piece));
-                } catch (BadRow bad) {
-                    throw bad.in(file, from == 0 ? 0 : rowsBefore(piece, file, workspace, columns));
-                }
+                read(piece, new RowOutput(staged, columns, piece, SkipListener.NONE), workspace, columns);
             }
             return staged.finish();
         }
     }
 
     @Override
-    public Partition keeping(Predicate<List<String>> wanted, List<Column> columns) {
+    public TextPartition keeping(Predicate<List<String>> wanted, List<Column> columns) {
         return new TextPartition(
                 format,
                 encoding,
@@ -44,11 +39,25 @@ public record TextPartition(RowFormat format, String encoding, List<Piece> piece
                         .toList());
     }
 
-    private long rowsBefore(Piece piece, TextFile file, Workspace workspace, List<Column> columns) throws IOException {
+    @Override
+    public Optional<Partition> ignoringUnknownColumns() {
+        return format.ignoringUnknownColumns().map(other -> new TextPartition(other, encoding, pieces));
+    }
+
+    /** Reads a piece without keeping its values, and returns the number of its rows. */
+    long check(Piece piece, SkipListener listener, Workspace workspace, List<Column> columns) throws IOException {
         try (StagedRows nothing = stage(workspace, columns, Set.of())) {
-            return format.read(file, 0, aligned(file, piece.from()), new RowOutput(nothing, columns, piece));
-        } catch (BadRow earlier) {
-            throw earlier.in(file, 0);
+            return read(piece, new RowOutput(nothing, columns, piece, listener), workspace, columns);
+        }
+    }
+
+    private long read(Piece piece, RowOutput out, Workspace workspace, List<Column> columns) throws IOException {
+        TextFile file = new TextFile(piece.file(), encoding);
+        try {
+            return format.read(file, aligned(file, piece.from()), aligned(file, piece.to()), out);
+        } catch (BadRow bad) {
+            Piece before = new Piece(piece.file(), 0, piece.from(), piece.pathValues());
+            throw bad.in(file, piece.from() == 0 ? 0 : check(before, SkipListener.NONE, workspace, columns));
         }
     }
 

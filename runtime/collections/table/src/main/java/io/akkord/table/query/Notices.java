@@ -1,0 +1,63 @@
+package io.akkord.table.query;
+
+import io.akkord.table.source.TableSource;
+import io.akkord.table.value.Printable;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Tells the user what was guessed about files and which rows were skipped. */
+public interface Notices {
+    void planned(Query query);
+
+    void skipped(String report);
+
+    static Notices to(Consumer<String> listener) {
+        return new Notices() {
+            @Override
+            public void planned(Query query) {
+                query.facts().guesses().forEach(listener);
+            }
+
+            @Override
+            public void skipped(String report) {
+                listener.accept(report);
+            }
+        };
+    }
+
+    /** Logs the guesses about a source once, and skipped rows for each action. For any thread. */
+    final class Logged implements Notices {
+        private static final System.Logger LOG = System.getLogger("io.akkord.table.Tables");
+        private static final int REMEMBERED = 1_000;
+
+        private final Set<String> told = new LinkedHashSet<>();
+
+        @Override
+        public void planned(Query query) {
+            query.listings().stream()
+                    .map(TableSource.Listing::facts)
+                    .filter(facts -> !facts.guesses().isEmpty())
+                    .map(facts -> Stream.concat(
+                                    Stream.of("guessed about " + facts.label() + ":"), facts.guesses().stream())
+                            .map(Printable::line)
+                            .collect(Collectors.joining("\n  ")))
+                    .filter(this::isNew)
+                    .forEach(message -> LOG.log(System.Logger.Level.INFO, message));
+        }
+
+        @Override
+        public void skipped(String report) {
+            LOG.log(System.Logger.Level.WARNING, Printable.line(report));
+        }
+
+        private synchronized boolean isNew(String message) {
+            if (told.size() > REMEMBERED) {
+                told.remove(told.iterator().next());
+            }
+            return told.add(message);
+        }
+    }
+}

@@ -1,0 +1,85 @@
+package io.akkord.table.query;
+
+import io.akkord.api.Session;
+import io.akkord.api.Task;
+import io.akkord.table.source.TableSource;
+import io.akkord.table.source.file.ColumnNames;
+import io.akkord.table.source.text.SkipSettings;
+import io.akkord.table.source.text.SkippingPartition.Tally;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Counts the rows that the sources of queries skip, and remembers the latest count of each source. A graph of its own
+ * does the counting, so the result does not depend on what a query reads or on how often its tasks run. For any thread.
+ */
+public final class RejectTables {
+    private static final int REMEMBERED_SOURCES = 100;
+
+    private record Key(String table, String source) {}
+
+    private final Map<Key, SkippedRows> latest = new LinkedHashMap<>();
+
+    /** @param name begins the names of the graphs, so that a resumed action does not count again */
+    public List<SkippedRows> count(Session session, Query query, Optional<String> name) {
+        List<SkippedRows> all = new ArrayList<>();
+        for (TableSource.Listing listing : query.listings()) {
+            if (!SkippedRows.partitionsOf(listing).isEmpty()) {
+                SkippedRows skipped = remembered().stream()
+                        .filter(known -> name.isEmpty() && known.isOf(listing))
+                        .findFirst()
+                        .orElseGet(() -> count(session, listing, name));
+                remember(
+                        new Key(
+                                skipped.settings().errorsTable(),
+                                listing.facts().label()),
+                        skipped);
+                all.add(skipped);
+            }
+        }
+        return all;
+    }
+
+    private SkippedRows count(Session session, TableSource.Listing listing, Optional<String> name) {
+        Task<List<List<Tally>>> counting = SkippedRows.counting(listing);
+        // A hash is the same in each run of a program, and differs when a closed cache's name is used for other files.
+        long scan = Integer.toUnsignedLong(listing.toString().hashCode());
+        return new SkippedRows(
+                scan,
+                listing,
+                name.isPresent() ? session.compute(name.get() + "-" + scan, counting) : session.compute(counting));
+    }
+
+    /** The tables of rejects and of their files, by those of their names that are wanted. */
+    public Map<String, Relation> tables(Predicate<String> wanted) {
+        Map<String, Relation> tables = new HashMap<>();
+        byName(SkipSettings::errorsTable, wanted).forEach((name, all) -> tables.put(name, SkippedRows.errorsOf(all)));
+        byName(SkipSettings::scansTable, wanted).forEach((name, all) -> tables.put(name, SkippedRows.filesOf(all)));
+        return tables;
+    }
+
+    private Map<String, List<SkippedRows>> byName(Function<SkipSettings, String> name, Predicate<String> wanted) {
+        return remembered().stream()
+                .filter(scan -> wanted.test(name.apply(scan.settings())))
+                .collect(Collectors.groupingBy(scan -> ColumnNames.key(name.apply(scan.settings()))));
+    }
+
+    private synchronized List<SkippedRows> remembered() {
+        return List.copyOf(latest.values());
+    }
+
+    private synchronized void remember(Key key, SkippedRows skipped) {
+        latest.remove(key);
+        latest.put(key, skipped);
+        if (latest.size() > REMEMBERED_SOURCES) {
+            latest.remove(latest.keySet().iterator().next());
+        }
+    }
+}

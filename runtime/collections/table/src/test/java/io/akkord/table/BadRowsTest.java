@@ -1,0 +1,168 @@
+package io.akkord.table;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.akkord.table.format.CsvOptions;
+import io.akkord.table.format.JsonOptions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.logging.Logger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+class BadRowsTest extends WithTables {
+    private static final CsvOptions CSV =
+            CsvOptions.defaults().ignoreErrors(true).types(Map.of("n", "BIGINT"));
+    private static final JsonOptions JSON =
+            JsonOptions.defaults().storeRejects(true).types(Map.of("n", "BIGINT"));
+
+    private final List<String> told = new ArrayList<>();
+    private final Tables telling = tables.onGuess(told::add);
+
+    @TempDir
+    Path folder;
+
+    @TestFactory
+    Stream<DynamicTest> exactlyTheBadRowsAreSkippedWhateverIsSelectedAndWhereverTheFileIsCut() {
+        return DynamicTest.stream(
+                IntStream.range(0, Integer.getInteger("files", 8)).boxed(), seed -> "seed " + seed, seed -> {
+                    Random random = new Random(seed * 7919L);
+                    boolean isCsv = seed % 2 == 0;
+                    List<String> good = isCsv
+                            ? List.of("#,a,1", "#,,", "#,\"b\nc\"\"d\",2")
+                            : List.of("{\"id\":#,\"s\":\"a\",\"n\":1}", "{\"id\":#}");
+                    List<String> bad = isCsv
+                            ? List.of(
+                                    "#,a",
+                                    "#,a,1,2",
+                                    "#,\"a\"\"b\",x",
+                                    "#,\"open,1",
+                                    "#,\"a\"b,1",
+                                    "#," + "long".repeat(30) + ",1")
+                            : List.of(
+                                    "{\"id\":#,\"s\":",
+                                    "{\"id\":#,\"n\":\"x\"}",
+                                    "#",
+                                    "{\"id\":#} and",
+                                    "{\"id\":#,\"id\":1}",
+                                    "{\"s\":\"" + "long".repeat(30) + "\"}");
+                    List<String> rows = new ArrayList<>(isCsv ? List.of("id,s,n") : List.of());
+                    List<String> ids = new ArrayList<>();
+                    List<String> rejects = new ArrayList<>();
+                    for (int line = rows.size() + 1; line < 30; line++) {
+                        boolean isBad = line == 20 || random.nextInt(3) == 0;
+                        String row = (isBad
+                                        ? bad.get(random.nextInt(bad.size()))
+                                        : good.get(random.nextInt(good.size())))
+                                .replace("#", "" + line);
+                        rows.add(row);
+                        (isBad ? rejects : ids)
+                                .add(line + (isBad ? " " + row.substring(0, Math.min(100, row.length())) : ""));
+                    }
+                    String file = write("rows" + seed, String.join(random.nextBoolean() ? "\n" : "\r\n", rows));
+                    Tables cut = telling.withPartitionBytes(60 + random.nextInt(300));
+                    Table table = isCsv ? cut.csv(file, CSV.maxLineSize(100)) : cut.json(file, JSON.maxLineSize(100));
+
+                    assertThat(table.rows())
+                            .map(row -> row.values().get(0).toString())
+                            .isEqualTo(ids);
+                    assertThat(table.count()).isEqualTo(ids.size());
+                    assertThat(told).last().asString().startsWith("skipped " + rejects.size() + " bad row");
+                    assertThat(lines(table.rejects().select("line", "csv_line")))
+                            .isEqualTo(rejects);
+                });
+    }
+
+    @Test
+    void sqlFindsTheRejectsOnceAndAfterTheirFileIsGone() throws IOException {
+        String file = write("a.csv", "k,n\n1,2\n3,4,5\n6,x\n7\n");
+        Table table = telling.sql("from read_csv('" + file + "', store_rejects = true, types = {n: 'INT'})");
+        assertThat(table.named("counted").count()).isOne();
+        assertThat(lines(table)).containsExactly("1 2");
+        Files.delete(Path.of(file));
+
+        assertThat(
+                        lines(
+                                tables.sql(
+                                        "select line, coalesce(column_name, '-'), error_type, file = file_path from reject_errors join reject_scans using (scan_id, file_id) order by line")))
+                .containsExactly("3 - TOO MANY COLUMNS true", "4 n CAST true", "5 n MISSING COLUMNS true");
+    }
+
+    @Test
+    void manyRejectsAreAllListedUnlessALimitIsGiven() throws IOException {
+        String file = write("a.csv", "k,n\n" + "1,1\n2,x\n".repeat(40_000));
+        Tables large = telling.withPartitionBytes(200_000);
+        assertThat(lines(tables.sql(
+                        "select count(distinct line), max(line) from {0}",
+                        large.csv(file, CSV).rejects())))
+                .containsExactly("40000 80001");
+
+        assertThat(lines(tables.sql(
+                        "select sum(k) from {0}",
+                        large.csv(file, CSV.with("rejects_limit", 2).with("rejects_table", "few")))))
+                .containsExactly("40000");
+        assertThat(lines(tables.sql("select line from few"))).containsExactly("3", "5");
+    }
+
+    @Test
+    void cleanFilesHaveAnEmptyTableOfRejects() throws IOException {
+        assertThat(telling.csv(write("a.csv", "n\n1\n"), CSV).rejects().rows()).isEmpty();
+        assertThat(tables.sql("from reject_errors").count()).isZero();
+    }
+
+    @Test
+    void anArrayLosesRowsWithBadValuesButIsRefusedForBadSyntax() throws IOException {
+        assertThat(lines(telling.json(write("a.json", "[{\"n\":[1]},{\"n\":2}]"), JSON)))
+                .containsExactly("2");
+        assertRefused(
+                telling.json(write("a.json", "[{\"n\":1},{\"n\"}]"), JSON)::count,
+                "row 2",
+                "only be skipped in JSON Lines");
+    }
+
+    @Test
+    void aNewFieldFailsOnlyTheQueriesThatWouldLoseIt() throws IOException {
+        String file = write("k=1/a.jsonl", "{\"a\":1,\"b\":1}\n{\"a\":1,\"b\":1,\"late\":{}}\n");
+        JsonOptions oneRow = JsonOptions.defaults().sampleSize(1);
+        Table table = telling.json(folder.toString(), oneRow);
+        assertThat(lines(telling.sql("select sum(a + b + k) from (from {0})", table)))
+                .containsExactly("6");
+        for (String query : List.of(
+                "from {0}", "select * exclude (b) from {0}", "select count(*) from (select distinct * from {0})")) {
+            assertRefused(telling.sql(query, table)::rows, "'late'", "sample_size");
+        }
+        assertThat(telling.json(file, oneRow.ignoreErrors(true)).rows()).hasSize(2);
+        assertThat(told).last().asString().contains("skipped fields", "'late'");
+    }
+
+    @Test
+    void withoutAListenerGuessesAreLoggedOnceAndSkippedRowsEachTime() throws IOException {
+        String file = write("a.csv", "k;n\n1;2\n3\n");
+        List<String> logged = new ArrayList<>();
+        Logger log = Logger.getLogger(Tables.class.getName());
+        log.setFilter(entry ->
+                !(entry.getMessage().contains(file) && logged.add(entry.getLevel() + " " + entry.getMessage())));
+        try {
+            Stream.of(telling, tables, tables)
+                    .forEach(each -> each.csv(file, CSV).count());
+        } finally {
+            log.setFilter(null);
+        }
+        assertThat(logged).hasSize(3).first().asString().contains("INFO", "separated by ';'");
+        assertThat(logged.subList(1, 3)).allMatch(line -> line.startsWith("WARNING skipped 1 bad row"));
+    }
+
+    private String write(String name, String text) throws IOException {
+        Files.createDirectories(folder.resolve(name).getParent());
+        return Files.writeString(folder.resolve(name), text).toString();
+    }
+}

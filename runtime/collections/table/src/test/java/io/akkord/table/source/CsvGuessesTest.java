@@ -1,0 +1,152 @@
+package io.akkord.table.source;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A guess is right, or the error asks for the option. */
+class CsvGuessesTest extends WithFiles {
+    @Test
+    void numeralsThatLabelColumnsAreNames() throws Exception {
+        for (String text : List.of(
+                "country,2023\nDE,83.2\nFR,68.1",
+                "Country,2023\nChad,83.2\nPeru,68.1",
+                "Region,0-14,15-64,65+\nNorth,120,540,180\nSouth,1,2,3",
+                "store,1,2,3\nA,120,540,7\nB,140,610,9",
+                "Store,202401,202402\nA,1,2\nB,3,4",
+                "Name,25%,50%\nA,1,2\nB,3,4",
+                ",0\n0,0.5\n1,0.7",
+                "0,1,2\n0.5,0.1,0.2\n0.7,0.3,0.1",
+                "Site,2024-01-31\nA,1\nB,2",
+                "\"k\",\"7\"\n\"a\",8\n\"b\",9")) {
+            assertThat(Sources.rows(csv(text))).as(text).hasSize(2);
+        }
+    }
+
+    @Test
+    void aFirstRowLikeTheOthersIsData() throws Exception {
+        for (String text : List.of(
+                "1,2,3\n4,5,6\n7,8,9",
+                "1,2,3\n10,20,30\n100,200,300",
+                "a,1,2\nb,3,4\nc,9,5",
+                "Ada,2001\nBo,1999\nCy,2010",
+                "0,0\n0.5,0.25\n1.5,2.25",
+                "x,2000\ny,35\nx,7",
+                "\"Ada\",1\n\"Bo\",2\n\"Cy\",3",
+                "a,5%\nb,7%\nc,8%",
+                "2024-01-01,1\n2024-01-02,250\n2024-01-03,300",
+                "#fff,1\n#000,2\n#abc,3")) {
+            assertThat(Sources.rows(csv(text))).as(text).hasSize(3);
+        }
+    }
+
+    @Test
+    void aDoubtfulHeaderIsAskedFor() throws Exception {
+        for (String text : List.of(
+                "Country,2023\nChad,4100\nPeru,2800",
+                "Store,1,2,3\nNorth,120,540,700\nSouth,140,610,900",
+                "store,101,205\nA,7,3\nB,5,8")) {
+            assertRefused(csv(text), "a.csv, row 1", "header = true", "header = false");
+            assertThat(Sources.rows(csv(CSV.header(true)))).hasSize(2);
+            assertThat(Sources.rows(csv(CSV.header(false)))).hasSize(3);
+        }
+    }
+
+    @Test
+    void addressesAndListsAreNoNumbers() throws Exception {
+        assertRead(csv("ip;x\n192.168.100.101;0,5\n"), "ip VARCHAR, x DOUBLE", "192.168.100.101|0.5");
+        assertRead(csv("version,x\n1.100.200,0.5\n"), "version VARCHAR, x DOUBLE", "1.100.200|0.5");
+        assertRead(csv("n\n1.200.000.000\n"), "n BIGINT", "1200000000");
+        assertRefused(csv("k,items\na,\"101,205\"\nb,\"101,205,310\"\n"), "'101,205' is ambiguous", "types");
+        assertRead(csv(CSV.thousands(',')), "k VARCHAR, items BIGINT", "a|101205", "b|101205310");
+        assertRefused(
+                csv("genres\nAction|Kids|War\nDrama|Crime|War\nKids|Drama|Crime\n"), "one column of lists", "delim");
+    }
+
+    @Test
+    void titlesAreLeftOutWithoutAHeaderToo() throws Exception {
+        for (String title : List.of("# sensor 7\n", "Sensor 7,,\n,,\n")) {
+            assertThat(Sources.rows(Sources.list(csv(title + "n,1.5,3\ns,2.5,4\n"), 7)))
+                    .containsExactly("n|1.5|3", "s|2.5|4");
+        }
+    }
+
+    @Test
+    void commentsAreLeftOutAboveTheTableAndNamedInsideIt() throws Exception {
+        for (String comments : List.of("# by x, version 2\n# more\n", "# by x, version 2\n", "# a, b, c\n")) {
+            assertRead(csv(comments + "a,b\n1,2\n3,4\n"), "a BIGINT, b BIGINT", "1|2", "3|4");
+        }
+        assertRefused(csv("a,b\n1,2\n# pause\n3,4\n"), "row 3", "comment = '#'");
+    }
+
+    @Test
+    void numbersInAColumnThatBeginsEmptyAreNeverText() throws Exception {
+        assertThat(Sources.facts(csv("k,v\n" + "1,\n".repeat(25_000) + "2,9.5\n"))
+                        .columns())
+                .hasToString("[k BIGINT, v DOUBLE]");
+        assertRefused(csv("k,v\n1,\n2,9.5\n", CSV.sampleSize(1)), "row 3, column 'v'", "types = {'v': 'DOUBLE'}");
+        assertRead(csv("k,v\n1,\n2,9\n3,x\n", CSV.sampleSize(1)), "k BIGINT, v VARCHAR", "1|null", "2|9", "3|x");
+        Files.delete(folder.resolve("a.csv"));
+        assertThat(Sources.facts(json("{\"v\":null}\n".repeat(25_000) + "{\"v\":9.5}"))
+                        .columns())
+                .hasToString("[v DOUBLE]");
+        assertRefused(json("{\"v\":null}\n{\"v\":9.5}", JSON.sampleSize(1)), "row 2, column 'v'", "types");
+    }
+
+    @Test
+    void notANumberAndRoundingAreReported() throws Exception {
+        assertGuessed(csv("k,v\n1,NaN\n2,3.5\n"), "'NaN'", "row 2", "nullstr");
+        assertRead(csv(CSV.nullstr("NaN")), "k BIGINT, v DOUBLE", "1|null", "2|3.5");
+        assertGuessed(csv("v\n123456789012.123456\n"), "rounds", "DECIMAL");
+    }
+
+    @Test
+    void quotesThatWouldSwallowRowsAreAskedAbout() throws Exception {
+        for (String delimiter : List.of(",", "\t")) {
+            assertRefused(
+                    csv("id,title,n\n1,\"Open,5\n2,Plain,6\n3,12\",7\n4,Last,8\n".replace(",", delimiter)),
+                    "row 2",
+                    "quote = ''",
+                    "strict_mode");
+            assertThat(Sources.rows(csv(CSV.quote("")))).hasSize(4);
+            assertThat(Sources.rows(csv(CSV.with("strict_mode", true)))).hasSize(2);
+        }
+        assertThat(Sources.rows(csv("id,note\n1,\"one\ntwo, three\"\n"))).hasSize(1);
+    }
+
+    @Test
+    void theRowNamesOfRAreAColumn() throws Exception {
+        String quoted = "\"a\" \"b\"\n\"x\" 1 2\n\"y\" 3 4\n";
+        for (String text : List.of("a\tb\nx\t1\t2\ny\t3\t4\n", quoted, quoted.replace(' ', ','))) {
+            assertRead(csv(text), "column0 VARCHAR, a BIGINT, b BIGINT", "x|1|2", "y|3|4");
+        }
+        assertRefused(csv("name,price\ntea,1,5\njam,2,5\n"), "beyond the columns");
+    }
+
+    @Test
+    void aDelimiterMayHaveSeveralCharacters() throws Exception {
+        for (String delimiter : List.of("::", " | ", "§", "  ")) {
+            String text = ("a,b,c\n" + "\"x,\ny\",p:q,1\n".repeat(3_000)).replace(",", delimiter);
+            assertThat(Sources.rows(Sources.list(csv(text, CSV.delim(delimiter)), 20_000)))
+                    .hasSize(3_000)
+                    .containsOnly("x" + delimiter + "\ny|p:q|1");
+        }
+    }
+
+    @Test
+    void partsThatBeginWithDifferentWordsAskForTheHeader() throws Exception {
+        write("part-0.csv", "tea,Bonn\njam,Ulm\n");
+        write("part-1.csv", "oil,Kiel\nrye,Ulm\n");
+        assertRefused(csv(CSV), "header = false");
+        assertRefused(csv(CSV.unionByName(true)), "header = false");
+        assertThat(Sources.rows(csv(CSV.header(false)))).hasSize(4);
+    }
+
+    @Test
+    void aDateThatTheSampleLeavesOpenAsksForTheOrderAndIsNotSkipped() throws Exception {
+        assertRefused(csv("day\n01/01/2024\n01/02/2024\n", CSV.sampleSize(1)), "row 3", "ambiguous", "date_order");
+        assertRefused(csv(CSV.sampleSize(1).ignoreErrors(true)), "row 3", "ambiguous", "date_order");
+    }
+}
