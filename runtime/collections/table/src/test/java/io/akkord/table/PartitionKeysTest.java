@@ -105,6 +105,16 @@ class PartitionKeysTest extends WithTables {
         assertRefused(() -> read("", "filename = 'K'").rows(), "choose another name");
     }
 
+    @Test
+    void aDataFileWithAHiddenNameIsAReportedGuess() {
+        for (String ending : List.of(".csv", ".parquet")) {
+            people.write().file(folder + "/2024" + ending);
+            people.write().file(folder + "/_2023" + ending);
+            assertThat(tables.sql("from '" + folder + "/*" + ending + "'").guesses())
+                    .anyMatch(guess -> guess.contains("_2023" + ending + " is left out"));
+        }
+    }
+
     private List<String> keysOf(Table table) {
         return lines(table.select(expr("[\"the key\"]::varchar || typeof(\"the key\") || typeof(\".b\")")));
     }

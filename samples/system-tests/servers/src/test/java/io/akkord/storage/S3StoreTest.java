@@ -54,7 +54,7 @@ class S3StoreTest extends ServerContract {
 
     @Test
     void aRangeIsReadWithoutAskingForTheVersionAgain() throws IOException {
-        write("ü *~+%", "abc");
+        write("ü ~+%", "abc");
         StoredFile file = storage.list(root).get(0);
         try (Relay relay = relay("HEAD /");
                 Setting endpoint = endpoint(relay.port())) {

@@ -17,6 +17,7 @@ import io.akkord.table.source.TableSource;
 import io.akkord.table.source.file.ColumnNames;
 import io.akkord.table.source.file.Concurrently;
 import io.akkord.table.source.file.FileSet;
+import io.akkord.table.source.file.ListedFiles;
 import io.akkord.table.source.file.PartitionPacking;
 import io.akkord.table.source.file.PathColumns;
 import io.akkord.table.source.file.Piece;
@@ -54,7 +55,8 @@ public record AvroSource(FileSet files) implements ConfiguredSource.Configurable
     @Override
     public Listing listWith(GivenOptions additional, long partitionBytes) throws IOException, SQLException {
         Storage storage = Storage.guarded();
-        List<StoredFile> stored = files.list(storage);
+        ListedFiles listed = files.list(storage);
+        List<StoredFile> stored = listed.files();
         List<Header> headers = Concurrently.map(stored, file -> header(storage, file));
         Set<String> guesses = new LinkedHashSet<>();
         List<Column> columns = merge(headers, guesses);
@@ -63,7 +65,7 @@ public record AvroSource(FileSet files) implements ConfiguredSource.Configurable
                 .findFirst()
                 .ifPresent(header -> guesses.add(FileSet.shown(header.file)
                         + " has decimals of more than 38 digits, which are read as text; cast them in the query"));
-        PathColumns paths = new PathColumns(files, additional, stored, columns);
+        PathColumns paths = new PathColumns(files, additional, listed, columns);
         long storedBytes = Math.max(1, partitionBytes / EXPANSION);
         List<Piece> pieces = new ArrayList<>();
         for (StoredFile file : stored) {

@@ -14,6 +14,7 @@ import io.akkord.table.source.TableSource;
 import io.akkord.table.source.cell.CellType;
 import io.akkord.table.source.file.ColumnNames;
 import io.akkord.table.source.file.FileSet;
+import io.akkord.table.source.file.ListedFiles;
 import io.akkord.table.source.file.PartitionPacking;
 import io.akkord.table.source.file.PathColumns;
 import io.akkord.table.value.Names;
@@ -49,9 +50,9 @@ public record ExcelSource(FileSet files) implements ConfiguredSource.Configurabl
     public Listing listWith(GivenOptions additional, long partitionBytes) throws IOException, SQLException {
         ExcelSettings settings = ExcelSettings.of(additional);
         // Excel keeps a lock file beside each open workbook.
-        List<StoredFile> stored = files.list(Storage.guarded()).stream()
-                .filter(file -> !file.name().startsWith("~$"))
-                .toList();
+        ListedFiles listed =
+                files.list(Storage.guarded()).where(file -> !file.name().startsWith("~$"));
+        List<StoredFile> stored = listed.files();
         List<SheetSurvey> sheets = new ArrayList<>();
         for (StoredFile file : stored) {
             SheetSurvey sheet = Workbook.read(
@@ -72,7 +73,7 @@ public record ExcelSource(FileSet files) implements ConfiguredSource.Configurabl
         List<Column> columns = types.entrySet().stream()
                 .map(column -> new Column(column.getKey(), column.getValue().name()))
                 .toList();
-        PathColumns paths = new PathColumns(files, additional, stored, columns);
+        PathColumns paths = new PathColumns(files, additional, listed, columns);
         List<ExcelPartition.Sheet> pieces = new ArrayList<>();
         for (int i = 0; i < stored.size(); i++) {
             CellRange area = sheets.get(i).area();

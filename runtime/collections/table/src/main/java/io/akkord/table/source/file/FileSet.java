@@ -1,6 +1,7 @@
 package io.akkord.table.source.file;
 
 import io.akkord.api.internal.Redaction;
+import io.akkord.storage.Listing;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.table.schema.TableException;
@@ -31,15 +32,19 @@ public record FileSet(List<String> patterns, boolean unionByName, boolean hivePa
     }
 
     /** At least one. */
-    public List<StoredFile> list(Storage storage) throws IOException {
+    public ListedFiles list(Storage storage) throws IOException {
         List<StoredFile> files = new ArrayList<>();
+        List<String> guesses = new ArrayList<>();
         for (String pattern : patterns) {
-            files.addAll(storage.list(pattern));
+            Listing listing = Listing.of(storage, pattern);
+            files.addAll(listing.files());
+            guesses.addAll(listing.warnings());
         }
         if (files.isEmpty()) {
-            throw new TableException("There is no file in " + label());
+            throw new TableException(
+                    "There is no file in " + label() + (guesses.isEmpty() ? "" : "; " + guesses.get(0)));
         }
-        return files;
+        return new ListedFiles(files, guesses);
     }
 
     public String label() {

@@ -36,7 +36,9 @@ public final class PathColumns {
     private final PathOptions options;
 
     /** @param inFiles columns that the files have themselves; a folder of such a name adds nothing */
-    public PathColumns(FileSet set, GivenOptions additional, List<StoredFile> files, List<Column> inFiles) {
+    public PathColumns(FileSet set, GivenOptions additional, ListedFiles listed, List<Column> inFiles) {
+        List<StoredFile> files = listed.files();
+        guesses.addAll(listed.guesses());
         this.options = PathOptions.of(additional);
         String filename = options.filename().orElse(PathOptions.FILENAME);
         Set<String> taken =

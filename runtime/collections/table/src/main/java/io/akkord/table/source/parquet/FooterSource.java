@@ -48,7 +48,7 @@ public record FooterSource(String function, FileSet files) implements Configured
 
     @Override
     public Listing listWith(GivenOptions additional, long partitionBytes) throws IOException, SQLException {
-        List<StoredFile> stored = files.list(Storage.guarded());
+        List<StoredFile> stored = files.list(Storage.guarded()).files();
         try (Workspace workspace = Workspace.open()) {
             String first = select(function, stored.get(0), workspace);
             long rows = stored.size() * Long.parseLong(workspace.text("SELECT count(*) FROM (" + first + ")"));

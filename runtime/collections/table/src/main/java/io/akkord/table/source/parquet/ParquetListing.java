@@ -12,6 +12,7 @@ import io.akkord.table.source.GivenOptions;
 import io.akkord.table.source.TableSource;
 import io.akkord.table.source.file.Concurrently;
 import io.akkord.table.source.file.FileSet;
+import io.akkord.table.source.file.ListedFiles;
 import io.akkord.table.source.file.PathColumns;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -51,13 +52,14 @@ final class ParquetListing implements PrunableSource {
         this.partitionBytes = partitionBytes;
         this.decoding = settings.decoding();
         this.schema = new MergedSchema(workspace, settings, set.unionByName());
-        this.files = set.list(storage);
+        ListedFiles listed = set.list(storage);
+        this.files = listed.files();
         // Unless they are united by name, all files must have the columns of the first.
         readFooters(set.unionByName() ? files : files.subList(0, 1), schema::add, () -> false);
         this.paths = new PathColumns(
                 set,
                 options,
-                files,
+                listed,
                 schema.fields().stream().map(TableField::column).toList());
     }
 

@@ -2,6 +2,7 @@ package io.akkord.table.source.sql;
 
 import io.akkord.formats.text.BinaryFormat;
 import io.akkord.storage.Compression;
+import io.akkord.storage.Listing;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.storage.TableFormats;
@@ -82,7 +83,7 @@ enum FileFormat {
         if (named.isPresent()) {
             return named.get();
         }
-        return ofFiles(Storage.guarded().list(pattern).stream()
+        return ofFiles(Listing.preview(Storage.guarded(), pattern).stream()
                 .filter(file -> file.size() > 0)
                 .toList());
     }

@@ -10,6 +10,7 @@ import io.akkord.table.source.TableFacts;
 import io.akkord.table.source.TableSource;
 import io.akkord.table.source.file.ColumnNames;
 import io.akkord.table.source.file.FileSet;
+import io.akkord.table.source.file.ListedFiles;
 import io.akkord.table.source.file.PartitionPacking;
 import io.akkord.table.source.file.PathColumns;
 import io.akkord.table.source.file.Piece;
@@ -35,9 +36,8 @@ public final class TextListing {
     }
 
     public TableSource.Listing list(Sampler sampler, long partitionBytes) throws IOException, SQLException {
-        List<StoredFile> files = set.list(Storage.guarded()).stream()
-                .filter(file -> file.size() > 0)
-                .toList();
+        ListedFiles listed = set.list(Storage.guarded()).where(file -> file.size() > 0);
+        List<StoredFile> files = listed.files();
         FileSample sample = new FileSample(settings, sampler);
         boolean isComplete = sample.read(files, sampledFiles());
         double bytes = files.stream()
@@ -51,7 +51,7 @@ public final class TextListing {
                             ? " is empty: there is not even the name of a column"
                             : " has " + ColumnNames.TOO_MANY));
         }
-        PathColumns paths = new PathColumns(set, additional, files, own.columns());
+        PathColumns paths = new PathColumns(set, additional, listed, own.columns());
         Set<StoredFile> cuttable = sample.cuttable(
                 files.stream().filter(file -> file.size() > partitionBytes).toList(), guess.format());
         List<Piece> pieces = new ArrayList<>();
