@@ -128,15 +128,17 @@ class BucketArraysTest {
     }
 
     @Test
-    void urlsObeyWhatAWorkerAllowsAndPathsNeedNoLeave() {
+    void urlsAndPathsObeyWhatAWorkerAllows() {
         Chunked array = chunked(numbers(2, 2), 2, 2);
         try (Session worker = Akkord.local(LocalOptions.DEFAULT
                 .withDirectory(directory.resolve("node"))
-                .withSetting("akkord.files.allow", List.of(bucket + "/open")))) {
+                .withSetting("akkord.files.allow", List.of(bucket + "/open", directory + "/local")))) {
             worker.compute(ZarrArrays.save(array, directory.resolve("local"), 3));
             worker.compute(ZarrArrays.save(ZarrArrays.open(directory.resolve("local")), bucket + "/open/a", 3));
 
             assertThatThrownBy(() -> worker.compute(ZarrArrays.save(array, bucket + "/closed", 3)))
+                    .hasMessageContaining("akkord.files.allow");
+            assertThatThrownBy(() -> worker.compute(ZarrArrays.save(array, directory.resolve("closed"), 3)))
                     .hasMessageContaining("akkord.files.allow");
         }
     }
