@@ -3,6 +3,7 @@ package io.akkord.table;
 import io.akkord.api.AkkordException;
 import io.akkord.api.QuarantinedException;
 import io.akkord.api.RemoteException;
+import io.akkord.table.source.sql.VirtualColumns;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.sql.SQLException;
@@ -19,6 +20,9 @@ final class QueryErrors {
 
     private static final List<Rewrite> REWRITES = List.of(
             new Rewrite("^(?!Parser)(.*?)\\s*\\nLINE \\d+:.*", "$1"),
+            new Rewrite(
+                    VirtualColumns.NOT_FOUND + ".*",
+                    "$0\nTo get this column of files, read them with the option $1 = true"),
             new Rewrite("(when casting from source column .*)#\\d+$", "$1"),
             new Rewrite(
                     "(exists in the \\w+ extension)\\..*",

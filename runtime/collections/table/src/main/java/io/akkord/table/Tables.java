@@ -30,6 +30,7 @@ import io.akkord.table.source.jdbc.JdbcSource;
 import io.akkord.table.source.json.JsonSource;
 import io.akkord.table.source.parquet.ParquetSource;
 import io.akkord.table.source.sql.FileReferences;
+import io.akkord.table.source.sql.VirtualColumns;
 import io.akkord.table.value.GivenRows;
 import io.akkord.table.value.TypeInference;
 import java.util.ArrayList;
@@ -38,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes tables in a session. Immutable; nothing is read until an action or a question about columns needs it. */
@@ -238,10 +240,33 @@ public final class Tables {
                 filled.add(BoundSql.argument(argument));
             }
         }
-        BoundSql query = BoundSql.filled(text, filled);
-        FileReferences files = runner.compute(FileReferences.in(query.sql(), inputs.keySet()));
+        return withFiles(BoundSql.filled(text, filled), inputs, List.of());
+    }
+
+    /** A virtual column is added only when the query fails without it, because a file or another table may have such a column. */
+    private Table withFiles(BoundSql query, Map<String, Relation> named, List<String> virtual) {
+        FileReferences files = runner.compute(FileReferences.in(query.sql(), named.keySet(), virtual));
+        Map<String, Relation> inputs = new HashMap<>(named);
         files.tables().forEach(file -> inputs.put(file.name(), new Relation.Scan(file.source())));
-        return new Table(runner, new BoundSql(files.sql(), query.bindings()).over(inputs));
+        Relation relation = new BoundSql(files.sql(), query.bindings()).over(inputs);
+        boolean mayLackOne = !files.tables().isEmpty()
+                && VirtualColumns.NAMES.stream()
+                        .anyMatch(name -> !virtual.contains(name) && SqlScript.mayName(files.sql(), name));
+        if (mayLackOne) {
+            try {
+                runner.telling(Notices.to(guess -> {})).plan(relation);
+            } catch (TableException refused) {
+                // Any other error is left to the action, as for all queries.
+                Optional<String> missing = VirtualColumns.missingIn(refused).filter(name -> !virtual.contains(name));
+                if (missing.isPresent()) {
+                    return withFiles(
+                            query,
+                            named,
+                            Stream.concat(virtual.stream(), missing.stream()).toList());
+                }
+            }
+        }
+        return new Table(runner, relation);
     }
 
     /**

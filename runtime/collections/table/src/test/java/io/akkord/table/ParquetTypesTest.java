@@ -93,6 +93,20 @@ class ParquetTypesTest extends WithTables {
     }
 
     @Test
+    void virtualColumnsNeedNoOptionAndStayOutOfAStar() throws Exception {
+        write("'x'", "'y'");
+        String files = " FROM '" + folder + "/*.parquet' t";
+
+        assertThat(lines(tables.sql("SELECT *, parse_filename(filename), t.file_row_number" + files)))
+                .containsExactly("0 x 0.parquet 0", "1 y 1.parquet 0");
+        assertThat(lines(tables.sql("SELECT t.*, 2 * 3" + files + " WHERE filename LIKE '%1.parquet'")))
+                .containsExactly("1 y 6");
+        assertThat(lines(tables.sql("SELECT a AS filename" + files + " WHERE filename = 'x'")))
+                .containsExactly("x");
+        assertRefused(() -> tables.sql(files + " WHERE filename > 'a'").rows(), "filename = true");
+    }
+
+    @Test
     void whatOnlyArrowWritesIsReadExactlyOrRefusedByItsCause() throws Exception {
         new PythonScript("AKKORD_PYTHON", Assumptions::abort).run("write_parquet.py", folder);
 

@@ -38,10 +38,12 @@ final class FileFinder {
 
     private final SqlText text;
     private final String directory;
+    private final VirtualColumns virtual;
     private final Map<String, FileFormat> detected = new HashMap<>();
     private final Map<TableSource, String> names = new LinkedHashMap<>();
 
-    FileFinder(SqlText text, String directory) {
+    FileFinder(SqlText text, String directory, List<String> virtualColumns) {
+        this.virtual = new VirtualColumns(virtualColumns, text);
         this.text = text;
         this.directory = directory;
     }
@@ -59,6 +61,7 @@ final class FileFinder {
                 : Stream.concat(outer.stream(), elements(common).map(table -> table.path("key")
                                 .asText()))
                         .toList();
+        virtual.visit(node);
         String type = node.path("type").asText();
         if (type.equals("BASE_TABLE")) {
             visitTable(node, known);
@@ -94,7 +97,7 @@ final class FileFinder {
             replace(
                     table,
                     text.find(location(table), parts, false),
-                    formatOf(pattern).source(List.of(pattern), List.of()),
+                    formatOf(pattern).source(List.of(pattern), virtual.addTo(List.of(), table)),
                     alias(name));
         }
     }
@@ -126,7 +129,9 @@ final class FileFinder {
         replace(
                 table,
                 text.find(location(table), parts(function), true),
-                format.isPresent() ? format.get().source(patterns, call.options()) : aboutFiles(name, patterns, call),
+                format.isPresent()
+                        ? format.get().source(patterns, virtual.addTo(call.options(), table))
+                        : aboutFiles(name, patterns, call),
                 called);
     }
 

@@ -21,12 +21,12 @@ public record FileReferences(String sql, List<Named> tables) {
     public record Named(String name, TableSource source) {}
 
     /** The task of {@link #resolve}, with the working directory of this process. */
-    public static Task<FileReferences> in(String sql, Collection<String> knownTables) {
-        return Task.call(
-                FileReferences::resolve,
-                sql,
-                Storage.absolute("."),
-                knownTables.stream().sorted().toList());
+    public static Task<FileReferences> in(String sql, Collection<String> knownTables, List<String> virtualColumns) {
+        List<String> known = knownTables.stream().sorted().toList();
+        return virtualColumns.isEmpty()
+                ? Task.call(FileReferences::resolve, sql, Storage.absolute("."), known)
+                : Task.call(
+                        FileReferences::resolveWith, sql, Storage.absolute("."), known, List.copyOf(virtualColumns));
     }
 
     /**
@@ -36,8 +36,15 @@ public record FileReferences(String sql, List<Named> tables) {
      */
     public static FileReferences resolve(String sql, String directory, List<String> knownTables)
             throws IOException, SQLException {
+        return resolveWith(sql, directory, knownTables, List.of());
+    }
+
+    /** @param virtualColumns those of {@link VirtualColumns} that the files do not have themselves */
+    public static FileReferences resolveWith(
+            String sql, String directory, List<String> knownTables, List<String> virtualColumns)
+            throws IOException, SQLException {
         SqlText text = new SqlText(sql);
-        FileFinder finder = new FileFinder(text, directory);
+        FileFinder finder = new FileFinder(text, directory, virtualColumns);
         finder.visit(parse(text), knownTables);
         return new FileReferences(text.toString(), finder.tables());
     }
