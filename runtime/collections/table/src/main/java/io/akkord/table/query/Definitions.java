@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /** A relation and all that it reads as a list, each once: what the planner is told, and what stays with the client. */
 final class Definitions {
@@ -44,6 +45,14 @@ final class Definitions {
                 Planner::plan,
                 Task.literal(new Planner.Request(List.copyOf(all), bindings(), partitionBytes)),
                 Task.gather(listings));
+    }
+
+    List<SourceUse> uses(Planner.Answer answer) {
+        List<Integer> listed = List.copyOf(sources.values());
+        return IntStream.range(0, listed.size())
+                .mapToObj(i ->
+                        new SourceUse(answer.listings().get(i), answer.plan().inputsOf(listed.get(i)), bindings()))
+                .toList();
     }
 
     /** Where rows come from, by the places of their definitions. */

@@ -1,6 +1,5 @@
 package io.akkord.table.query;
 
-import io.akkord.table.source.TableSource;
 import io.akkord.table.value.Printable;
 import java.util.LinkedHashSet;
 import java.util.Set;
@@ -37,15 +36,20 @@ public interface Notices {
 
         @Override
         public void planned(Query query) {
-            query.listings().stream()
-                    .map(TableSource.Listing::facts)
+            query.sources().stream()
+                    .map(source -> source.listing().facts())
                     .filter(facts -> !facts.guesses().isEmpty())
                     .map(facts -> Stream.concat(
                                     Stream.of("guessed about " + facts.label() + ":"), facts.guesses().stream())
                             .map(Printable::line)
                             .collect(Collectors.joining("\n  ")))
-                    .filter(this::isNew)
-                    .forEach(message -> LOG.log(System.Logger.Level.INFO, message));
+                    .forEach(this::guessed);
+        }
+
+        private void guessed(String message) {
+            if (isNew(message)) {
+                LOG.log(System.Logger.Level.INFO, message);
+            }
         }
 
         @Override

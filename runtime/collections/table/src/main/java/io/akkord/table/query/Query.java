@@ -17,11 +17,11 @@ public final class Query {
     private final Plan plan;
     private final Map<Integer, Relation.Computed> leaves;
     private final StageGraph graph;
-    private final List<TableSource.Listing> listings;
+    private final List<SourceUse> sources;
 
     private Query(Definitions definitions, Planner.Answer answer) {
         this.plan = answer.plan();
-        this.listings = answer.listings();
+        this.sources = definitions.uses(answer);
         this.leaves = definitions.leaves(answer);
         this.graph = new StageGraph(plan, definitions.bindings(), leaves);
     }
@@ -63,7 +63,7 @@ public final class Query {
         return graph.into(sink);
     }
 
-    List<TableSource.Listing> listings() {
-        return listings;
+    List<SourceUse> sources() {
+        return sources;
     }
 }

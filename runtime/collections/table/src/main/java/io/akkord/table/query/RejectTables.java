@@ -30,8 +30,11 @@ public final class RejectTables {
     /** @param name begins the names of the graphs, so that a resumed action does not count again */
     public List<SkippedRows> count(Session session, Query query, Optional<String> name) {
         List<SkippedRows> all = new ArrayList<>();
-        for (TableSource.Listing listing : query.listings()) {
-            if (!SkippedRows.partitionsOf(listing).isEmpty()) {
+        for (SourceUse source : query.sources()) {
+            if (!SkippedRows.partitionsOf(source.listing()).isEmpty()) {
+                TableSource.Listing listing = source.mayLeaveOutFiles()
+                        ? session.compute(Task.call(SourceUse::wantedFiles, source))
+                        : source.listing();
                 SkippedRows skipped = remembered().stream()
                         .filter(known -> name.isEmpty() && known.isOf(listing))
                         .findFirst()

@@ -80,7 +80,12 @@ public final class SkippedRows {
     }
 
     static Task<List<List<Tally>>> counting(TableSource.Listing listing) {
-        long share = KEPT_CHARACTERS / listing.partitions().size();
+        long share = KEPT_CHARACTERS
+                / Math.max(
+                        1,
+                        partitionsOf(listing).stream()
+                                .filter(partition -> !partition.text().pieces().isEmpty())
+                                .count());
         return Task.gather(partitionsOf(listing).stream()
                 .map(partition -> Task.call(
                         SkippingPartition::countRejects,

@@ -1,9 +1,15 @@
 package io.akkord.table.stage;
 
 import io.akkord.table.engine.Sql;
+import io.akkord.table.engine.Workspace;
 import io.akkord.table.internal.scan.Selection;
+import io.akkord.table.schema.TableException;
+import java.sql.SQLException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * A table in the query of a stage. For tasks that are not among its readers it is empty: so each side of a union has tasks of its own.
@@ -75,8 +81,23 @@ public record Input(
                 .map(Selection::decode);
     }
 
+    /** Tests the values in the path of a file against the conditions, of which there must be some. */
+    public Predicate<List<String>> wantedPaths(Workspace workspace) {
+        Map<List<String>, Boolean> known = new HashMap<>();
+        return path -> known.computeIfAbsent(path, values -> mayMeet(values, workspace));
+    }
+
+    /** Whether a condition that fails here fails the query is for the query to find: another one may guard it. */
+    private boolean mayMeet(List<String> pathValues, Workspace workspace) {
+        try {
+            return !workspace.query(meeting(pathValues), row -> true).isEmpty();
+        } catch (SQLException | TableException undecided) {
+            return true;
+        }
+    }
+
     /** A query that has a row if a file with these values in its path meets the conditions. */
-    String meeting(List<String> pathValues) {
+    private String meeting(List<String> pathValues) {
         String row = "SELECT " + "NULL, ".repeat(origin.ownColumns()) + String.join(", ", pathValues);
         return Sql.with(
                 List.of(define(row)),

@@ -12,9 +12,7 @@ import io.akkord.table.schema.TableException;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -37,22 +35,12 @@ public record StageTask<R>(Stage stage, List<Binding> bindings, String engine, S
             if (input.pathConditions().isEmpty()) {
                 return this;
             }
-            Map<List<String>, Boolean> known = new HashMap<>();
-            Predicate<List<String>> wanted = path -> known.computeIfAbsent(path, values -> mayMeet(values, workspace));
+            Predicate<List<String>> wanted = input.wantedPaths(workspace);
             return new Given(
                     input,
                     pieces.stream()
                             .map(piece -> piece.keeping(wanted, columns()))
                             .toList());
-        }
-
-        /** Whether a condition that fails here fails the query is for the query to find: another one may guard it. */
-        private boolean mayMeet(List<String> pathValues, Workspace workspace) {
-            try {
-                return !workspace.query(input.meeting(pathValues), row -> true).isEmpty();
-            } catch (SQLException | TableException undecided) {
-                return true;
-            }
         }
 
         String open(Workspace workspace) throws SQLException, IOException {

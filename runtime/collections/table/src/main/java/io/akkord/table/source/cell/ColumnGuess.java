@@ -53,8 +53,11 @@ public final class ColumnGuess {
         if (values++ < LOOKED_AT && Cells.resemblesValue(Cells.text(text, from, to))) {
             likeValues++;
         }
+        if (left.isEmpty()) {
+            return;
+        }
         groups.add(text, from, to);
-        if (left.isEmpty() || (isNumeric && hasKnownShape(text, from, to))) {
+        if (isNumeric && hasKnownShape(text, from, to)) {
             return;
         }
         lastLeft = left.get(0).format;
@@ -66,7 +69,7 @@ public final class ColumnGuess {
             isNumeric =
                     left.stream().allMatch(candidate -> candidate.format.type().isNumber());
         }
-        if (notANumber == null && Cells.isWord(text, from, to, "nan")) {
+        if (notANumber == null && to - from == 3 && Cells.isWord(text, from, to, "nan")) {
             notANumber = new Witness(place.get(), Cells.text(text, from, to));
         }
         if (rounded == null && isNumeric && !isGiven && significantDigits(text, from, to) > DOUBLE_DIGITS) {

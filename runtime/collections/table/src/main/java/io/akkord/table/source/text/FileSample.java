@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 
 /** Shows a sampler the beginnings of some files. Remote files are fetched concurrently, most by one request. For one thread. */
 final class FileSample {
-    static final int USUAL_FILES = 32;
-
+    private static final int USUAL_FILES = 32;
+    private static final int FILES_OF_REMOTE_PARTITIONS = 12;
     private static final long SAMPLED_BYTES = 4 << 20;
     private static final long BYTES_FOR_EMPTY_COLUMNS = 16 << 20;
     private static final int MOST_PREFETCHED = 512 << 10;
@@ -42,6 +42,16 @@ final class FileSample {
     FileSample(TextSettings settings, Sampler sampler) {
         this.settings = settings;
         this.sampler = sampler;
+    }
+
+    /**
+     * A query often needs only one of many remote folders {@code key=value}, so fewer of those are sampled. The sample does
+     * not follow the query's filter, because types and skipped rows must be the same in all queries.
+     */
+    static int usualCount(List<StoredFile> files) {
+        return files.size() > USUAL_FILES && files.get(0).url().matches(".+://.+=.*/.+")
+                ? FILES_OF_REMOTE_PARTITIONS
+                : USUAL_FILES;
     }
 
     /** Samples the first file, the last, and some evenly between. Returns whether that were all rows of all files. */

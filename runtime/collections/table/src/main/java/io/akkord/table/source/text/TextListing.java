@@ -39,7 +39,7 @@ public final class TextListing {
         ListedFiles listed = set.list(Storage.guarded()).where(file -> file.size() > 0);
         List<StoredFile> files = listed.files();
         FileSample sample = new FileSample(settings, sampler);
-        boolean isComplete = sample.read(files, sampledFiles());
+        boolean isComplete = sample.read(files, sampledFiles(files));
         double bytes = files.stream()
                 .mapToDouble(file -> (double) plainBytes(file, file.size()))
                 .sum();
@@ -73,11 +73,11 @@ public final class TextListing {
                         .toList());
     }
 
-    private int sampledFiles() {
+    private int sampledFiles(List<StoredFile> files) {
         boolean readsAll = settings.sampleRows() == Long.MAX_VALUE || set.unionByName();
         return readsAll
                 ? Integer.MAX_VALUE
-                : CommonOptions.sampledFiles(additional).orElse(FileSample.USUAL_FILES);
+                : CommonOptions.sampledFiles(additional).orElse(FileSample.usualCount(files));
     }
 
     private Partition partition(RowFormat format, List<Piece> pieces) {
