@@ -170,6 +170,7 @@ class SameRecordsTest extends StreamFixture {
             for (String stored : List.of("windows-1250", "UTF-8")) {
                 String url = "http://localhost:" + server.getAddress().getPort() + "/" + stored;
                 assertThat(tables.csv(url).toBag(String.class).toList()).containsExactly("Łódź");
+                assertThat(all(streams.text(CsvFiles.in(url)), TO_THE_END)).containsExactly("{\"city\":\"Łódź\"}");
                 assertThat(bags.lines(url).toList()).containsExactly("city", "Łódź");
             }
         } finally {

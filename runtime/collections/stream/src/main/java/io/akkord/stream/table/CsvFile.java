@@ -6,6 +6,7 @@ import io.akkord.storage.StoredFile;
 import io.akkord.stream.connect.Range;
 import io.akkord.stream.connect.Source;
 import io.akkord.stream.value.StreamException;
+import io.akkord.table.engine.Partition;
 import io.akkord.table.engine.Workspace;
 import io.akkord.table.format.CsvOptions;
 import io.akkord.table.schema.Column;
@@ -14,6 +15,7 @@ import io.akkord.table.source.ConfiguredSource;
 import io.akkord.table.source.TableSource;
 import io.akkord.table.source.csv.CsvSource;
 import io.akkord.table.source.file.FileSet;
+import io.akkord.table.source.text.SkippingPartition;
 import io.akkord.table.value.FromEngine;
 import io.akkord.table.value.SqlType;
 import java.io.IOException;
@@ -57,8 +59,8 @@ record CsvFile(StoredFile file, CsvOptions options) {
     private List<Long> count() throws IOException {
         try {
             TableSource.Listing listing = list();
-            listing.facts().guesses().forEach(guess -> System.getLogger(CsvFiles.class.getName())
-                    .log(System.Logger.Level.WARNING, "{0}: {1}", FileSet.shown(file), guess));
+            listing.facts().guesses().forEach(this::warn);
+            reportSkippedRows(listing);
             List<Long> counts = new ArrayList<>();
             for (int partition = 0; partition < listing.partitions().size(); partition++) {
                 try (Workspace workspace = Workspace.open()) {
@@ -69,6 +71,27 @@ record CsvFile(StoredFile file, CsvOptions options) {
         } catch (TableException | SQLException e) {
             throw new StreamException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    private void reportSkippedRows(TableSource.Listing listing) throws IOException, SQLException {
+        long skipped = 0;
+        for (Partition partition : listing.partitions()) {
+            if (partition instanceof SkippingPartition skipping) {
+                skipped += SkippingPartition.countRejects(
+                                skipping, listing.facts().columns(), 0)
+                        .stream()
+                        .mapToLong(SkippingPartition.Tally::rejected)
+                        .sum();
+            }
+        }
+        if (skipped > 0) {
+            warn("ignore_errors skips " + skipped + " of its rows; read the file as a table to see its rejects");
+        }
+    }
+
+    private void warn(String message) {
+        System.getLogger(CsvFiles.class.getName())
+                .log(System.Logger.Level.WARNING, FileSet.shown(file) + ": " + message);
     }
 
     void read(Range range, Source.Receiver each) throws Exception {

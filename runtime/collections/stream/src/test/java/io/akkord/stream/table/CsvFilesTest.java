@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.stream.connect.Range;
+import io.akkord.table.format.CsvOptions;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -12,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.logging.Logger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -63,5 +66,25 @@ class CsvFilesTest {
         assertThat(nextBatch()).isEmpty();
         assertThat(nextBatch()).isEqualTo(expected.subList(0, 100_000));
         assertThat(nextBatch()).isEqualTo(expected.subList(100_000, 110_000));
+    }
+
+    @Test
+    void aBadRowRefusesItsFileOrIsCountedInTheLog() throws IOException {
+        Files.writeString(folder.resolve("a.csv"), "a,b\n1,2\n3,4,5\n6,7\n");
+        assertThatThrownBy(() -> CsvFiles.in(folder.toString()).survey(last, true))
+                .hasMessageContaining("a.csv, row 3");
+
+        List<String> warnings = new ArrayList<>();
+        Logger log = Logger.getLogger(CsvFiles.class.getName());
+        log.setFilter(record -> !warnings.add(record.getMessage()));
+        try {
+            assertThat(CsvFiles.in(folder.toString(), CsvOptions.defaults().with("ignore_errors", true))
+                            .survey(last, true))
+                    .extracting(Range::end)
+                    .containsExactly(2L);
+        } finally {
+            log.setFilter(null);
+        }
+        assertThat(warnings).anyMatch(warning -> warning.contains("skips 1 of its rows"));
     }
 }
