@@ -90,6 +90,17 @@ class RoundTripTest extends WithTables {
     }
 
     @Test
+    void rareInfinitiesInALargeFileAreQuotedAndTheOtherLinesStay() throws IOException {
+        quiet.sql("select if(range % 997 = 0, '-inf'::double, -range) a from range(30000)")
+                .write()
+                .file(folder + "/a.jsonl");
+        assertThat(Files.readAllLines(folder.resolve("a.jsonl")))
+                .isEqualTo(IntStream.range(0, 30_000)
+                        .mapToObj(i -> "{\"a\":" + (i % 997 == 0 ? "\"-Infinity\"" : -i + ".0") + "}")
+                        .toList());
+    }
+
+    @Test
     void formulasAreEscapedInTextsAndNamesButNotInNumbers() {
         TableWriter writer = quiet.sql("select unnest(['=1+1', ' @x', '-2', 'a;=b']) as \"+s\", -1 as n")
                 .write()

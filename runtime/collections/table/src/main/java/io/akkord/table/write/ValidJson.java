@@ -31,9 +31,18 @@ final class ValidJson extends OutputStream {
 
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
-        for (int i = offset; i < offset + length; i++) {
-            write(bytes[i]);
+        String text = new String(bytes, offset, length, StandardCharsets.ISO_8859_1);
+        if (isArray || text.contains("NaN") || text.contains("Infinity")) {
+            writeEach(bytes, offset, length);
+            return;
         }
+        // Whole lines without these words need no look at each byte.
+        int first = text.indexOf('\n') + 1;
+        int last = text.lastIndexOf('\n') + 1;
+        writeEach(bytes, offset, first);
+        drain();
+        out.write(bytes, offset + first, last - first);
+        writeEach(bytes, offset + last, length - last);
     }
 
     @Override
@@ -44,6 +53,12 @@ final class ValidJson extends OutputStream {
             put(next);
         } else {
             writeOutsideOfString(next & 0xff);
+        }
+    }
+
+    private void writeEach(byte[] bytes, int offset, int length) throws IOException {
+        for (int i = offset; i < offset + length; i++) {
+            write(bytes[i]);
         }
     }
 
@@ -69,17 +84,21 @@ final class ValidJson extends OutputStream {
 
     private void put(int next) throws IOException {
         if (size == buffer.length) {
-            out.write(buffer);
-            size = 0;
+            drain();
         }
         buffer[size++] = (byte) next;
     }
 
     @Override
     public void close() throws IOException {
-        out.write(buffer, 0, size);
+        drain();
         if (isArray) {
             out.write((previous < 0 ? "[]\n" : "\n]\n").getBytes(StandardCharsets.UTF_8));
         }
+    }
+
+    private void drain() throws IOException {
+        out.write(buffer, 0, size);
+        size = 0;
     }
 }
