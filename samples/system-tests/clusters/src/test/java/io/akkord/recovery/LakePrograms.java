@@ -34,7 +34,12 @@ final class LakePrograms {
             Path first = folder.resolve("a.parquet");
             tables.sql("FROM range(10) t(n)").write().file(first.toString());
             Files.copy(first, folder.resolve("b.parquet"));
-            commit(gate, 0, CREATE + ADD.formatted("a.parquet", Files.size(first)) + ADD.formatted("b.parquet", Files.size(first)));
+            commit(
+                    gate,
+                    0,
+                    CREATE
+                            + ADD.formatted("a.parquet", Files.size(first))
+                            + ADD.formatted("b.parquet", Files.size(first)));
         }
         JavaFunction held = tables.function(Long.class, Long.class, n -> {
             commit(gate, 1, "{\"remove\":{\"path\":\"b.parquet\",\"dataChange\":true}}\n");
@@ -42,14 +47,18 @@ final class LakePrograms {
         });
         Table table = tables.delta(folder.toString());
 
-        List<Row> total = tables.sql("SELECT sum({1}(n))::BIGINT FROM {0}", table, held).named(run.name()).rows();
+        List<Row> total = tables.sql("SELECT sum({1}(n))::BIGINT FROM {0}", table, held)
+                .named(run.name())
+                .rows();
 
         assertThat(total.get(0).values()).containsExactly(90L);
         assertThat(table.count()).isEqualTo(10);
     }
 
     private static void commit(Gate gate, int version, String actions) throws IOException {
-        Storage.unguarded().createIfAbsent(
-                gate.file("delta") + "/_delta_log/%020d.json".formatted(version), Storage.Content.of(actions.getBytes(StandardCharsets.UTF_8)));
+        Storage.unguarded()
+                .createIfAbsent(
+                        gate.file("delta") + "/_delta_log/%020d.json".formatted(version),
+                        Storage.Content.of(actions.getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -111,16 +111,25 @@ class JdbcTablesTest {
 
     @Test
     void aFilterThatReachesTheDatabaseKeepsItsMeaning() {
-        String query = "SELECT *, (ARRAY['a', 'B', 'it''s \\ é'])[i % 4] AS word, 'x'::char(3) AS padded, (i / 10.0)::float4 AS rough,"
-                + " i > 9 AS flag, md5('')::uuid AS id FROM (" + NUMBERED + "\n) n";
+        String query =
+                "SELECT *, (ARRAY['a', 'B', 'it''s \\ é'])[i % 4] AS word, 'x'::char(3) AS padded, (i / 10.0)::float4 AS rough,"
+                        + " i > 9 AS flag, md5('')::uuid AS id FROM (" + NUMBERED + "\n) n";
         Table pushed = read(query, login);
         Table plain = read(query, login.pushdown(false));
 
         for (String condition : List.of(
-                "Whole IS NULL OR exact > 12.7135", "tiny <= 7 / 3e9 AND NOT flag", "day > TIMESTAMP '2024-04-08 12:00:00'",
-                "moment::DATE = '2024-03-31' AND instant < '2024-03-31 04:30:00+02'", "word = 'it''s \\ é'",
-                "word < 'a' AND padded = 'x  '", "rough = 0.1 OR id = 'none'", "rough = 0.1")) {
-            assertThat(pushed.where(condition).count()).as(condition).isPositive().isEqualTo(plain.where(condition).count());
+                "Whole IS NULL OR exact > 12.7135",
+                "tiny <= 7 / 3e9 AND NOT flag",
+                "day > TIMESTAMP '2024-04-08 12:00:00'",
+                "moment::DATE = '2024-03-31' AND instant < '2024-03-31 04:30:00+02'",
+                "word = 'it''s \\ é'",
+                "word < 'a' AND padded = 'x  '",
+                "rough = 0.1 OR id = 'none'",
+                "rough = 0.1")) {
+            assertThat(pushed.where(condition).count())
+                    .as(condition)
+                    .isPositive()
+                    .isEqualTo(plain.where(condition).count());
         }
     }
 

@@ -22,7 +22,8 @@ final class BrotliPages {
 
     private BrotliPages() {}
 
-    static void decompress(ByteBuffer chunk, OutputStream out) throws IOException {
+    static void decompress(byte[] pages, OutputStream out) throws IOException {
+        ByteBuffer chunk = ByteBuffer.wrap(pages);
         while (chunk.hasRemaining()) {
             Struct header = new Struct(chunk);
             int size = header.i32(COMPRESSED_SIZE);
@@ -39,10 +40,10 @@ final class BrotliPages {
             out.write(StructBuilder.copyOf(header, COMPRESSED_SIZE, CRC)
                     .i32(COMPRESSED_SIZE, header.i32(UNCOMPRESSED_SIZE))
                     .toBytes());
-            out.write(chunk.array(), chunk.position(), plain);
+            out.write(pages, chunk.position(), plain);
             if (plain < header.i32(UNCOMPRESSED_SIZE)) {
                 copy(
-                        new ByteArrayInputStream(chunk.array(), chunk.position() + plain, size - plain),
+                        new ByteArrayInputStream(pages, chunk.position() + plain, size - plain),
                         header.i32(UNCOMPRESSED_SIZE) - plain,
                         out);
             }

@@ -102,7 +102,7 @@ final class LocalParquet {
         long inTail = from - (file.size() - tail.limit());
         try (FileChannel out = FileChannel.open(transfer.to, StandardOpenOption.WRITE);
                 InputStream in = inTail >= 0
-                        ? new ByteArrayInputStream(tail.array(), (int) inTail, (int) length)
+                        ? new ByteArrayInputStream(tail.array(), tail.arrayOffset() + (int) inTail, (int) length)
                         : storage.open(file, from, length)) {
             return in.transferTo(Channels.newOutputStream(out.position(from)));
         }
@@ -149,7 +149,7 @@ final class LocalParquet {
         try {
             byte[] compressed = Channels.newInputStream(copy.position(pages.from()))
                     .readNBytes(Math.toIntExact(pages.to() - pages.from()));
-            BrotliPages.decompress(ByteBuffer.wrap(compressed), Channels.newOutputStream(copy.position(start)));
+            BrotliPages.decompress(compressed, Channels.newOutputStream(copy.position(start)));
         } catch (IOException | IllegalArgumentException | BufferUnderflowException | ArithmeticException e) {
             throw new TableException(
                     FileSet.shown(file) + " has a column that cannot be decompressed: " + e.getMessage(), e);
