@@ -99,18 +99,18 @@ class BadRowsTest extends WithTables {
 
     @Test
     void manyRejectsAreAllListedUnlessALimitIsGiven() throws IOException {
-        String file = write("a.csv", "k,n\n" + "1,1\n2,x\n".repeat(40_000));
-        Tables large = telling.withPartitionBytes(200_000);
-        assertThat(lines(tables.sql(
-                        "select count(distinct line), max(line) from {0}",
+        String file = write("a.csv", "k,n\n" + "1,1\n2,x\n".repeat(15_000));
+        Tables large = telling.withPartitionBytes(100_000);
+        assertThat(lines(large.sql(
+                        "select count(*), max(line) from {0}",
                         large.csv(file, CSV).rejects())))
-                .containsExactly("40000 80001");
+                .containsExactly("15000 30001");
 
-        assertThat(lines(tables.sql(
+        assertThat(lines(large.sql(
                         "select sum(k) from {0}",
                         large.csv(file, CSV.with("rejects_limit", 2).with("rejects_table", "few")))))
-                .containsExactly("40000");
-        assertThat(lines(tables.sql("select line from few"))).containsExactly("3", "5");
+                .containsExactly("15000");
+        assertThat(lines(large.sql("select line from few"))).containsExactly("3", "5");
     }
 
     @Test

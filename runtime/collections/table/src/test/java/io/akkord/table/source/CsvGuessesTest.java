@@ -26,6 +26,11 @@ class CsvGuessesTest extends WithFiles {
     }
 
     @Test
+    void aQuotedNumeralAboveBareValuesIsAName() throws Exception {
+        assertRead(csv("\"7\"\n2\ninf\n3\n"), "7 DOUBLE", "2.0", "inf", "3.0");
+    }
+
+    @Test
     void aFirstRowLikeTheOthersIsData() throws Exception {
         for (String text : List.of(
                 "1,2,3\n4,5,6\n7,8,9",

@@ -71,7 +71,8 @@ enum Quoting {
                                     .anyMatch(row -> row.isQuoted(column)
                                             && !isSpecial(row.written().get(column))
                                             && !row.cell(column).contains(" "))
-                            && filled.stream().allMatch(row -> Cells.looksLikeValue(row.cell(column)));
+                            && filled.stream()
+                                    .allMatch(row -> !row.isQuoted(column) || Cells.looksLikeValue(row.cell(column)));
                 });
     }
 
