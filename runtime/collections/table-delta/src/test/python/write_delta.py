@@ -17,8 +17,9 @@ def append(first: int, is_wider: bool = False) -> None:
         {
             "id": n,
             "city": ["New York", "a/b=50%+é", None, "01"][n % 4],
-            "day": date(2026, 1, 1 + n % 2),
+            "order day": date(2026, 1, 1 + n % 2),
             "amount": Decimal("12345678901234567.89") + n,
+            "huge": Decimal(10**25 + n),
             "time": datetime(2026, 1, 1, 0, 0, n, 999, UTC),
             "local": datetime(2026, 1, 1, n % 24),
             "items": [{"count": n, **more}] if n % 5 else None,
@@ -26,7 +27,7 @@ def append(first: int, is_wider: bool = False) -> None:
         }
         for n in range(first, first + 12)
     ]
-    write_deltalake(TABLE, pa.Table.from_pylist(rows), mode="append", schema_mode="merge", partition_by=["city", "day"])
+    write_deltalake(TABLE, pa.Table.from_pylist(rows), mode="append", schema_mode="merge", partition_by=["city", "order day"])
 
 
 append(0)
@@ -37,7 +38,7 @@ DeltaTable(TABLE).create_checkpoint()
 append(24, is_wider=True)
 DeltaTable(TABLE).optimize.compact()
 DeltaTable(TABLE).delete()
-replacement = pa.table({"id": ["x"], "city": ["Ulm"], "day": [date(2026, 2, 1)]})
+replacement = pa.table({"id": ["x"], "city": ["Ulm"], "order day": [date(2026, 2, 1)]})
 write_deltalake(TABLE, replacement, mode="overwrite", schema_mode="overwrite")
 
 for commit in DeltaTable(TABLE).history():

@@ -61,7 +61,6 @@ public final class TableFormats {
     private static final Set<Location> APPENDABLE = ConcurrentHashMap.newKeySet();
 
     /** A table format. Its text is the name of its project. */
-    @Internal
     public enum Format {
         DELTA("Delta Lake"),
         ICEBERG("Apache Iceberg"),
@@ -80,7 +79,6 @@ public final class TableFormats {
     }
 
     /** A folder or a pattern reaches into a table, whose files must not be read as plain files. */
-    @Internal
     public static final class TableFolderException extends FileSystemException {
         private final Format format;
         private final @Nullable String root;

@@ -12,13 +12,16 @@ public final class PythonScript {
     private static final int LACKS_A_LIBRARY = 77;
     private static final String RUNNER =
             """
-            import runpy, sys
+            import os, runpy, sys
             sys.argv = sys.argv[1:]
             try:
                 runpy.run_path(sys.argv[0], run_name="__main__")
             except ModuleNotFoundError as missing:
                 print(missing)
                 sys.exit(%d)
+            # Arrow's threads may abort an interpreter that shuts down normally.
+            sys.stdout.flush()
+            os._exit(0)
             """
                     .formatted(LACKS_A_LIBRARY);
 

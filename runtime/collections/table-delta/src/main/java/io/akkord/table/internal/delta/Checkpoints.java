@@ -6,7 +6,6 @@ import io.akkord.table.engine.Workspace;
 import io.akkord.table.source.parquet.MappedParquet;
 import io.akkord.table.source.parquet.TableField;
 import io.delta.kernel.data.FilteredColumnarBatch;
-import io.delta.kernel.defaults.engine.DefaultJsonHandler;
 import io.delta.kernel.engine.FileReadResult;
 import io.delta.kernel.engine.ParquetHandler;
 import io.delta.kernel.expressions.Column;
@@ -44,7 +43,7 @@ record Checkpoints(DeltaLog log, Workspace workspace) implements ParquetHandler 
                             MappedParquet.read(workspace, log.find(path), fields),
                             Sql.list(fields.size(), i -> "c" + i + " IS NOT NULL"),
                             Sql.text(json)));
-            return new DefaultJsonHandler(new KernelFiles(new DeltaLog(Storage.unguarded(), json.toString())))
+            return new LogActions(new DeltaLog(Storage.unguarded(), json.toString()))
                     .readJsonFiles(
                             Utils.singletonCloseableIterator(FileStatus.of(DeltaLog.ROOT, Files.size(json), 0)),
                             schema,

@@ -43,6 +43,10 @@ record DeltaStatistics(JsonNode json) {
 
     /** @param direction -1 for the minimum and 1 for the maximum */
     private static Optional<Value> bound(JsonNode bound, String type, int direction) {
+        // deltalake clamps a whole decimal to the range of a long.
+        if (bound.isLong() && (bound.asLong() == Long.MAX_VALUE || bound.asLong() == Long.MIN_VALUE)) {
+            return Optional.empty();
+        }
         if (bound.isNumber() && (Value.isFloating(type) || type.startsWith("DECIMAL"))) {
             // A decimal may have passed through a double, and a double may have been a float when the file was written.
             BigDecimal number = bound.decimalValue();

@@ -3,7 +3,6 @@ package io.akkord.table.internal.delta;
 import io.akkord.table.engine.Workspace;
 import io.delta.kernel.defaults.engine.DefaultExpressionHandler;
 import io.delta.kernel.defaults.engine.DefaultFileSystemClient;
-import io.delta.kernel.defaults.engine.DefaultJsonHandler;
 import io.delta.kernel.engine.Engine;
 import io.delta.kernel.engine.ExpressionHandler;
 import io.delta.kernel.engine.FileSystemClient;
@@ -24,7 +23,7 @@ record KernelEngine(DeltaLog log, Optional<Workspace> workspace) implements Engi
 
     @Override
     public JsonHandler getJsonHandler() {
-        return new DefaultJsonHandler(new KernelFiles(log));
+        return new LogActions(log);
     }
 
     @Override

@@ -65,8 +65,9 @@ class DeltaTablesTest {
         for (String condition : List.of(
                 "city = 'a/b=50%+é'",
                 "city IS NULL",
-                "length(city) = 2 AND day > '2026-01-01'",
+                "length(city) = 2 AND \"order day\" > '2026-01-01'",
                 "note IS NULL",
+                "huge > 10000000000000000000",
                 "amount = 12345678901234602.89",
                 "time > '2026-01-01 00:00:35.0005'",
                 "local <= '2026-01-01'")) {
@@ -77,7 +78,7 @@ class DeltaTablesTest {
                             texts(tables.parquet(folder + "/4.parquet").where(condition)));
         }
         assertThat(texts(tables.sql("FROM '" + orders + "/'")))
-                .containsExactly("{'id': x, 'city': Ulm, 'day': 2026-02-01}");
+                .containsExactly("{'id': x, 'city': Ulm, 'order day': 2026-02-01}");
     }
 
     @ParameterizedTest
