@@ -51,12 +51,23 @@ class CsvGuessesTest extends WithFiles {
     void aDoubtfulHeaderIsAskedFor() throws Exception {
         for (String text : List.of(
                 "Country,2023\nChad,4100\nPeru,2800",
+                "tea,10,20,30\njam,12.5,22.5,31.5\nrum,9.5,19.5,28.5",
+                "tea,2000\njam,1500.5\nrum,990.5",
                 "Store,1,2,3\nNorth,120,540,700\nSouth,140,610,900",
                 "store,101,205\nA,7,3\nB,5,8")) {
             assertRefused(csv(text), "a.csv, row 1", "header = true", "header = false");
             assertThat(Sources.rows(csv(CSV.header(true)))).hasSize(2);
             assertThat(Sources.rows(csv(CSV.header(false)))).hasSize(3);
         }
+    }
+
+    @Test
+    void quotedNumbersBelowABareNameAreNumbers() throws Exception {
+        assertRead(csv("\"id\",amount\n\"10\",\"9.5\"\n"), "id BIGINT, amount DOUBLE", "10|9.5");
+        assertRead(
+                csv("id,\"name\",amount\n1,\"a\",\"1,200.50\"\n"),
+                "id BIGINT, name VARCHAR, amount DOUBLE",
+                "1|a|1200.5");
     }
 
     @Test

@@ -58,11 +58,16 @@ final class NumeralHeader {
                         < table.size() - 1;
         boolean standsOut = words().anyMatch(this::standsOut);
         boolean isUnlike = all(this::isUnlikeBelow);
-        if ((isPeriod || isSeries) && (standsOut || (table.size() > 2 && all(this::isAboveFractions)))) {
+        boolean isAboveFractions = table.size() > 2 && all(this::isAboveFractions);
+        // pandas numbers the columns of a matrix from 0.
+        boolean isTypical = isPeriod
+                ? all(column -> below(column).stream().allMatch(cell -> cell.matches("-?\\d{1,2}[.,]\\d*")))
+                : first.cell(0).equals("0") && step(first) == 1;
+        if ((isPeriod || isSeries) && (standsOut || (isAboveFractions && isTypical))) {
             return true;
         }
-        if ((isPeriod && (first.width() > 1 || isUnlike))
-                || (isSeries && (isUnlike || numerals.size() >= LONG_SERIES))
+        if ((isPeriod && (first.width() > 1 || isUnlike || isAboveFractions))
+                || (isSeries && (isUnlike || isAboveFractions || numerals.size() >= LONG_SERIES))
                 || (standsOut && table.size() > 2 && (isUnlike || isAscending()))) {
             throw new BadRow(
                     BadRow.Kind.FATAL,

@@ -30,7 +30,7 @@ enum Quoting {
         boolean allowsSpaces = bare.stream().anyMatch(name -> name.contains(" "));
         Predicate<String> needsNoQuotes = cell -> !isSpecial(cell) && (allowsSpaces || !cell.contains(" "));
         if (!bare.isEmpty() && cells(header, true).anyMatch(needsNoQuotes)) {
-            return BY_TYPE;
+            return quotesNumbersToo(table) ? USUAL : BY_TYPE;
         }
         if (header.written().stream().filter(name -> !isSpecial(name)).count() > 1) {
             return USUAL;
@@ -49,6 +49,22 @@ enum Quoting {
                         && table.stream().flatMap(row -> cells(row, true)).anyMatch(needsNoQuotes)
                 ? BY_TYPE
                 : USUAL;
+    }
+
+    /**
+     * A writer that quotes by type also quotes the names of its text columns, so quoted numbers below a bare name contradict that.
+     * If all columns are text, {@link CsvOutput} leaves the first name that allows it bare.
+     */
+    private static boolean quotesNumbersToo(List<Head.Row> table) {
+        Head.Row header = table.get(0);
+        boolean hasOneBareName = cells(header, false).count() == 1;
+        return IntStream.range(0, header.width())
+                .filter(column ->
+                        !isSpecial(header.written().get(column)) && !Cells.looksLikeValue(header.cell(column)))
+                .skip(hasOneBareName ? 1 : 0)
+                .filter(column -> !header.isQuoted(column))
+                .anyMatch(column ->
+                        table.stream().anyMatch(row -> Cells.looksLikeValue(row.cell(column)) && row.isQuoted(column)));
     }
 
     /** Whether a writer has a reason to quote it, whatever its type. */
