@@ -4,11 +4,8 @@ import datetime
 import random
 import sys
 
-try:
-    import openpyxl
-    import pandas
-except ImportError:
-    sys.exit(3)
+import openpyxl
+import pandas
 
 
 def random_row(number: int) -> list[object]:

@@ -24,11 +24,15 @@ write(
     "decimals",
     {
         "fits": pa.array([Decimal("1234567890123456789.01"), Decimal("-0.05")], pa.decimal256(50, 2)),
+        "bignumeric": pa.array([Decimal("-1234.5"), None], pa.decimal256(76, 38)),
+        "too_fine": pa.array([Decimal("1e-21"), None], pa.decimal256(76, 38)),
         "just_over": pa.array([Decimal(10**38), None], pa.decimal256(40, 0)),
         "sign_bit": pa.array([Decimal(2**128 - 5), None], pa.decimal256(40, 0)),
         "far_over": pa.array([Decimal(10**50), None], pa.decimal256(60, 0)),
     },
 )
+for unit in ("s", "ms"):
+    write(f"unit-{unit}", {"d": pa.array([1], pa.duration(unit))})
 write("nan", {"x": [1.0, float("nan")]})
 for pages in ("1.0", "2.0"):
     write(

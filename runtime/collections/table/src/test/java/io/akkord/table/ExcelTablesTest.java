@@ -2,11 +2,9 @@ package io.akkord.table;
 
 import static io.akkord.table.Workbooks.styled;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.abort;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.akkord.storage.testkit.PythonScript;
 import io.akkord.table.format.ExcelOptions;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,13 +14,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ExcelTablesTest extends WithTables {
 
     private static final ExcelOptions EXCEL = ExcelOptions.defaults();
-    private static final int NO_PACKAGES = 3;
 
     @TempDir
     Path folder;
@@ -41,24 +39,8 @@ class ExcelTablesTest extends WithTables {
 
     @Test
     void randomWorkbooksOfOpenpyxlAreReadAsPandasReadsThem() throws Exception {
-        long seed = 34;
-        Process python;
-        try {
-            python = new ProcessBuilder(
-                            System.getenv().getOrDefault("AKKORD_PYTHON", "python3"),
-                            "src/test/python/workbooks.py",
-                            folder.toString(),
-                            "" + seed)
-                    .redirectErrorStream(true)
-                    .start();
-        } catch (IOException e) {
-            python = abort("left out: there is no Python");
-        }
-        String output = new String(python.getInputStream().readAllBytes(), UTF_8);
-        assumeTrue(
-                python.waitFor() != NO_PACKAGES,
-                "left out: set AKKORD_PYTHON to a Python with openpyxl, pandas and pyarrow");
-        assertThat(python.exitValue()).as(output).isZero();
+        long seed = 7919;
+        new PythonScript("AKKORD_PYTHON", Assumptions::abort).run("workbooks.py", folder, seed);
 
         for (String name : List.of("1900", "1904", "iso")) {
             Table sheet = tables.sql("from '" + folder.resolve(name) + ".xlsx'");

@@ -112,13 +112,16 @@ class ParquetTypesTest extends WithTables {
 
         assertThat(select("concat_ws(' ', nested, ms, ns)", "durations", ""))
                 .containsExactly("{'n': 1, 'laps': ['00:01:30']} 00:00:01.5 -00:00:00.000002");
-        assertRefused(() -> select("fine", "durations", ""), "durations.parquet", "nanoseconds", "BIGINT");
+        assertRefused(() -> select("fine", "durations", ""), "durations.parquet", "nanoseconds", "types");
+        assertRefused(() -> select("d", "unit-*", ", types = {d: 'BIGINT'}"), "another unit");
+        assertThat(select("sum(bignumeric)::DOUBLE", "decimals", "")).containsExactly("-1234.5");
         assertThat(select("fine", "durations", ", types = {fine: 'BIGINT'}")).containsExactly("1");
         assertThat(select("fits", "decimals", "")).containsExactly("1234567890123456789.01", "-0.05");
         assertThat(select("min(fits)", "decimals", ", types = {fits: 'DOUBLE'}"))
                 .containsExactly("-0.05");
-        for (String column : List.of("just_over", "sign_bit", "far_over")) {
-            assertRefused(() -> select(column, "decimals", ""), "decimals.parquet", "more than 38 digits", "DOUBLE");
+        for (String column : List.of("too_fine", "just_over", "sign_bit", "far_over")) {
+            assertRefused(
+                    () -> select(column, "decimals", ""), "decimals.parquet", "more digits than DECIMAL(38", "DOUBLE");
         }
         assertThat(select("log10(max(far_over))::INTEGER", "decimals", ", types = {far_over: 'DOUBLE'}"))
                 .containsExactly("50");

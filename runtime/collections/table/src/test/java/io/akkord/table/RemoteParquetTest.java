@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -100,10 +101,13 @@ class RemoteParquetTest extends WithTables {
     }
 
     @Test
-    void theFilesThatAreReadDecideTheTypes() throws Exception {
-        bucket.put("t/k=1/a.parquet", parquet("SELECT 1 AS n, NULL AS s", GROUP));
+    void typesThatHaveDriftedDoNotDependOnTheFilter() throws Exception {
+        byte[] narrow = parquet("SELECT 1 AS n, NULL AS s", GROUP);
+        IntStream.range(0, 30).forEach(k -> bucket.put("t/k=" + k * 3 + "/a.parquet", narrow));
         bucket.put("t/k=2/a.parquet", parquet("SELECT 2.5::DOUBLE AS n, 'x' AS s", GROUP));
 
+        assertThat(lines(whole.sql("SELECT coalesce(s, '007'), typeof(n) FROM 's3://shop/t' WHERE k = 3")))
+                .containsExactly("007 DOUBLE");
         assertThat(lines(whole.sql("SELECT n FROM 's3://shop/t' WHERE k = 2"))).containsExactly("2.5");
         assertThat(lines(whole.sql("SELECT k FROM 's3://shop/t' WHERE n * 2 = 5")))
                 .containsExactly("2");

@@ -1,22 +1,21 @@
 package io.akkord.table;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.akkord.storage.testkit.PythonScript;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.OutputFormat;
 import io.akkord.table.source.csv.CsvOutput;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
@@ -47,8 +46,6 @@ class RoundTripTest extends WithTables {
 
     @Test
     void pandasPolarsPyarrowAndDuckDbReadRandomTables() throws Exception {
-        assumeTrue(
-                python("--probe").isEmpty(), "left out: set AKKORD_PYTHON to a Python with pandas, Polars and pyarrow");
         for (int seed = 0; seed < SEEDS / 2; seed++) {
             OutputFormat format = FORMATS.get(seed % 4);
             Table table = quiet.sql(
@@ -61,7 +58,8 @@ class RoundTripTest extends WithTables {
                     format,
                     "FROM " + Sql.text(expected));
         }
-        assertThat(python(folder.toString())).isEmpty();
+        assertThat(new PythonScript("AKKORD_PYTHON", Assumptions::abort).run("read_back.py", folder))
+                .isEmpty();
     }
 
     @Test
@@ -145,22 +143,6 @@ class RoundTripTest extends WithTables {
             assertThat(duck.text("SELECT list(t)::VARCHAR FROM " + read + " t"))
                     .as(files)
                     .isEqualTo(duck.text("SELECT list(t)::VARCHAR FROM (" + expected + ") t"));
-        }
-    }
-
-    /** Returns nothing if the script succeeds, and else what went wrong. */
-    private static Optional<String> python(String argument) throws InterruptedException {
-        try {
-            Process process = new ProcessBuilder(
-                            System.getenv().getOrDefault("AKKORD_PYTHON", "python3"),
-                            "src/test/python/read_back.py",
-                            argument)
-                    .redirectErrorStream(true)
-                    .start();
-            String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-            return process.waitFor() == 0 ? Optional.empty() : Optional.of(output);
-        } catch (IOException missing) {
-            return Optional.of(missing.toString());
         }
     }
 }

@@ -159,19 +159,19 @@ final class Conversion {
                             value + " % 1000 <> 0",
                             meant,
                             to,
-                            "has nanoseconds, which an INTERVAL cannot hold",
-                            "BIGINT")
+                            "has nanoseconds, which an INTERVAL rounds to microseconds",
+                            "INTERVAL")
                     : meant;
         } else if (from.node().isWideDecimal()) {
-            int scale = from.node().scale();
             asBytes.set(from.node().leaf());
-            if (!isExact && Value.isFloating(to.type())) {
-                return Sql.cast(rounded(value, scale), to.type());
-            } else if (scale > SchemaNode.MAX_PRECISION) {
-                throw new TableException(problem(to, "has more than 38 decimal places", "DOUBLE"));
+            String digits = WideDecimals.text(value, from.node().scale());
+            if (!isExact) {
+                return Sql.cast(digits, to.type());
             }
-
-            meant = decimal(value, scale, type, to);
+            String isLost =
+                    "%1$s IS NOT NULL AND (TRY_CAST(%2$s AS %3$s) IS NULL OR length(split_part(%2$s, '.', 2)) > %4$s)"
+                            .formatted(value, digits, type, Value.scale(type).orElse(0));
+            meant = unless(isLost, Sql.cast(digits, type), to, "has more digits than " + type + " holds", "DOUBLE");
         } else if (type.equals("BLOB") && to.type().equals("VARCHAR")) {
             // A cast would escape the bytes beyond ASCII.
             return "decode(" + value + ")";
@@ -188,22 +188,6 @@ final class Conversion {
                         "of the type " + type + " would be rounded in the table's type " + to.type(),
                         to.type())
                 : cast;
-    }
-
-    /** Decodes a two's complement of any length. It fits if all bytes before its last 16 only repeat its sign. */
-    private String decimal(String bytes, int scale, String type, TableField field) {
-        String hex = "repeat(if(hex(%1$s) >= '8', 'F', '0'), 32) || hex(%1$s)".formatted(bytes);
-        String number = "TRY_CAST(unhex(right(%s, 32))::BIT::HUGEINT || 'e-%d' AS %s)".formatted(hex, scale, type);
-        String isLost = "%s IS NOT NULL AND (%s IS NULL OR NOT regexp_full_match(%s, '(0+[0-7]|F+[8-F]).{31}'))"
-                .formatted(bytes, number, hex);
-        return unless(isLost, number, field, "has more than 38 digits", "DOUBLE");
-    }
-
-    /** The engine's own conversion to a double gives NaN for some lengths. */
-    private static String rounded(String bytes, int scale) {
-        return ("list_reduce(list_transform(regexp_extract_all(hex(%1$s), '..'), lambda b: ('0x' || b)::INTEGER::DOUBLE),"
-                        + " lambda total, b: 256 * total + b, if(hex(%1$s) >= '8', -1, 0)::DOUBLE) / 1e%2$d")
-                .formatted(bytes, scale);
     }
 
     private String unless(String isLost, String value, TableField field, String cause, String otherType) {

@@ -102,6 +102,9 @@ final class MappedScan {
         conversion.requireIdentifiable(stored, partition.fields());
         String items = items(opened.part, conversion);
         List<String> conditions = deleted.conditions(opened.part, conversion);
+        if (!conversion.asBytes().isEmpty()) {
+            WideDecimals.register(workspace);
+        }
         Optional<Path> inPlace =
                 footer.hasBrotli() || !conversion.asBytes().isEmpty() ? Optional.empty() : local.use(opened.file);
         for (List<Footer.RowGroup> run : runs) {

@@ -34,6 +34,8 @@ final class MergedSchema {
     private final Map<String, Integer> positions = new HashMap<>();
     private final List<Merged> merged = new ArrayList<>();
     private final Map<String, String> guesses = new LinkedHashMap<>();
+    private final Map<String, Integer> durationScales = new HashMap<>();
+    private boolean hasDrifted;
 
     MergedSchema(Workspace workspace, ParquetSettings settings, boolean unionByName) {
         this.workspace = workspace;
@@ -84,6 +86,11 @@ final class MergedSchema {
         return fields;
     }
 
+    /** Whether the files so far differ in a type, or leave one open. */
+    boolean hasDrifted() {
+        return hasDrifted;
+    }
+
     List<String> guesses() {
         return List.copyOf(guesses.values());
     }
@@ -120,6 +127,9 @@ final class MergedSchema {
             String key = ColumnNames.key(field.name());
             int position = positions.computeIfAbsent(key, any -> merged.size());
             Merged own = new Merged(field.name(), field.meantType(), file);
+            hasDrifted |= own.type.toString().contains(NO_TYPE.text())
+                    || (position < merged.size() && !merged.get(position).type.equals(own.type));
+            field.durationScale().ifPresent(scale -> requireOneUnit(key, scale, file));
             if (position == merged.size()) {
                 merged.add(own);
             } else if (!settings.types().containsKey(key)) {
@@ -128,6 +138,16 @@ final class MergedSchema {
             matched.add(position);
         }
         return new FileSchema(schemas.size(), fields, List.copyOf(matched));
+    }
+
+    /** A duration that is cast to a number gives the stored count. */
+    private void requireOneUnit(String column, int scale, StoredFile file) {
+        if (!settings.types().getOrDefault(column, "INTERVAL").equalsIgnoreCase("INTERVAL")
+                && durationScales.computeIfAbsent(column, any -> scale) != scale) {
+            throw new TableException(
+                    "The durations of column %s have another unit in %s than in earlier files; read them as INTERVAL"
+                            .formatted(ColumnNames.quoted(column), FileSet.shown(file)));
+        }
     }
 
     private Merged merge(Merged known, Merged other) throws SQLException {

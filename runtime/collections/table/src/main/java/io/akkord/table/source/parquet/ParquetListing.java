@@ -16,14 +16,19 @@ import io.akkord.table.source.file.ListedFiles;
 import io.akkord.table.source.file.PathColumns;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 
 /** Lists a table of Parquet files. It drops folders by their keys first, and row groups by the statistics in the other files' footers. */
 final class ParquetListing implements PrunableSource {
+    private static final int SAMPLED_FILES = 6;
     private static final long KEPT_BYTES = 4 << 20;
 
     /** Footers that are read together take about so much memory. */
@@ -38,6 +43,7 @@ final class ParquetListing implements PrunableSource {
     private final List<StoredFile> files;
     private final Map<StoredFile, Footer> kept = new ConcurrentHashMap<>();
     private final AtomicLong fetchedBytes = new AtomicLong();
+    private final Set<StoredFile> seen = new HashSet<>();
     private final PathColumns paths;
 
     private interface FooterReader {
@@ -54,8 +60,17 @@ final class ParquetListing implements PrunableSource {
         this.schema = new MergedSchema(workspace, settings, set.unionByName());
         ListedFiles listed = set.list(storage);
         this.files = listed.files();
-        // Unless they are united by name, all files must have the columns of the first.
-        readFooters(set.unionByName() ? files : files.subList(0, 1), schema::add, () -> false);
+        if (set.unionByName()) {
+            readAllSchemas();
+        } else {
+            int count = Storage.isUrl(files.get(0).url()) ? Math.min(SAMPLED_FILES, files.size()) : 1;
+            readFooters(
+                    IntStream.range(0, count)
+                            .mapToObj(i -> files.get((int) (i * (files.size() - 1L) / Math.max(1, count - 1))))
+                            .toList(),
+                    schema::add,
+                    () -> false);
+        }
         this.paths = new PathColumns(
                 set,
                 options,
@@ -70,7 +85,7 @@ final class ParquetListing implements PrunableSource {
 
     @Override
     public TableSource.Listing list(Pushdown pushdown) throws IOException, SQLException {
-        // The engine may have found a condition impossible only for the types of the first file.
+        // The engine may have found a condition impossible only for the types of the sampled files.
         if (pushdown.scans().isEmpty() || pushdown.equals(Pushdown.EVERYTHING)) {
             return list(files, Selection.ALL);
         }
@@ -94,13 +109,27 @@ final class ParquetListing implements PrunableSource {
     private TableSource.Listing list(List<StoredFile> wanted, Selection selection) throws IOException, SQLException {
         ParquetSurvey survey = new ParquetSurvey(schema, decoding, selection, partitionBytes);
         readFooters(wanted, survey::add, survey::isComplete);
+        // Pruned files count for the types too, so any sign of drift has their footers read.
+        if (schema.hasDrifted()) {
+            readAllSchemas();
+        }
+        List<String> guesses = new ArrayList<>(schema.guesses());
+        if (files.size() > seen.size() && !seen.containsAll(files)) {
+            guesses.add(
+                    "the files that the query does not need are taken to have the same column types as those that were looked at; else set union_by_name = true");
+        }
         List<TableField> fields = schema.fields();
         return paths.listing(
                 survey.facts(
                         set.label(),
                         TableField.columns(fields, workspace),
-                        LocalParquet.inPlace(storage, files.get(0)).isPresent()),
+                        LocalParquet.inPlace(storage, files.get(0)).isPresent(),
+                        guesses),
                 survey.partitions(fields, paths));
+    }
+
+    private void readAllSchemas() throws IOException, SQLException {
+        readFooters(files.stream().filter(file -> !seen.contains(file)).toList(), schema::add, () -> false);
     }
 
     /** The first footer tells how many to read at once. A local disk gains nothing from that. */
@@ -113,6 +142,7 @@ final class ParquetListing implements PrunableSource {
             for (Footer footer : Concurrently.map(batch, this::footer)) {
                 StoredFile file = wanted.get(next++);
                 reader.accept(file, footer);
+                seen.add(file);
                 count = Storage.isUrl(file.url())
                         ? (int) Math.min(
                                 4 * Concurrently.REQUESTS,

@@ -81,7 +81,7 @@ final class ParquetSurvey {
         return summaries.computeIfAbsent(position, any -> new ColumnSummary());
     }
 
-    TableFacts facts(String label, List<Column> columns, boolean isLocal) {
+    TableFacts facts(String label, List<Column> columns, boolean isLocal, List<String> guesses) {
         return new TableFacts(
                 label,
                 columns,
@@ -90,7 +90,7 @@ final class ParquetSurvey {
                         .mapToObj(i -> summary(i).statistics(columns.get(i).type(), rows))
                         .toList(),
                 isLocal && !hasBrotli,
-                schema.guesses());
+                List.copyOf(guesses));
     }
 
     /** Clients of earlier releases know only {@link ParquetPartition}, which also spares a task the footers of local files. */

@@ -17,7 +17,6 @@ import java.util.stream.Stream;
  * @param leaf the number of its first leaf, which is also that of the leaf's chunk in each row group
  */
 record SchemaNode(Struct element, int leaf, List<SchemaNode> children) {
-    static final int MAX_PRECISION = 38;
 
     private static final int TYPE = 1;
     private static final int REPETITION = 3;
@@ -108,7 +107,11 @@ record SchemaNode(Struct element, int leaf, List<SchemaNode> children) {
 
     /** The engine would read such a decimal as a double. */
     boolean isWideDecimal() {
-        return element.i32(CONVERTED_TYPE) == DECIMAL && element.i32(PRECISION) > MAX_PRECISION;
+        return element.i32(CONVERTED_TYPE) == DECIMAL && precision() > WideDecimals.MAX_PRECISION;
+    }
+
+    int precision() {
+        return element.i32(PRECISION);
     }
 
     int scale() {

@@ -73,8 +73,7 @@ record StoredField(
                     type.names(),
                     children.stream().map(StoredField::meantType).toList());
         } else if (node.isWideDecimal()) {
-            return SqlType.scalar("DECIMAL(" + SchemaNode.MAX_PRECISION + ","
-                    + Math.min(SchemaNode.MAX_PRECISION, node.scale()) + ")");
+            return SqlType.scalar(WideDecimals.type(node.precision(), node.scale()));
         }
         return durationScale.isPresent() ? SqlType.scalar("INTERVAL") : type;
     }
