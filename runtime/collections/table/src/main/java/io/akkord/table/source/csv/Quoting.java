@@ -53,7 +53,7 @@ enum Quoting {
 
     /**
      * A writer that quotes by type also quotes the names of its text columns, so quoted numbers below a bare name contradict that.
-     * If all columns are text, {@link CsvOutput} leaves the first name that allows it bare.
+     * If all columns are text, {@link CsvOutput} leaves one name bare: the first that allows it, or one with a space.
      */
     private static boolean quotesNumbersToo(List<Head.Row> table) {
         Head.Row header = table.get(0);
@@ -62,7 +62,8 @@ enum Quoting {
                 .filter(column ->
                         !isSpecial(header.written().get(column)) && !Cells.looksLikeValue(header.cell(column)))
                 .skip(hasOneBareName ? 1 : 0)
-                .filter(column -> !header.isQuoted(column))
+                .filter(column -> !header.isQuoted(column)
+                        && !(hasOneBareName && header.cell(column).contains(" ")))
                 .anyMatch(column ->
                         table.stream().anyMatch(row -> Cells.looksLikeValue(row.cell(column)) && row.isQuoted(column)));
     }
