@@ -140,6 +140,10 @@ class BadRowsTest extends WithTables {
                 "from {0}", "select * exclude (b) from {0}", "select count(*) from (select distinct * from {0})")) {
             assertRefused(telling.sql(query, table)::rows, "'late'", "sample_size");
         }
+        for (Table changed : List.of(table.with("c", "a + 1"), table.drop("b"), table.join(table, "a"))) {
+            assertRefused(changed::rows, "'late'", "sample_size");
+        }
+        assertThat(table.count()).isEqualTo(2);
         assertThat(telling.json(file, oneRow.ignoreErrors(true)).rows()).hasSize(2);
         assertThat(told).last().asString().contains("skipped fields", "'late'");
     }

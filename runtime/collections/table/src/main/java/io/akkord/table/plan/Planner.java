@@ -74,6 +74,9 @@ public final class Planner {
             while (plan.isEmpty()) {
                 plan = new Planner(request, workspace).planUnlessListingsChange(sources);
             }
+            if (request.definitions().stream().anyMatch(UnknownColumns::mayListAllColumns)) {
+                return new Answer(plan.get(), sources.current());
+            }
             return new Answer(
                     plan.get(), UnknownColumns.ignoreUnused(sources.current(), probed -> new Planner(request, workspace)
                             .plan(probed)));

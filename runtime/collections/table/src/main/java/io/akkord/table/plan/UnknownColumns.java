@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -18,6 +19,8 @@ import java.util.stream.IntStream;
  * such a source.
  */
 final class UnknownColumns {
+    private static final Pattern PLAIN_COLUMN = Pattern.compile("(^SELECT|,) (\"[^\"]*+\")++(,| AS | FROM )");
+
     interface Planning {
         Plan of(List<TableSource.Listing> listings) throws SQLException;
     }
@@ -45,6 +48,20 @@ final class UnknownColumns {
         return IntStream.range(0, listings.size())
                 .mapToObj(i -> read.contains(probe(i)) ? listings.get(i) : ignoring(listings.get(i)))
                 .toList();
+    }
+
+    /**
+     * Methods such as {@code with}, {@code drop} and {@code join} mean all other columns, but their SQL lists the known ones, so a probe
+     * would go unread. They are recognised by that SQL, because stored definitions cannot gain a marker.
+     */
+    static boolean mayListAllColumns(Definition definition) {
+        return definition instanceof Definition.Select select
+                && select.tables().stream()
+                        .map(Definition.Alias::name)
+                        .anyMatch(table -> table.equals("left table")
+                                || (table.equals("this table")
+                                        && !select.sql().contains(" GROUP BY ")
+                                        && PLAIN_COLUMN.matcher(select.sql()).find()));
     }
 
     private static Column probe(int listing) {
