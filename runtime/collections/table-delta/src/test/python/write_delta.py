@@ -12,8 +12,8 @@ TABLE = f"{sys.argv[1]}/orders"
 
 
 def append(first: int, is_wider: bool = False) -> None:
-    more = {"note": "new"} if is_wider else {}
-    rows = [
+    more: dict[str, object] = {"note": "new"} if is_wider else {}
+    rows: list[dict[str, object]] = [
         {
             "id": n,
             "city": ["New York", "a/b=50%+é", None, "01"][n % 4],
@@ -22,7 +22,7 @@ def append(first: int, is_wider: bool = False) -> None:
             "huge": Decimal(10**25 + n),
             "time": datetime(2026, 1, 1, 0, 0, n, 999, UTC),
             "local": datetime(2026, 1, 1, n % 24),
-            "items": [{"count": n, **more}] if n % 5 else None,
+            "items": [dict[str, object](count=n) | more] if n % 5 else None,
             **more,
         }
         for n in range(first, first + 12)
