@@ -39,6 +39,14 @@ final class WesternText {
 
     private static final Pattern NORDIC = Pattern.compile("[áéíóúæøÁÍÓÚÆØ]");
 
+    /**
+     * The Hungarian ő and ű become õ and û, which are letters of Portuguese, Estonian and French too. These spellings exist in none
+     * of the three, so one such word decides.
+     */
+    private static final Pattern HUNGARIAN = Pattern.compile(
+            "(?iu)([gnt]y|[cz]s|z)[õû](?!e)|\\p{L}õ$|\\p{L}{2}[btr]õl$|[áéíóú]\\p{L}*õ(?!e)|õ(?!e)\\p{L}*[áéíóú]"
+                    + "|[áíóúöü]\\p{L}*û|û\\p{L}*[áíóúöüõ]|\\p{L}{3}(?<!cr|d)û$|[mtf]û[kvh]|[õû](s?z|cs|[gnt]y)");
+
     private WesternText() {}
 
     /** Returns a word that shows that the text is in another encoding, as windows-1252 spells it. */
@@ -60,7 +68,8 @@ final class WesternText {
                 ? odd.stream().findFirst()
                 : words.stream()
                         .filter(word -> word.contains("\ufffd")
-                                || OTHER_SCRIPT.matcher(word).find())
+                                || OTHER_SCRIPT.matcher(word).find()
+                                || HUNGARIAN.matcher(word).find())
                         .findFirst();
     }
 

@@ -29,7 +29,9 @@ class TextEncodingTest {
                 "£5 £m £million €uro ¥100",
                 "m³ kg/m³ m³h µg 20°C ½ ±3",
                 "Intel®Core™ it´s a–b",
-                "Tõnu Šiauliai Novotný",
+                "Tõnu Emajõgi Põltsamaa võõras Šiauliai Novotný",
+                "Camões informações põe Gonçalves Simões AÇÕES razões",
+                "août sûreté dû brûlé mûre fût coûts piqûre",
                 "dateÉmission"
             })
     void eachWordOfAWesternTextIsReadAsWindows1252(String words) throws IOException {
@@ -44,6 +46,7 @@ class TextEncodingTest {
     @CsvSource({
         "windows-1250, Łódź Gdańsk Wrocław Michał Dąbrowski Żory Śląsk Dvořák České Petrović Bucureşti",
         "ISO-8859-2, Łukasz Wiśniewski",
+        "windows-1250, Győr Gödöllő vevő Budapestről előzmény időszak Szűcs műszaki egyszerű GYŐR",
         "windows-1254, İstanbul Ayşe Yılmaz Erdoğan Şahin",
         "MacRoman, Paré Zürich-Genève café",
         "IBM850, Köln Müller Bär",
