@@ -21,6 +21,12 @@ final class ExactParser extends JsonParserDelegate {
     }
 
     @Override
+    public NumberType getNumberType() throws IOException {
+        return needsDecimal() ? NumberType.BIG_DECIMAL : super.getNumberType();
+    }
+
+    /** Jackson 2.16 has no such method, and asks for the type and the value instead. */
+    @Override
     public NumberTypeFP getNumberTypeFP() throws IOException {
         return needsDecimal() ? NumberTypeFP.BIG_DECIMAL : super.getNumberTypeFP();
     }

@@ -80,7 +80,9 @@ final class UserProjectsTest {
         Run run = UserProject.resolve("tables", directory).run();
 
         assertThat(run.out()).as(run.err()).isEqualTo("[Total[city=Bonn, price=3.5]]\n");
-        assertThat(run.err().lines()).allMatch(line -> line.startsWith(NO_LOGGING) || line.matches("WARNING: .*|"));
+        assertThat(run.err()).containsOnlyOnce("guessed about").contains("sales.csv", "else set header");
+        assertThat(run.err().lines())
+                .allMatch(line -> line.startsWith(NO_LOGGING) || line.matches("WARNING: .*|.*guessed.*|  .*; else set .*|"));
     }
 
     @Test
@@ -159,8 +161,10 @@ final class UserProjectsTest {
         try (URLClassLoader oldest =
                 UserProject.resolve("own-choices", directory).loader()) {
             assertThat(JacksonCalls.missingIn(oldest))
-                    .as("only Numeral looks at the version first")
-                    .containsExactly("Numeral calls NumberInput.parseDouble");
+                    .as("Numeral looks at the version first, and ExactParser overrides what only later versions call")
+                    .containsExactlyInAnyOrder(
+                            "Numeral calls NumberInput.parseDouble",
+                            "ExactParser calls JsonParserDelegate.getNumberTypeFP");
         }
     }
 }
