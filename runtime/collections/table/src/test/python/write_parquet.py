@@ -1,6 +1,7 @@
 """Writes Parquet files with what only Arrow produces into the folder that is its argument."""
 
 import sys
+from datetime import datetime
 from decimal import Decimal
 
 import pyarrow as pa
@@ -30,6 +31,19 @@ write(
         "sign_bit": pa.array([Decimal(2**128 - 5), None], pa.decimal256(40, 0)),
         "far_over": pa.array([Decimal(10**50), None], pa.decimal256(60, 0)),
     },
+)
+nanoseconds = pa.timestamp("ns")
+write(
+    "int96",
+    {
+        "coarse": pa.array([datetime(9999, 12, 31, 1, 2, 3, 4), datetime(2020, 1, 1)], pa.timestamp("us")),
+        "fine": pa.array([None, 1], nanoseconds),
+        "nested": pa.array(
+            [None, {"n": 1, "laps": [[("a", 1000), ("b", 1001)]]}],
+            pa.struct([("n", pa.int64()), ("laps", pa.list_(pa.map_(pa.string(), nanoseconds)))]),
+        ),
+    },
+    use_deprecated_int96_timestamps=True,
 )
 for unit in ("s", "ms"):
     write(f"unit-{unit}", {"d": pa.array([1], pa.duration(unit))})

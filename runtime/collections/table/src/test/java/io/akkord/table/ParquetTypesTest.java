@@ -125,6 +125,14 @@ class ParquetTypesTest extends WithTables {
         }
         assertThat(select("log10(max(far_over))::INTEGER", "decimals", ", types = {far_over: 'DOUBLE'}"))
                 .containsExactly("50");
+        assertThat(select("max(coarse)::VARCHAR", "int96", "")).containsExactly("9999-12-31 01:02:03.000004");
+        for (String column : List.of("fine", "nested")) {
+            assertRefused(() -> select(column, "int96", ""), "int96.parquet", "'" + column + "'", "int96_as");
+        }
+        assertThat(select("max(fine)::VARCHAR", "int96", ", int96_as = 'timestamp_ns'"))
+                .containsExactly("1970-01-01 00:00:00.000000001");
+        assertThat(select("max(fine)::VARCHAR", "int96", ", int96_as = 'timestamp'"))
+                .containsExactly("1970-01-01 00:00:00");
         assertThat(tables.parquet(folder + "/nan.parquet").where("x > 5").count())
                 .isEqualTo(1);
         assertThat(select(

@@ -4,21 +4,28 @@ import io.akkord.table.engine.Sql;
 import io.akkord.table.source.GivenOptions;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Optional;
 
-/** The options that the engine's own reader of Parquet gets. */
-public record Decoding(boolean binaryAsString, boolean canHaveNaN, boolean int96AsNanoseconds, String utf8Validation) {
+/**
+ * The options that the engine's own reader of Parquet gets.
+ *
+ * @param int96As empty if the user has not chosen, so that {@link Int96Check} must find what microseconds would lose
+ */
+public record Decoding(boolean binaryAsString, boolean canHaveNaN, String int96As, String utf8Validation) {
     /** The engine's own default assumes that there is no NaN, and then skips row groups that have one. */
-    public static final Decoding DEFAULT = of(GivenOptions.none());
+    public static final Decoding DEFAULT = of(GivenOptions.none()).withInt96As("timestamp");
 
     static Decoding of(GivenOptions options) {
         return new Decoding(
                 options.flag("binary_as_string").orElse(false),
                 options.flag("can_have_nan").orElse(true),
                 options.text("int96_as", "timestamp|timestamp_ns", "timestamp or timestamp_ns")
-                        .equals(Optional.of("timestamp_ns")),
+                        .orElse(""),
                 options.text("utf8_validation", "strict|replace|ignore", "strict, replace or ignore")
                         .orElse("strict"));
+    }
+
+    Decoding withInt96As(String type) {
+        return new Decoding(binaryAsString, canHaveNaN, type, utf8Validation);
     }
 
     String scan(List<Path> files) {
@@ -27,7 +34,7 @@ public record Decoding(boolean binaryAsString, boolean canHaveNaN, boolean int96
                         Sql.list(files, Sql::text),
                         binaryAsString,
                         canHaveNaN,
-                        int96AsNanoseconds ? "timestamp_ns" : "timestamp",
+                        int96As.isEmpty() ? "timestamp" : int96As,
                         Sql.text(utf8Validation));
     }
 }

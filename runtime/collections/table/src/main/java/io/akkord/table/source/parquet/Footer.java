@@ -69,12 +69,22 @@ record Footer(ByteBuffer tail, Struct metadata, SchemaNode root, List<RowGroup> 
 
     /** By the numbers of the leaves that are durations, the decimal places of a second that they count. */
     Map<Integer, Integer> durationScales() {
-        return (metadata.has(KEY_VALUE_METADATA) ? metadata.structs(KEY_VALUE_METADATA) : Stream.<Struct>empty())
+        return keyValues()
                 .filter(entry -> entry.has(2) && entry.text(1).equals("ARROW:schema"))
                 .findFirst()
                 .map(entry -> ArrowSchema.durationScales(
                         entry.binary(2), root.leaves().size()))
                 .orElse(Map.of());
+    }
+
+    /** Spark is the usual writer of INT96 timestamps, and its own have only microseconds. */
+    boolean mayHaveInt96Nanoseconds() {
+        return root.flattened().anyMatch(SchemaNode::isInt96)
+                && keyValues().noneMatch(entry -> entry.text(1).startsWith("org.apache.spark."));
+    }
+
+    private Stream<Struct> keyValues() {
+        return metadata.has(KEY_VALUE_METADATA) ? metadata.structs(KEY_VALUE_METADATA) : Stream.empty();
     }
 
     /** Returns the stretches of adjacent row groups that are wanted. */

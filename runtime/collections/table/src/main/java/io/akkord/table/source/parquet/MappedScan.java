@@ -38,6 +38,7 @@ final class MappedScan {
     private final DeletedRows deleted;
     private final Map<List<Object>, List<StoredField>> schemas = new HashMap<>();
     private final Deque<Map.Entry<Select, List<Path>>> selects = new ArrayDeque<>();
+    private final List<Int96Check> checks = new ArrayList<>();
 
     MappedScan(MappedParquet partition, Workspace workspace, List<Column> columns, Set<Integer> needed) {
         this.partition = partition;
@@ -53,6 +54,9 @@ final class MappedScan {
             add(opened);
         }
         local.fetch();
+        for (Int96Check check : checks) {
+            check.run(workspace, partition.decoding());
+        }
         return selects.isEmpty()
                 ? "SELECT "
                         + Sql.list(
@@ -110,25 +114,26 @@ final class MappedScan {
         for (List<Footer.RowGroup> run : runs) {
             long first = run.get(0).firstRow();
             long end = run.get(run.size() - 1).endRow();
+            String chosen = " AS f(" + Sql.list(stored.size(), i -> "f" + i) + ")"
+                    + (inPlace.isPresent() && end - first < rows
+                            ? " WHERE file_row_number BETWEEN " + first + " AND " + (end - 1)
+                            : "");
             Select select = new Select(
                     "SELECT " + items + " FROM (SELECT *, file_row_number + " + (inPlace.isPresent() ? 0 : first)
                             + " AS " + Conversion.POSITION + " FROM ",
-                    " AS f(" + Sql.list(stored.size(), i -> "f" + i) + ")"
-                            + (inPlace.isPresent() && end - first < rows
-                                    ? " WHERE file_row_number BETWEEN " + first + " AND " + (end - 1)
-                                    : "")
-                            + ")" + (conditions.isEmpty() ? "" : " WHERE " + String.join(" AND ", conditions)),
+                    chosen + ")" + (conditions.isEmpty() ? "" : " WHERE " + String.join(" AND ", conditions)),
                     schema);
             if (selects.isEmpty() || !selects.getLast().getKey().equals(select)) {
                 selects.add(Map.entry(select, new ArrayList<>()));
             }
-            selects.getLast()
-                    .getValue()
-                    .add(
-                            inPlace.isPresent()
-                                    ? inPlace.get()
-                                    : local.copy(new LocalParquet.Excerpt(
-                                            opened.file, footer, run, conversion.leaves(), conversion.asBytes())));
+            Path path = inPlace.isPresent()
+                    ? inPlace.get()
+                    : local.copy(new LocalParquet.Excerpt(
+                            opened.file, footer, run, conversion.leaves(), conversion.asBytes()));
+            selects.getLast().getValue().add(path);
+            if (Int96Check.isNeeded(footer, partition.decoding())) {
+                checks.add(new Int96Check(opened.file, stored, conversion.leaves(), path, chosen));
+            }
         }
     }
 

@@ -30,6 +30,7 @@ final class ParquetSurvey {
     private final Map<Integer, ColumnSummary> summaries = new HashMap<>();
     private final List<Cut> cuts = new ArrayList<>();
     private boolean hasBrotli;
+    private boolean needsInt96Check;
     private long rows;
 
     ParquetSurvey(MergedSchema schema, Decoding decoding, Selection selection, long partitionBytes) {
@@ -46,6 +47,7 @@ final class ParquetSurvey {
     void add(StoredFile file, Footer footer) throws IOException, SQLException {
         MergedSchema.FileSchema own = schema.add(file, footer);
         hasBrotli |= footer.hasBrotli();
+        needsInt96Check |= Int96Check.isNeeded(footer, decoding);
         for (List<Footer.RowGroup> wanted : footer.runs(
                 group -> selection.mayInclude(rows + group.firstRow(), column -> bounds(column, own, group)))) {
             wanted.forEach(group -> summarize(group, own));
@@ -95,7 +97,7 @@ final class ParquetSurvey {
 
     /** Clients of earlier releases know only {@link ParquetPartition}, which also spares a task the footers of local files. */
     List<Partition> partitions(List<TableField> fields, PathColumns paths) {
-        boolean isPlain = !hasBrotli && schema.needsOnlyCasts();
+        boolean isPlain = !hasBrotli && !needsInt96Check && schema.needsOnlyCasts();
         List<Integer> all = IntStream.range(0, fields.size()).boxed().toList();
         Function<Cut, Piece> piece = cut -> paths.piece(cut.file, cut.from, cut.to);
         Function<Cut, ParquetPartition.Run> run = cut -> new ParquetPartition.Run(

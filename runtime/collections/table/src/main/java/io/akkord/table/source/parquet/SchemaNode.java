@@ -27,6 +27,7 @@ record SchemaNode(Struct element, int leaf, List<SchemaNode> children) {
     private static final int PRECISION = 8;
     private static final int FIELD_ID = 9;
     private static final int LOGICAL_TYPE = 10;
+    private static final int INT96 = 3;
     private static final int REPEATED = 2;
     private static final int DECIMAL = 5;
     private static final int TIMESTAMP = 8;
@@ -103,6 +104,10 @@ record SchemaNode(Struct element, int leaf, List<SchemaNode> children) {
         }
         return Optional.ofNullable(
                 Map.of(TIMESTAMP_MILLIS, 3, TIMESTAMP_MICROS, 6).get(element.i32(CONVERTED_TYPE)));
+    }
+
+    boolean isInt96() {
+        return children.isEmpty() && physicalType() == INT96;
     }
 
     /** The engine would read such a decimal as a double. */
