@@ -5,7 +5,6 @@ import io.akkord.formats.avro.AvroReader;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.table.engine.Partition;
-import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
 import io.akkord.table.format.AvroOptions;
 import io.akkord.table.schema.Column;
@@ -16,6 +15,8 @@ import io.akkord.table.source.TableFacts;
 import io.akkord.table.source.TableSource;
 import io.akkord.table.source.file.ColumnNames;
 import io.akkord.table.source.file.Concurrently;
+import io.akkord.table.source.file.DriftedTypes;
+import io.akkord.table.source.file.DriftedTypes.Typed;
 import io.akkord.table.source.file.FileSet;
 import io.akkord.table.source.file.ListedFiles;
 import io.akkord.table.source.file.PartitionPacking;
@@ -59,7 +60,12 @@ public record AvroSource(FileSet files) implements ConfiguredSource.Configurable
         List<StoredFile> stored = listed.files();
         List<Header> headers = Concurrently.map(stored, file -> header(storage, file));
         Set<String> guesses = new LinkedHashSet<>();
-        List<Column> columns = merge(headers, guesses);
+        List<Column> columns;
+        try (Workspace workspace = Workspace.open()) {
+            DriftedTypes types = new DriftedTypes(workspace, files.unionByName(), false);
+            columns = merge(headers, types);
+            guesses.addAll(types.guesses());
+        }
         headers.stream()
                 .filter(Header::hasWideDecimal)
                 .findFirst()
@@ -96,8 +102,8 @@ public record AvroSource(FileSet files) implements ConfiguredSource.Configurable
         }
     }
 
-    private List<Column> merge(List<Header> headers, Set<String> guesses) throws IOException, SQLException {
-        Map<String, Column> merged = new LinkedHashMap<>();
+    private List<Column> merge(List<Header> headers, DriftedTypes types) throws SQLException {
+        Map<String, Typed> merged = new LinkedHashMap<>();
         Map<List<Column>, StoredFile> schemas = new LinkedHashMap<>();
         headers.forEach(header -> schemas.putIfAbsent(header.columns, header.file));
         for (Map.Entry<List<Column>, StoredFile> schema : schemas.entrySet()) {
@@ -109,36 +115,17 @@ public record AvroSource(FileSet files) implements ConfiguredSource.Configurable
                         Names.of(schema.getKey()));
             }
             for (Column column : schema.getKey()) {
-                Column known = merged.putIfAbsent(ColumnNames.key(column.name()), column);
-                if (known != null && !known.type().equals(column.type())) {
-                    merged.put(ColumnNames.key(column.name()), widen(known, column.type(), schema.getValue(), guesses));
-                }
+                String key = ColumnNames.key(column.name());
+                Typed own = new Typed(column.name(), SqlType.parse(column.type()), schema.getValue());
+                Typed known = merged.get(key);
+                merged.put(key, known == null ? own : types.merge(known, own));
             }
         }
         if (merged.size() > ColumnNames.LIMIT) {
             throw new TableException(files.label() + " has " + ColumnNames.TOO_MANY);
         }
-        return List.copyOf(merged.values());
-    }
-
-    /** The engine chooses the common type, as it does for a union. */
-    private Column widen(Column known, String type, StoredFile file, Set<String> guesses)
-            throws IOException, SQLException {
-        String drift = "column %s is %s in %s, but %s in earlier files"
-                .formatted(ColumnNames.quoted(known.name()), type, FileSet.shown(file), known.type());
-        if (!files.unionByName()
-                && !(SqlType.parse(type).isNumber()
-                        && SqlType.parse(known.type()).isNumber())) {
-            throw new TableException("The " + drift + "; set union_by_name = true to have a common type chosen");
-        }
-        try (Workspace workspace = Workspace.open()) {
-            String common = workspace
-                    .describe(Sql.unionAll(
-                            List.of("SELECT " + Sql.cast("NULL", known.type()), "SELECT " + Sql.cast("NULL", type))))
-                    .get(0)
-                    .type();
-            guesses.add(drift + ", so it is read as " + common);
-            return new Column(known.name(), common);
-        }
+        return merged.values().stream()
+                .map(column -> new Column(column.name(), column.type().toString()))
+                .toList();
     }
 }
