@@ -2,6 +2,7 @@ package io.akkord.table;
 
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.table.engine.Binding;
+import io.akkord.table.query.ColumnUse;
 import io.akkord.table.query.Relation;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.value.Parameter;
@@ -84,13 +85,13 @@ record BoundSql(String sql, List<Binding> bindings) {
     }
 
     /** This query over tables by their names. */
-    Relation.Select over(Map<String, Relation> tables) {
+    Relation.Select over(Map<String, Relation> tables, ColumnUse columnUse) {
         Map<String, Relation> inputs = new HashMap<>(tables);
         inputs.replaceAll(
                 (name, input) -> selectsIn(input, Collections.newSetFromMap(new IdentityHashMap<>())) < MOST_SELECTS
                         ? input
                         : new Relation.EachPartition("SELECT * FROM input", input));
-        return new Relation.Select(sql, inputs, bindings);
+        return new Relation.Select(sql, inputs, bindings, columnUse);
     }
 
     /** Those that are planned at once: what a query on each partition reads is planned by itself. */

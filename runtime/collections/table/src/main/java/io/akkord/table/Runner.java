@@ -61,7 +61,7 @@ record Runner(
     /** Plans an action that reads rows, and reports those that it will skip. */
     Query planReading(Relation relation) {
         Query query = plan(relation);
-        skippedBy(query).forEach(source -> source.reports().forEach(notices::skipped));
+        skippedBy(query).forEach(source -> source.reports().forEach(notices::warn));
         return query;
     }
 

@@ -4,7 +4,6 @@ import io.akkord.table.query.Relation;
 import io.akkord.table.schema.Column;
 import io.akkord.table.value.Names;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -15,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class SchemaCache {
     private volatile @Nullable List<String> names;
     private volatile @Nullable List<Column> columns;
+    private volatile @Nullable List<Column> sampled;
 
     static SchemaCache of(Relation relation) {
         if (relation instanceof Relation.Narrowable rows) {
@@ -42,10 +42,19 @@ final class SchemaCache {
         return known;
     }
 
+    List<Column> sampled(Supplier<List<Column>> ask) {
+        List<Column> known = columns == null ? sampled : columns;
+        if (known == null) {
+            known = List.copyOf(ask.get());
+            sampled = known;
+        }
+        return known;
+    }
+
     List<String> names(Supplier<List<Column>> ask) {
         List<String> known = names;
         if (known == null) {
-            known = Names.of(Objects.requireNonNullElseGet(columns, ask));
+            known = Names.of(ask.get());
             names = known;
         }
         return known;

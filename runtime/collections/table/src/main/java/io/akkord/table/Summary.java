@@ -1,6 +1,7 @@
 package io.akkord.table;
 
 import io.akkord.table.engine.Sql;
+import io.akkord.table.query.ColumnUse;
 import io.akkord.table.schema.Column;
 import io.akkord.table.value.SqlType;
 import java.util.List;
@@ -13,7 +14,7 @@ final class Summary {
         List<Column> columns = table.schema();
         String figures = Sql.list(columns.size(), i -> figures(columns.get(i), i));
         String rows = Sql.list(columns.size(), i -> row(columns.get(i), i));
-        return table.select(Exprs.expr("count(*) AS total, " + figures))
+        return table.select(List.of(Exprs.expr("count(*) AS total, " + figures)), "", ColumnUse.LISTED_AND_READ)
                 .select(Exprs.expr("unnest([" + rows + "], max_depth := 2)"));
     }
 

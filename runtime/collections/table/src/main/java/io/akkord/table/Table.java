@@ -3,6 +3,7 @@ package io.akkord.table;
 import io.akkord.api.GraphId;
 import io.akkord.api.StableHash;
 import io.akkord.table.engine.Sql;
+import io.akkord.table.query.ColumnUse;
 import io.akkord.table.query.Relation;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.value.Names;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,10 @@ import org.jspecify.annotations.Nullable;
 public sealed class Table extends TableActions permits CachedTable {
     /** A table's name would stand for its whole row where a column is misspelled, so it is none that anybody writes. */
     private static final String INPUT = "this table";
+
+    /** Finds {@code *} and {@code COLUMNS(...)} where they stand for columns, unlike in a product or in {@code count(*)}. */
+    private static final Pattern STAR = Pattern.compile(
+            "(?i)(?<!count\\()\\*\\s*($|[,)]|(exclude|replace|rename|not|i?like|glob|similar)\\b)|\\bcolumns\\s*\\(");
 
     Table(Runner runner, Relation relation) {
         this(runner, relation, SchemaCache.of(relation));
@@ -145,7 +151,7 @@ public sealed class Table extends TableActions permits CachedTable {
     }
 
     public Table distinct() {
-        return new Table(runner, query(BoundSql.of("DISTINCT *"), ""), heading);
+        return new Table(runner, query(BoundSql.of("DISTINCT *"), "", ColumnUse.ANY), heading);
     }
 
     /** @param keys names of columns, after which may stand {@code asc} or {@code desc} */
@@ -197,10 +203,16 @@ public sealed class Table extends TableActions permits CachedTable {
     }
 
     Table select(List<Expr> columns, String clauses) {
+        boolean hasStar = columns.stream()
+                .anyMatch(column -> STAR.matcher(column.sql().sql()).find());
+        return select(columns, clauses, hasStar ? ColumnUse.ANY : ColumnUse.NAMED);
+    }
+
+    Table select(List<Expr> columns, String clauses, ColumnUse columnUse) {
         if (columns.isEmpty()) {
             throw new TableException("no column would be left; a table has at least one");
         }
-        return new Table(runner, query(BoundSql.list(columns, Expr::selected), clauses));
+        return new Table(runner, query(BoundSql.list(columns, Expr::selected), clauses, columnUse));
     }
 
     private int indexOf(String column) {
@@ -212,17 +224,17 @@ public sealed class Table extends TableActions permits CachedTable {
         edit.accept(all);
         return new Table(
                 runner,
-                select(all, "").relation,
+                select(all, "", ColumnUse.LISTED).relation,
                 SchemaCache.ofNames(
                         Names.requireDistinct(all.stream().map(Expr::toString).toList())));
     }
 
     private Table sameColumns(BoundSql clauses) {
-        return new Table(runner, query(BoundSql.of("*"), clauses), heading);
+        return new Table(runner, query(BoundSql.of("*"), clauses, ColumnUse.PASSED_ON), heading);
     }
 
-    private Relation query(BoundSql columns, Object clauses) {
+    private Relation query(BoundSql columns, Object clauses, ColumnUse columnUse) {
         return BoundSql.of("SELECT ", columns, " FROM ", Sql.name(INPUT), clauses)
-                .over(Map.of(INPUT, relation));
+                .over(Map.of(INPUT, relation), columnUse);
     }
 }

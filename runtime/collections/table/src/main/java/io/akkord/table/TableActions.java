@@ -37,8 +37,12 @@ public abstract sealed class TableActions permits Table {
 
     /** The names of the columns. */
     public List<String> columns() {
-        // With a limit, one remote file is enough to tell.
-        return heading.names(() -> runner.unnamed()
+        return heading.names(this::sampledSchema);
+    }
+
+    /** Asks for the schema without reading the footers of all remote files, which may have wider types of the same kind. */
+    List<Column> sampledSchema() {
+        return heading.sampled(() -> runner.unnamed()
                 .plan(new Relation.Select("FROM input LIMIT 1", Map.of("input", relation), List.of()))
                 .columns());
     }

@@ -1,6 +1,7 @@
 package io.akkord.table;
 
 import io.akkord.table.engine.Sql;
+import io.akkord.table.query.ColumnUse;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.value.Names;
@@ -35,7 +36,8 @@ record TablePair(Table left, Table right) {
         String tables = LEFT + " " + kind.name().replace('_', ' ') + " JOIN " + RIGHT;
         return table(
                 BoundSql.of("SELECT ", BoundSql.list(columns, Expr::selected), " FROM ", tables, " ON ", on.sql()),
-                Names.requireDistinct(columns.stream().map(Expr::toString).toList()));
+                Names.requireDistinct(columns.stream().map(Expr::toString).toList()),
+                ColumnUse.LISTED);
     }
 
     private static Expr sharedKey(String name, JoinKind kind) {
@@ -51,13 +53,16 @@ record TablePair(Table left, Table right) {
                 .distinct()
                 .forEach(name -> requireComparable(name, name));
         String select = "SELECT " + Sql.list(left.columns(), Sql::name) + " FROM ";
-        return table(BoundSql.of(select, LEFT, " ", operator, " ", select, RIGHT), left.columns());
+        return table(
+                BoundSql.of(select, LEFT, " ", operator, " ", select, RIGHT),
+                left.columns(),
+                operator.equals("UNION ALL") ? ColumnUse.LISTED : ColumnUse.LISTED_AND_READ);
     }
 
-    private Table table(BoundSql query, List<String> names) {
+    private Table table(BoundSql query, List<String> names, ColumnUse columnUse) {
         return new Table(
                 left.runner,
-                query.over(Map.of(LEFT_NAME, left.relation, RIGHT_NAME, right.relation)),
+                query.over(Map.of(LEFT_NAME, left.relation, RIGHT_NAME, right.relation), columnUse),
                 SchemaCache.ofNames(names));
     }
 
@@ -74,7 +79,7 @@ record TablePair(Table left, Table right) {
     }
 
     private static String typeOf(String column, Table table, String side) {
-        List<Column> schema = table.schema();
+        List<Column> schema = table.sampledSchema();
         return schema.get(Names.require(column, Names.of(schema), "the " + side))
                 .type();
     }

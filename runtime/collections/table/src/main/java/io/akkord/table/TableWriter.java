@@ -9,6 +9,7 @@ import io.akkord.storage.StoredFile;
 import io.akkord.storage.TableFormats;
 import io.akkord.table.engine.Rows;
 import io.akkord.table.engine.Sql;
+import io.akkord.table.query.ColumnUse;
 import io.akkord.table.query.Query;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.OutputFormat;
@@ -150,7 +151,7 @@ public final class TableWriter {
                                     FilePiece::parquet,
                                     query.columns(),
                                     Task.gather(query.partitions(new Rows.Keep()))));
-            file.write(List.of(whole.bytes()::open), out);
+            file.write(List.of(whole.bytes()::open), out, table.runner.notices()::warn);
             return whole.rows();
         }
         KeptPartitions<FilePiece> stored = KeptPartitions.temporary(table.runner, pieces, FilePiece::extent);
@@ -160,7 +161,8 @@ public final class TableWriter {
                             .<CsvOutput.Bytes>mapToObj(
                                     i -> () -> stored.fetch(i).bytes().open())
                             .toList(),
-                    out);
+                    out,
+                    table.runner.notices()::warn);
             return stored.extents().stream().mapToLong(Extent::rows).sum();
         } finally {
             stored.release();
@@ -174,7 +176,7 @@ public final class TableWriter {
         if (!OutputFile.isCsv(format)) {
             throw new TableException("formulas are escaped only in CSV and TSV; leave out that option for " + format);
         }
-        return table.select(table.schema().stream().map(this::withoutFormulas).toArray(Expr[]::new))
+        return table.select(table.schema().stream().map(this::withoutFormulas).toList(), "", ColumnUse.LISTED)
                 .plan();
     }
 

@@ -18,6 +18,7 @@ import io.akkord.table.format.TableVersion;
 import io.akkord.table.internal.avro.AvroSource;
 import io.akkord.table.internal.excel.ExcelSource;
 import io.akkord.table.internal.lake.LakeSource;
+import io.akkord.table.query.ColumnUse;
 import io.akkord.table.query.Notices;
 import io.akkord.table.query.RejectTables;
 import io.akkord.table.query.Relation;
@@ -72,8 +73,8 @@ public final class Tables {
     }
 
     /**
-     * Tells a listener the {@linkplain Table#guesses guesses} of each plan and the number of rows that each action skips,
-     * in the thread that has asked for it. Without a listener, they go to the {@link System.Logger} named after this class.
+     * Tells a listener the {@linkplain Table#guesses guesses} of each plan, the number of rows that each action skips,
+     * and warnings about written CSV, in the thread that has asked for it. Without a listener, they go to the {@link System.Logger} named after this class.
      */
     public Tables onGuess(Consumer<String> listener) {
         return new Tables(runner.telling(Notices.to(listener)));
@@ -248,7 +249,7 @@ public final class Tables {
         FileReferences files = runner.compute(FileReferences.in(query.sql(), named.keySet(), virtual));
         Map<String, Relation> inputs = new HashMap<>(named);
         files.tables().forEach(file -> inputs.put(file.name(), new Relation.Scan(file.source())));
-        Relation relation = new BoundSql(files.sql(), query.bindings()).over(inputs);
+        Relation relation = new BoundSql(files.sql(), query.bindings()).over(inputs, ColumnUse.ANY);
         boolean mayLackOne = !files.tables().isEmpty()
                 && VirtualColumns.NAMES.stream()
                         .anyMatch(name -> !virtual.contains(name) && SqlScript.mayName(files.sql(), name));

@@ -140,12 +140,31 @@ class BadRowsTest extends WithTables {
                 "from {0}", "select * exclude (b) from {0}", "select count(*) from (select distinct * from {0})")) {
             assertRefused(telling.sql(query, table)::rows, "'late'", "sample_size");
         }
-        for (Table changed : List.of(table.with("c", "a + 1"), table.drop("b"), table.join(table, "a"))) {
+        Table extended = table.with("c", "a + 1");
+        for (Table changed : List.of(
+                extended,
+                extended.where("c > 0").orderBy("a"),
+                extended.select(Exprs.expr("* exclude (b)")),
+                extended.distinct().agg(Exprs.count()),
+                telling.sql("from {0}", extended),
+                table.drop("b"),
+                table.join(table, "a"),
+                table.except(table).select("a"),
+                table.describe())) {
             assertRefused(changed::rows, "'late'", "sample_size");
         }
+        for (Table named : List.of(
+                table.select("a"),
+                extended.where("c > 0").select(Exprs.expr("c * a - b")),
+                table.unionAll(table).drop("b").limit(2).select("a"))) {
+            assertThat(lines(named)).containsExactly("1", "1");
+        }
+        assertThat(table.join(table, "a").count()).isEqualTo(4);
         assertThat(table.count()).isEqualTo(2);
         assertThat(telling.json(file, oneRow.ignoreErrors(true)).rows()).hasSize(2);
         assertThat(told).last().asString().contains("skipped fields", "'late'");
+        Table oneColumn = telling.json(write("one.jsonl", "{\"a\":1}\n{\"a\":1,\"late\":1}\n"), oneRow);
+        assertRefused(oneColumn.with("a", "a + 1")::rows, "'late'", "sample_size");
     }
 
     @Test

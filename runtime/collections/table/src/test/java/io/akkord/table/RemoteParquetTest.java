@@ -95,6 +95,16 @@ class RemoteParquetTest extends WithTables {
                     .containsExactly("7");
             assertThat(bucket.requests()).hasSizeLessThanOrEqualTo(20);
         }
+        bucket.resetCounts();
+        Table day = whole.parquet("s3://shop/lake/sales").where("day = '2025-05-05'");
+        assertThat(whole.parquet("s3://shop/lake/sales")
+                        .join(day, "n")
+                        .where("day = '2025-05-06'")
+                        .count())
+                .isEqualTo(1);
+        assertThat(bucket.requests())
+                .as("a join checks its keys without all footers")
+                .hasSizeLessThan(60);
         bucket.delayEachRequest(Duration.ofMillis(10));
         assertThat(whole.parquet("s3://shop/lake/sales").count()).isEqualTo(365);
         assertThat(bucket.mostRequestsAtOnce()).isGreaterThan(4);

@@ -8,9 +8,11 @@ import io.akkord.table.engine.Workspace;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.OutputFormat;
 import io.akkord.table.source.csv.CsvOutput;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
@@ -69,6 +71,24 @@ class RoundTripTest extends WithTables {
             table.write().overwrite().file(folder + "/a.csv");
             assertThat(quiet.csv(folder + "/a.csv").rows()).isEqualTo(table.rows());
         }
+    }
+
+    @Test
+    void textThatTheCsvCannotMarkAsTextIsNamedInAWarning() throws IOException {
+        List<String> told = new ArrayList<>();
+        Table table = tables.onGuess(told::add).sql("select '1.50' as code, 'x' as name");
+        table.write().file(folder + "/marked.csv");
+        assertThat(told).isEmpty();
+
+        ByteArrayOutputStream stream = new ByteArrayOutputStream();
+        table.write().to(OutputFormat.CSV, stream);
+        table.select(Exprs.col("code").as("a,b")).write().file(folder + "/unmarked.csv");
+
+        assertThat(stream).hasToString("code,name\n1.50,x\n");
+        assertThat(told)
+                .satisfiesExactly(
+                        first -> assertThat(first).endsWith("types = {'code': 'VARCHAR'}"),
+                        second -> assertThat(second).endsWith("types = {'a,b': 'VARCHAR'}"));
     }
 
     @Test

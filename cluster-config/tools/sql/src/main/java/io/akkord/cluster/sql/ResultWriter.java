@@ -1,5 +1,6 @@
 package io.akkord.cluster.sql;
 
+import io.akkord.table.source.csv.CsvOutput;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.storage.Storage;
 import io.akkord.table.Table;
@@ -54,11 +55,11 @@ public record ResultWriter(Terminal terminal, Optional<OutputFormat> format, int
         terminal.say(Printable.line(line));
     }
 
-    /** Tells each guess about files once, and skipped rows each time. */
+    /** Tells each guess about files once, and warnings each time. */
     public Consumer<String> guesses() {
         Set<String> told = new HashSet<>();
         return guess -> {
-            if (guess.startsWith(SkippedRows.REPORT)) {
+            if (guess.startsWith(SkippedRows.REPORT) || guess.startsWith(CsvOutput.WARNING)) {
                 remark(guess);
             } else if (told.add(guess)) {
                 remark("guessed: " + guess);

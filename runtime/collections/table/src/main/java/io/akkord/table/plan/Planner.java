@@ -30,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** Makes the plan of one query. All selects between stored tables are given to the engine as one, so that it sees through them. */
 public final class Planner {
@@ -74,12 +75,10 @@ public final class Planner {
             while (plan.isEmpty()) {
                 plan = new Planner(request, workspace).planUnlessListingsChange(sources);
             }
-            if (request.definitions().stream().anyMatch(UnknownColumns::mayListAllColumns)) {
-                return new Answer(plan.get(), sources.current());
-            }
-            return new Answer(
-                    plan.get(), UnknownColumns.ignoreUnused(sources.current(), probed -> new Planner(request, workspace)
-                            .plan(probed)));
+            IntStream unaffected = UnknownColumns.unused(
+                            sources.current(), probed -> new Planner(request, workspace).plan(probed))
+                    .map(listing -> request.definitions().indexOf(new Definition.Listed(listing)));
+            return new Answer(plan.get().readingOnlyKnownColumnsOf(unaffected), sources.current());
         }
     }
 

@@ -9,7 +9,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -19,21 +18,19 @@ import java.util.stream.IntStream;
  * such a source.
  */
 final class UnknownColumns {
-    private static final Pattern PLAIN_COLUMN = Pattern.compile("(^SELECT|,) (\"[^\"]*+\")++(,| AS | FROM )");
-
     interface Planning {
         Plan of(List<TableSource.Listing> listings) throws SQLException;
     }
 
     private UnknownColumns() {}
 
-    /** Returns the listings, changed to pass over unknown columns where the query would not read them. */
-    static List<TableSource.Listing> ignoreUnused(List<TableSource.Listing> listings, Planning planning) {
+    /** Returns the places of the listings that may have unknown columns which the query would not read. */
+    static IntStream unused(List<TableSource.Listing> listings, Planning planning) {
         List<TableSource.Listing> probed = IntStream.range(0, listings.size())
                 .mapToObj(i -> withProbe(listings.get(i), probe(i)))
                 .toList();
         if (probed.equals(listings)) {
-            return listings;
+            return IntStream.empty();
         }
         Set<Column> read;
         try {
@@ -43,25 +40,10 @@ final class UnknownColumns {
                             .map(pick -> input.origin().columns().get(pick.column())))
                     .collect(Collectors.toSet());
         } catch (SQLException | TableException dependsOnAllColumns) {
-            return listings;
+            return IntStream.empty();
         }
         return IntStream.range(0, listings.size())
-                .mapToObj(i -> read.contains(probe(i)) ? listings.get(i) : ignoring(listings.get(i)))
-                .toList();
-    }
-
-    /**
-     * Methods such as {@code with}, {@code drop} and {@code join} mean all other columns, but their SQL lists the known ones, so a probe
-     * would go unread. They are recognised by that SQL, because stored definitions cannot gain a marker.
-     */
-    static boolean mayListAllColumns(Definition definition) {
-        return definition instanceof Definition.Select select
-                && select.tables().stream()
-                        .map(Definition.Alias::name)
-                        .anyMatch(table -> table.equals("left table")
-                                || (table.equals("this table")
-                                        && !select.sql().contains(" GROUP BY ")
-                                        && PLAIN_COLUMN.matcher(select.sql()).find()));
+                .filter(i -> !probed.get(i).equals(listings.get(i)) && !read.contains(probe(i)));
     }
 
     private static Column probe(int listing) {
@@ -79,15 +61,6 @@ final class UnknownColumns {
         return new TableSource.Listing(
                 new TableFacts(facts.label(), columns, facts.rows(), List.of(), facts.isCheapToRead(), List.of()),
                 listing.partitions(),
-                listing.pathColumns());
-    }
-
-    private static TableSource.Listing ignoring(TableSource.Listing listing) {
-        return new TableSource.Listing(
-                listing.facts(),
-                listing.partitions().stream()
-                        .map(partition -> partition.ignoringUnknownColumns().orElse(partition))
-                        .toList(),
                 listing.pathColumns());
     }
 }

@@ -5,10 +5,13 @@ import io.akkord.table.engine.Binding;
 import io.akkord.table.internal.scan.Selection;
 import io.akkord.table.plan.Definition;
 import io.akkord.table.plan.Planner;
+import io.akkord.table.query.ColumnUse.Need;
 import io.akkord.table.source.TableFacts;
 import io.akkord.table.source.TableSource;
 import io.akkord.table.stage.Input;
 import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -27,9 +30,11 @@ final class Definitions {
     private final Map<Integer, Relation.Computed> computed = new TreeMap<>();
     private final Map<Integer, Relation.Narrowable> narrowable = new TreeMap<>();
     private final Set<Binding> bindings = new LinkedHashSet<>();
+    private final Set<TableSource> needingAllColumns = new HashSet<>();
 
     Definitions(Relation result) {
         placeOf(result);
+        trace(result, Need.VISIBLE_TO_PLANNER, new IdentityHashMap<>());
     }
 
     List<Binding> bindings() {
@@ -58,17 +63,40 @@ final class Definitions {
     /** Where rows come from, by the places of their definitions. */
     Map<Integer, Relation.Computed> leaves(Planner.Answer answer) {
         Map<Integer, Relation.Computed> leaves = new TreeMap<>(computed);
-        Iterator<Integer> place = sources.values().iterator();
-        for (TableSource.Listing listing : answer.listings()) {
+        Iterator<TableSource.Listing> listings = answer.listings().iterator();
+        sources.forEach((source, place) -> {
+            TableSource.Listing listing = listings.next();
+            boolean mayIgnore = answer.plan().readsOnlyKnownColumnsOf(place) && !needingAllColumns.contains(source);
             leaves.put(
-                    place.next(),
+                    place,
                     new Relation.Computed(
                             listing.facts(),
-                            listing.partitions().stream().map(Task::literal).toList()));
-        }
+                            listing.partitions().stream()
+                                    .map(partition -> mayIgnore
+                                            ? partition.ignoringUnknownColumns().orElse(partition)
+                                            : partition)
+                                    .map(Task::literal)
+                                    .toList()));
+        });
         narrowable.forEach(
                 (index, rows) -> leaves.put(index, narrow(rows, answer.plan().inputsOf(index))));
         return leaves;
+    }
+
+    /** Finds the sources whose unknown columns a method such as {@code drop} would lose. */
+    private void trace(Relation relation, Need need, IdentityHashMap<Relation, Set<Need>> seen) {
+        if (!seen.computeIfAbsent(relation, any -> EnumSet.noneOf(Need.class)).add(need)) {
+            return;
+        }
+        if (relation instanceof Relation.Scan scan && need == Need.HIDDEN_FROM_PLANNER) {
+            needingAllColumns.add(scan.source());
+        } else if (relation instanceof Relation.EachPartition each) {
+            trace(each.input(), ColumnUse.ANY.ofInputs(need), seen);
+        } else if (relation instanceof Relation.Select select) {
+            select.tables()
+                    .values()
+                    .forEach(table -> trace(table, select.columnUse().ofInputs(need), seen));
+        }
     }
 
     private static Relation.Computed narrow(Relation.Narrowable rows, List<Input> inputs) {

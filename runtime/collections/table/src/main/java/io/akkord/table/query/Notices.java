@@ -7,11 +7,11 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Tells the user what was guessed about files and which rows were skipped. */
+/** Tells the user what was guessed about files, and warns of skipped rows and of output that would be misread. */
 public interface Notices {
     void planned(Query query);
 
-    void skipped(String report);
+    void warn(String report);
 
     static Notices to(Consumer<String> listener) {
         return new Notices() {
@@ -21,13 +21,13 @@ public interface Notices {
             }
 
             @Override
-            public void skipped(String report) {
+            public void warn(String report) {
                 listener.accept(report);
             }
         };
     }
 
-    /** Logs the guesses about a source once, and skipped rows for each action. For any thread. */
+    /** Logs the guesses about a source once, and warnings for each action. For any thread. */
     final class Logged implements Notices {
         private static final System.Logger LOG = System.getLogger("io.akkord.table.Tables");
         private static final int REMEMBERED = 1_000;
@@ -53,7 +53,7 @@ public interface Notices {
         }
 
         @Override
-        public void skipped(String report) {
+        public void warn(String report) {
             LOG.log(System.Logger.Level.WARNING, Printable.line(report));
         }
 

@@ -20,7 +20,7 @@ record PlanText(Plan plan, Map<Integer, Relation.Computed> leaves) {
         Stream<String> stages = IntStream.range(0, plan.stages().size()).mapToObj(this::stage);
         return Stream.of(
                         leaves.values().stream().map(PlanText::source),
-                        plan.remarks().stream().map(remark -> remark + "\n"),
+                        plan.explanations().stream().map(remark -> remark + "\n"),
                         stages)
                 .flatMap(Function.identity())
                 .collect(Collectors.joining());

@@ -31,7 +31,12 @@ public sealed interface Relation {
      *
      * @param tables by the names that they have in this text
      */
-    record Select(String sql, Map<String, Relation> tables, List<Binding> bindings) implements Relation {}
+    record Select(String sql, Map<String, Relation> tables, List<Binding> bindings, ColumnUse columnUse)
+            implements Relation {
+        public Select(String sql, Map<String, Relation> tables, List<Binding> bindings) {
+            this(sql, tables, bindings, ColumnUse.ANY);
+        }
+    }
 
     /** A query that sees one partition at a time, as the table {@code input}, and its number as {@code getvariable('partition')}. */
     record EachPartition(String sql, Relation input) implements Relation {}

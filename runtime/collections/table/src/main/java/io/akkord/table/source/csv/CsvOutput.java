@@ -1,6 +1,7 @@
 package io.akkord.table.source.csv;
 
 import io.akkord.storage.Storage;
+import io.akkord.table.engine.Sql;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.OutputFormat;
 import io.akkord.table.source.GivenOptions;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -43,6 +45,9 @@ public final class CsvOutput {
         SPREADSHEET
     }
 
+    /** How a warning about written CSV begins. */
+    public static final String WARNING = "wrote CSV ";
+
     private static final CsvSettings NO_OPTIONS = CsvSettings.of(GivenOptions.none(), Integer.MAX_VALUE);
     private static final int TRIED_NAMES = 8;
 
@@ -67,8 +72,12 @@ public final class CsvOutput {
         return column.type().matches("(?s)VARCHAR|JSON|BLOB|BIT|VARIANT|(ENUM|UNION)\\(.*\\)");
     }
 
-    /** Reads the pieces, and returns the whole file with other quotes if it needs them. */
-    public Optional<Storage.Content> requoted(Target target) throws IOException {
+    /**
+     * Reads the pieces, and returns the whole file with other quotes if it needs them.
+     *
+     * @param warnings is told of text that the file does not mark as such
+     */
+    public Optional<Storage.Content> requoted(Target target, Consumer<String> warnings) throws IOException {
         if (columns.size() > ColumnNames.LIMIT) {
             return Optional.empty();
         }
@@ -82,21 +91,37 @@ public final class CsvOutput {
                 && !rows.wouldBeChanged()
                 && (target == Target.STREAM || !rows.haveTextLikeOtherTypes())
                 && readAs(rows.head()).isPresent()) {
+            warnOfUnmarkedText(warnings);
             return Optional.empty();
         }
         BitSet header = chooseHeader();
+        if (rows.haveTextLikeOtherTypes() && !readAs(headWith(header)).equals(Optional.of(Quoting.BY_TYPE))) {
+            warnOfUnmarkedText(warnings);
+        }
         return Optional.of(out -> write(header, pieces, out));
+    }
+
+    private void warnOfUnmarkedText(Consumer<String> warnings) {
+        List<String> names =
+                rows.textsLikeOtherTypes().mapToObj(i -> columns.get(i).name()).toList();
+        if (!names.isEmpty()) {
+            warnings.accept(WARNING + "in which text looks like numbers, dates or booleans; read it with types = {"
+                    + Sql.list(names, name -> Sql.text(name) + ": 'VARCHAR'") + "}");
+        }
+    }
+
+    private byte[] headWith(BitSet header) throws IOException {
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        write(header, List.of(() -> new ByteArrayInputStream(rows.head())), text);
+        return text.toByteArray();
     }
 
     /** The first choice of quoted names that tells the reader enough, or else the one that tells it most. */
     private BitSet chooseHeader() throws IOException {
         BitSet best = names(name -> true);
         int bestRank = -1;
-        List<Bytes> head = List.of(() -> new ByteArrayInputStream(rows.head()));
         for (BitSet candidate : headers()) {
-            ByteArrayOutputStream text = new ByteArrayOutputStream();
-            write(candidate, head, text);
-            int rank = readAs(text.toByteArray()).map(Quoting::ordinal).orElse(-1);
+            int rank = readAs(headWith(candidate)).map(Quoting::ordinal).orElse(-1);
             if (rank >= rows.needed().ordinal()) {
                 return candidate;
             }

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.util.BitSet;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /** Looks through the CSV that the engine has written for what the reader's usual guesses would change. */
 final class WrittenRows {
@@ -63,7 +64,12 @@ final class WrittenRows {
     }
 
     boolean haveTextLikeOtherTypes() {
-        return filled.stream().anyMatch(i -> !guesses.get(i).isText());
+        return textsLikeOtherTypes().findAny().isPresent();
+    }
+
+    /** The columns of text that the reader would take for numbers, dates or booleans. */
+    IntStream textsLikeOtherTypes() {
+        return filled.stream().filter(i -> !guesses.get(i).isText()).map(i -> texts[i]);
     }
 
     private boolean endWithTotals() {
