@@ -64,6 +64,7 @@ class ExcelTablesTest extends WithTables {
         assertThat(sheet.schema()).hasToString("[day DATE, clock TIME, took INTERVAL, plain DOUBLE]");
         assertThat(lines(tables.sql("select concat_ws(' ', *columns(*)) from {0}", sheet)))
                 .containsExactly("1900-02-28 18:00:00 36:00:00 0.1", "1900-03-01");
+        assertThat(tables.excel(book("at", styled(5, 45292.5))).schema()).hasToString("[at TIMESTAMP]");
         assertUnread(book("day", styled(1, 60)), "invalid date", "A2");
     }
 
@@ -96,6 +97,11 @@ class ExcelTablesTest extends WithTables {
 
         assertUnread(book("country|2023", "Peru|5", "Chad|7"), "row 1", "header = true");
         assertUnread(book("Staff", "name|city", "Ada|Ulm"), "title");
+        assertUnread(book("Ann|-|3", "Bob|4|5"), "row 1", "header = false");
+        assertUnread(book("city|n", "Ulm|1", "Total|1", "Exported today"), "row 3", "skip_footer = 2");
+        assertThat(tables.excel(book("name|qty", "tea|none|call Bob|urgent", "jam|1", "rum|2"))
+                        .count())
+                .isEqualTo(3);
         assertUnread(book("Cover page"), "no rows of data", "set sheet");
         assertUnread(totals, "row 3", "skip_footer");
         assertUnread(notes, "row 4", "stop_at_empty");
@@ -138,6 +144,17 @@ class ExcelTablesTest extends WithTables {
         assertRefused(() -> tables.excel(file, typed).rows(), "'1,234' in cell A2", "decimal_separator");
         assertThat(lines(tables.excel(file, typed.with("decimal_separator", ",").with("date_order", "dmy"))))
                 .containsExactly("1.234 2024-02-01", "0.5 1900-03-01");
+    }
+
+    @Test
+    void ignoredCellsAreCountedAndADoubtfulNotationIsNeverIgnored() throws IOException {
+        String file = book("n", " 1.5", "2.5", "oops", " 7");
+        ExcelOptions lenient = EXCEL.types(Map.of("n", "DOUBLE")).ignoreErrors(true);
+        assertRefused(() -> tables.excel(file, lenient).rows(), "cell A2", "decimal_separator");
+
+        Table sheet = tables.excel(file, lenient.with("decimal_separator", "."));
+        assertThat(lines(sheet.agg(Exprs.sum("n")))).containsExactly("11.0");
+        assertThat(sheet.guesses().toString()).contains("1 cells", "'oops' in cell A4", "row 1 names the columns");
     }
 
     @Test

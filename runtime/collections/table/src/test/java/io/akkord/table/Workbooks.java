@@ -18,7 +18,7 @@ final class Workbooks {
 
     /** The styles of {@link #styled}, from 1 on. */
     private static final List<String> FORMATS =
-            List.of("dd/mm/yyyy", "h:mm AM/PM", "[h]:mm", "[Red]0.0 &quot;days&quot;");
+            List.of("dd/mm/yyyy", "h:mm AM/PM", "[h]:mm", "[Red]0.0 &quot;days&quot;", "yyyy-mm-dd hh:00");
 
     private Workbooks() {}
 

@@ -16,6 +16,7 @@ final class CellWriter {
     private final CellType type;
     private final ColumnBuffer buffer;
     private final CellReader values;
+    private final CellFormat formatOfTexts;
     private final CellReader texts;
     private final boolean isText;
     private final boolean ignoresErrors;
@@ -26,14 +27,28 @@ final class CellWriter {
         this.type = type;
         this.buffer = buffer;
         this.values = new CellFormat(type, Convention.DECIMAL_POINT, "", true).reader();
-        this.texts = settings.formatOfTexts(type).reader();
+        this.formatOfTexts = settings.formatOfTexts(type);
+        this.texts = formatOfTexts.reader();
         this.isText = type.equals(CellType.VARCHAR);
         this.ignoresErrors = settings.ignoresErrors();
         this.showsErrors = isText && !ignoresErrors && settings.givenType(name).isPresent();
     }
 
     void write(Cell cell, String place) {
-        if ((cell.isMissing() && !isText) || add(cell) || ignoresErrors) {
+        if (accepts(cell)) {
+            return;
+        }
+        String text = cell.text().strip();
+        if (cell.isText() && formatOfTexts.needsConvention(text)) {
+            throw new TableException(
+                    "%s, column %s: %s is stored as text in a notation that differs between countries; set %s"
+                            .formatted(
+                                    place,
+                                    ColumnNames.quoted(name),
+                                    cell,
+                                    type.isNumber() ? "decimal_separator" : "date_order"));
+        }
+        if (ignoresErrors) {
             return;
         }
         String problem =
@@ -45,6 +60,11 @@ final class CellWriter {
                 };
         throw new TableException("%s, column %s: %s %s, or set ignore_errors = true to read such cells as null"
                 .formatted(place, ColumnNames.quoted(name), cell, problem));
+    }
+
+    /** Stages the cell, unless it does not fit the type. */
+    boolean accepts(Cell cell) {
+        return (cell.isMissing() && !isText) || add(cell);
     }
 
     private boolean add(Cell cell) {

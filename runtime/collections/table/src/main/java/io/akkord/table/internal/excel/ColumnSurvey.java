@@ -3,11 +3,13 @@ package io.akkord.table.internal.excel;
 import io.akkord.table.source.cell.CellType;
 import io.akkord.table.source.cell.Cells;
 import io.akkord.table.source.file.ColumnNames;
+import io.akkord.table.source.staging.ColumnBuffer;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /** Finds the type that holds all cells of a column. */
 final class ColumnSurvey {
@@ -21,11 +23,22 @@ final class ColumnSurvey {
     private String firstFaulty = "";
     private long faulty;
     private boolean hasWords;
+    private Predicate<Cell> fits = cell -> true;
+
+    /** Counts the cells that do not fit a given type as errors too. */
+    void checkAgainst(String name, CellType type, ExcelSettings settings) {
+        ColumnBuffer scratch = new ColumnBuffer();
+        CellWriter writer = new CellWriter(name, type, scratch, settings);
+        fits = cell -> {
+            scratch.clear();
+            return writer.accepts(cell);
+        };
+    }
 
     void add(Cell cell, String place) {
         if (cell.isMissing()) {
             firstMissing = firstMissing.isEmpty() ? cell + " of " + place : firstMissing;
-        } else if (cell.isFaulty()) {
+        } else if (cell.isFaulty() || !fits.test(cell)) {
             firstFaulty = faulty++ == 0 ? cell + " of " + place : firstFaulty;
         } else {
             hasWords = hasWords || (cell.isText() && !Cells.looksLikeValue(cell.text()));
@@ -64,8 +77,8 @@ final class ColumnSurvey {
             guesses.add(column + " has nulls for cells like " + firstMissing + "; else set its type to VARCHAR");
         }
         if (faulty > 0 && settings.ignoresErrors()) {
-            guesses.add(
-                    column + " has nulls for " + faulty + " cells with errors, the first of which is " + firstFaulty);
+            guesses.add(column + " has nulls for " + faulty
+                    + " cells with errors or values of another type, the first of which is " + firstFaulty);
         }
         return type;
     }

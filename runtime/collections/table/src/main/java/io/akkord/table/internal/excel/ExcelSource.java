@@ -67,6 +67,7 @@ public record ExcelSource(FileSet files) implements ConfiguredSource.Configurabl
         }
         List<String> guesses = new ArrayList<>(sheets.stream()
                 .flatMap(sheet -> sheet.guesses().stream())
+                .distinct()
                 .limit(MAX_LAYOUT_GUESSES)
                 .toList());
         Map<String, CellType> types = types(sheets, settings, guesses);

@@ -65,7 +65,9 @@ final class NumberStyles {
         String fields = LITERALS.matcher(code.toLowerCase(Locale.ROOT))
                 .replaceAll("")
                 .split(";", 2)[0]
-                .replaceAll("(s]?)[.,]0+", "$1");
+                .replaceAll("(s]?)[.,]0+", "$1")
+                // A format may show a constant time, as in "dd/mm/yyyy 00:00" and "hh:00".
+                .replaceAll("0*(:00)+", "");
         if (hasAny(fields, "0#?") || !hasAny(fields, "ymdhs")) {
             return Cell.Kind.NUMBER;
         }

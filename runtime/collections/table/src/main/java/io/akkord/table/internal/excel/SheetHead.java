@@ -25,12 +25,21 @@ final class SheetHead {
                         && 2 * widestTitle <= width
                         && above.get(0).isText();
                 boolean isCaptioned = widestTitle == 1 && width > 2 && row.size() == width && isAllText(row);
-                if (isSetOff || isCaptioned || (isAllText(row) && hasNamesAboveValues(rows.subList(i, rows.size())))) {
+                List<List<Cell>> table = rows.subList(i, rows.size());
+                if (isSetOff
+                        || isCaptioned
+                        || (isAllText(row) && hasNamesAboveValues(table) && isWiderThan(widestTitle, table))) {
                     return i;
                 }
             }
         }
         return 0;
+    }
+
+    /** One row with remarks beside the table does not make a title of the header above it. */
+    private static boolean isWiderThan(int title, List<List<Cell>> table) {
+        return title == 1
+                || 2 * table.stream().skip(1).filter(row -> row.size() > title).count() >= table.size() - 1;
     }
 
     /** Whether the first row has the names of the columns; empty if both readings are plausible. */
@@ -59,14 +68,20 @@ final class SheetHead {
         return row.stream().allMatch(Cell::isText);
     }
 
-    /** A word above numbers or dates, or a date above numbers. */
+    /** Words above numbers or dates, or dates above numbers. They must outnumber the plain numbers above numbers. */
     private static boolean hasNamesAboveValues(List<List<Cell>> table) {
-        return table.get(0).stream()
-                .anyMatch(top -> top.isText()
-                        ? !top.isMissing()
-                                && !Cells.looksLikeValue(top.text())
-                                && isMostly(cell -> !cell.isText(), top, table)
-                        : top.kind() == Cell.Kind.DATE && isMostly(Cell::isNumber, top, table));
+        List<Cell> first = table.get(0);
+        long numbers = first.stream()
+                .filter(top -> top.isNumber() && !isYear(top) && isMostly(Cell::isNumber, top, table))
+                .count();
+        return first.stream()
+                        .filter(top -> top.isText()
+                                ? !top.isMissing()
+                                        && !Cells.looksLikeValue(top.text())
+                                        && isMostly(cell -> !cell.isText(), top, table)
+                                : top.kind() == Cell.Kind.DATE && isMostly(Cell::isNumber, top, table))
+                        .count()
+                > numbers;
     }
 
     private static boolean hasYearsAboveOthers(List<List<Cell>> table) {

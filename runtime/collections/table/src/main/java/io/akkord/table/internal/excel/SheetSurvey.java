@@ -29,6 +29,8 @@ final class SheetSurvey {
     private final NavigableMap<Integer, ColumnSurvey> columns = new TreeMap<>();
     private final Map<Integer, String> header = new HashMap<>();
     private List<Cell> lastRow = List.of();
+    private List<Cell> lastButNotes = List.of();
+    private int notes;
     private int firstRow = CellRange.OPEN;
     private long rows;
     private boolean hasGap;
@@ -42,7 +44,11 @@ final class SheetSurvey {
                     "only " + place + " is read of " + ColumnNames.shown(workbook.sheetNames()) + "; else set sheet");
         }
         SheetRows all = workbook.rows(sheet, settings.range());
-        readData(withoutHeader(readHead(all)), all);
+        List<List<Cell>> head = withoutHeader(readHead(all));
+        if (settings.ignoresErrors()) {
+            checkGivenTypes(head);
+        }
+        readData(head, all);
         requireNoTotals();
         if (rows == 0 && settings.sheet().isEmpty() && workbook.sheetNames().size() > 1) {
             throw new TableException(
@@ -129,11 +135,23 @@ final class SheetSurvey {
             }
             return table;
         }
+        if (settings.header().isEmpty()) {
+            guesses.add("row " + first.get(0).row() + " names the columns; else set header = false");
+        }
         for (Cell cell : first) {
             header.put(cell.column(), cell.text().replace("\0", "").strip());
             columns.put(cell.column(), new ColumnSurvey());
         }
         return table.subList(1, table.size());
+    }
+
+    private void checkGivenTypes(List<List<Cell>> head) {
+        head.forEach(row -> row.forEach(cell -> column(cell.column())));
+        int column = area().firstColumn();
+        for (String name : names()) {
+            ColumnSurvey survey = column(column++);
+            settings.givenType(name).ifPresent(type -> survey.checkAgainst(name, type, settings));
+        }
     }
 
     private void readData(List<List<Cell>> head, SheetRows rest) throws XMLStreamException {
@@ -165,6 +183,11 @@ final class SheetSurvey {
         }
         firstRow = Math.min(firstRow, number);
         lastRow = row;
+        boolean isNote = row.size() == 1
+                && row.get(0).isText()
+                && row.get(0).text().strip().contains(" ");
+        notes = isNote && rows > 0 && columns.size() > 1 ? notes + 1 : 0;
+        lastButNotes = notes > 0 ? lastButNotes : row;
         rows++;
     }
 
@@ -192,9 +215,11 @@ final class SheetSurvey {
         if (rows > 0
                 && settings.skipFooter().isEmpty()
                 && settings.range().lastRow() != lastRow.get(0).row()
-                && Cells.isLabelOfTotals(lastRow.get(0).text().strip())) {
+                && Cells.isLabelOfTotals(lastButNotes.get(0).text().strip())) {
             throw question(
-                    lastRow, "seems to be a row of totals; skip_footer = 1 leaves it out, skip_footer = 0 reads it");
+                    lastButNotes,
+                    "seems to be a row of totals; skip_footer = " + (notes + 1)
+                            + " leaves it out, skip_footer = 0 reads it");
         }
     }
 
