@@ -50,8 +50,10 @@ record DeltaStatistics(JsonNode json) {
         if (bound.isNumber() && (Value.isFloating(type) || type.startsWith("DECIMAL"))) {
             // A decimal may have passed through a double, and a double may have been a float when the file was written.
             BigDecimal number = bound.decimalValue();
-            return Optional.of(Value.of(number)
-                    .plus(number.abs().multiply(BigDecimal.valueOf(direction, Value.isFloating(type) ? 6 : 14))));
+            BigDecimal slack = Value.isFloating(type)
+                    ? number.abs().movePointLeft(6).add(BigDecimal.valueOf(Float.MIN_VALUE))
+                    : number.abs().movePointLeft(14);
+            return Optional.of(Value.of(number).plus(direction > 0 ? slack : slack.negate()));
         }
         Optional<Value> value =
                 bound.isValueNode() && !bound.isNull() ? Value.parse(type, bound.asText()) : Optional.empty();

@@ -154,7 +154,9 @@ final class IcebergSnapshot implements LakeSnapshot {
         if (!chosen.equals(metadata.currentSnapshot()) || !schema.sameSchema(metadata.schema())) {
             scan = scan.useSnapshot(chosen.snapshotId());
         }
-        return scan.filter(new IcebergFilter(scan.schema(), metadata.schema()).of(filter));
+        // With residuals, the library also drops the delete files whose own rows do not match the filter.
+        return scan.filter(new IcebergFilter(scan.schema(), metadata.schema()).of(filter))
+                .ignoreResiduals();
     }
 
     /** Files that were imported from a Hive table lack the columns of their partition. */

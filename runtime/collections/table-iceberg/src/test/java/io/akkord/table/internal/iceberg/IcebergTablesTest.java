@@ -15,6 +15,8 @@ import io.akkord.table.format.TableVersion;
 import io.akkord.table.internal.lake.LakeSnapshot;
 import io.akkord.table.internal.lake.LakeSource;
 import io.akkord.table.internal.scan.Filter;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -26,6 +28,7 @@ import org.apache.iceberg.BaseTable;
 import org.apache.iceberg.DataFiles;
 import org.apache.iceberg.FileFormat;
 import org.apache.iceberg.FileMetadata;
+import org.apache.iceberg.Metrics;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.TableMetadata;
@@ -106,6 +109,23 @@ class IcebergTablesTest {
         assertThat(table.count()).isEqualTo(3);
         writer.updateSchema().deleteColumn("s").commit();
         assertThat(texts(table)).containsExactly("{'n': 4}", "{'n': 5}", "{'n': 6}");
+    }
+
+    @Test
+    void anUpdatedRowStaysDeletedWhenOnlyItsOldValuesMatchTheFilter() throws Exception {
+        Table table = create(2);
+        writer.updateSchema().addColumn("id", Types.IntegerType.get()).commit();
+        String ids = "{s: 2, id: 3}";
+        append("FROM (VALUES ('old', 1), ('old', 2)) t(s, id)", ids, "");
+        Map<Integer, ByteBuffer> bounds = Map.of(2, StandardCharsets.UTF_8.encode("new"));
+        delete(
+                FileMetadata.deleteFileBuilder(writer.spec())
+                        .ofEqualityDeletes(3)
+                        .withMetrics(new Metrics(1L, null, Map.of(2, 1L), Map.of(2, 0L), null, bounds, bounds)),
+                "SELECT 'new' AS s, 1 AS id",
+                ids);
+
+        assertThat(texts(table.where("s = 'old'").select("id"))).containsExactly("{'id': 2}");
     }
 
     @Test

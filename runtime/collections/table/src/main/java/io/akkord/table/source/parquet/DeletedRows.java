@@ -70,7 +70,7 @@ final class DeletedRows {
         return conditions;
     }
 
-    /** A sort key is never null, so that rows with nulls can match. */
+    /** A sort key is never null, so that rows with nulls can match. The empty text makes it a BLOB, also for short keys. */
     private static String key(List<TableField> fields, Function<TableField, String> value) {
         return "create_sort_key("
                 + Sql.list(
@@ -78,7 +78,7 @@ final class DeletedRows {
                                 .flatMap(field -> scalars(value.apply(field), field))
                                 .toList(),
                         each -> each + ", 'ASC NULLS LAST'")
-                + ")";
+                + ", '', 'ASC NULLS LAST')";
     }
 
     private static Stream<String> scalars(String value, TableField field) {
