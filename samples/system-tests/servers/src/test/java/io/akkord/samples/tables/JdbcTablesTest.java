@@ -110,6 +110,15 @@ class JdbcTablesTest {
     }
 
     @Test
+    void aFilterDoesNotFailOnRowsThatTheQueryExcludes() {
+        Table guarded = read(
+                "SELECT 1 / (3000 - i) AS risky FROM generate_series(1, 5000) i WHERE md5(md5(i::text)) <> md5(md5('3000'))",
+                login);
+
+        assertThat(guarded.where("risky = 0").count()).isEqualTo(4997);
+    }
+
+    @Test
     void aFilterThatReachesTheDatabaseKeepsItsMeaning() {
         String query =
                 "SELECT *, (ARRAY['a', 'B', 'it''s \\ é'])[i % 4] AS word, 'x'::char(3) AS padded, (i / 10.0)::float4 AS rough,"

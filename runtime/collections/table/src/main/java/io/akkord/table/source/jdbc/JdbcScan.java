@@ -31,6 +31,9 @@ public record JdbcScan(Database database, List<Column> columns, List<Integer> ne
         implements Operation2<List<String>, Integer, Partition> {
     private static final int FETCHED_ROWS = 2_000;
 
+    /** The class of SQL states for values that cannot be computed. */
+    private static final String DATA_EXCEPTION = "22";
+
     @Override
     public Partition apply(List<String> queries, Integer partition) throws IOException, SQLException {
         try (Workspace workspace = Workspace.open()) {
@@ -57,11 +60,21 @@ public record JdbcScan(Database database, List<Column> columns, List<Integer> ne
             // Some drivers refuse to fetch more rows at a time than there may be.
             statement.setFetchSize(
                     statement.getMaxRows() == 0 ? FETCHED_ROWS : Math.min(FETCHED_ROWS, statement.getMaxRows()));
+            if (narrowed.isPresent()) {
+                try {
+                    return stage(statement.executeQuery(narrowed.get()), needed, workspace);
+                } catch (SQLException e) {
+                    // A database may evaluate the added filter before a condition of the query that guards a cast or a
+                    // division.
+                    if (!String.valueOf(e.getSQLState()).startsWith(DATA_EXCEPTION)) {
+                        throw e;
+                    }
+                    connection.rollback();
+                }
+            }
             return stage(
-                    statement.executeQuery(narrowed.orElse(query)),
-                    narrowed.isPresent()
-                            ? needed
-                            : IntStream.range(0, columns.size()).boxed().toList(),
+                    statement.executeQuery(query),
+                    IntStream.range(0, columns.size()).boxed().toList(),
                     workspace);
         }
     }
