@@ -151,4 +151,13 @@ class JsonFilesTest extends InlineBags {
         assertThat(failureOf(bags.jsonLines(file("b", "{\"ID\": 1.5}"), Item.class)))
                 .hasMessageContaining("1.5 is no int");
     }
+
+    @Test
+    void aFieldWithAQualifierDoesNotStandInForThePlainOne() throws IOException {
+        String file = file("a", "{\"text\": \"a\"}\n{\"_text\": \"b\", \"@text\": \"c\"}\n{\"text %\": \"d\"}");
+
+        assertThat(bags.jsonLines(file, Fields.class).toList())
+                .extracting(Fields::text)
+                .containsExactly(Optional.of("a"), Optional.empty(), Optional.empty());
+    }
 }

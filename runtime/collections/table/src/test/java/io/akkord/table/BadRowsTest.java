@@ -18,6 +18,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BadRowsTest extends WithTables {
     private static final CsvOptions CSV =
@@ -113,6 +115,44 @@ class BadRowsTest extends WithTables {
         assertThat(lines(large.sql("select line from few"))).containsExactly("3", "5");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '#',
+            value = {
+                "DOUBLE # -|1.5|2.5 # 1.5|2.5",
+                "DOUBLE # 10|oops|2.25|7.5 # 10.0|2.25|7.5",
+                "DOUBLE # 1,5|2.25|7.5|3.125|9.99 # 2.25|7.5|3.125|9.99",
+                "DOUBLE # 1.234|x|12,5 # 1234.0|12.5",
+                "DATE # ?|13/01/2024 # 2024-01-13",
+                "DATE # 01/02/2024|unknown|02/13/2024 # 2024-01-02|2024-02-13"
+            })
+    void aBadValueDoesNotDecideTheNotationOfTheOthers(String type, String cells, String values) throws IOException {
+        String file = write("a.csv", "k;n\n0;" + cells.replace("|", "\n0;"));
+        assertThat(lines(telling.csv(file, CSV.types(Map.of("n", type))).select("n")))
+                .containsExactly(values.split("\\|"));
+    }
+
+    @Test
+    void aNotationThatIsInDoubtIsAskedForAndNotSkipped() throws IOException {
+        String mixed = write("a.csv", "n\n01/02/2024\n13/01/2024\n02/13/2024\n");
+        assertRefused(telling.csv(mixed, CSV.types(Map.of("n", "DATE")))::rows, "date_order");
+        String late = write("b.csv", "k;n\n1;1\n2;1.5\n");
+        CsvOptions doubles = CSV.types(Map.of("n", "DOUBLE")).sampleSize(1);
+        assertRefused(telling.csv(late, doubles)::rows, "row 3", "decimal_separator");
+    }
+
+    @Test
+    void validFilesLoseNothingAndABadFirstRowIsNoHeader() throws IOException {
+        JsonOptions lenient = JsonOptions.defaults().ignoreErrors(true);
+        for (String json : List.of("{\"items\":[\n{\"a\":1},\n{\"a\":2}\n]}", "{ \"a\": 1\n, \"b\": 2\n}")) {
+            String file = write("a.json", json);
+            assertThat(telling.json(file, lenient).rows())
+                    .isEqualTo(telling.json(file).rows());
+        }
+        assertThat(lines(telling.csv(write("a.csv", "name,n\nSmith, John,x\nAnn,2\nBob,3\n"), CSV)))
+                .containsExactly("Ann 2", "Bob 3");
+    }
+
     @Test
     void cleanFilesHaveAnEmptyTableOfRejects() throws IOException {
         assertThat(telling.csv(write("a.csv", "n\n1\n"), CSV).rejects().rows()).isEmpty();
@@ -156,9 +196,10 @@ class BadRowsTest extends WithTables {
         for (Table named : List.of(
                 table.select("a"),
                 extended.where("c > 0").select(Exprs.expr("c * a - b")),
-                table.unionAll(table).drop("b").limit(2).select("a"))) {
+                table.drop("b").limit(2).select("a"))) {
             assertThat(lines(named)).containsExactly("1", "1");
         }
+        assertThat(table.unionAll(table).count()).isEqualTo(4);
         assertThat(table.join(table, "a").count()).isEqualTo(4);
         assertThat(table.count()).isEqualTo(2);
         assertThat(telling.json(file, oneRow.ignoreErrors(true)).rows()).hasSize(2);

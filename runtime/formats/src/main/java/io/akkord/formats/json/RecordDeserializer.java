@@ -20,15 +20,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 
 /**
  * Fills a record from the fields of an object by {@link NameMatching}. A field that is only spelled like a component is put aside
- * until the object ends, because one with the exact name may follow, as {@code id} follows {@code _id}.
+ * until the object ends, because one with the exact name may follow, as {@code id} follows {@code ID}.
  */
 final class RecordDeserializer extends BeanDeserializer {
 
     /** Objects whose field names are data must not fill the heap. */
     private static final int MAX_REMEMBERED_NAMES = 4096;
+
+    /** Such a field often stands beside the plain one, and must not take its place in the objects that lack it. */
+    private static final Pattern QUALIFIED = Pattern.compile("^[_@$]|[%#]");
 
     private record Similar(SettableBeanProperty component, String field, TokenBuffer value) {}
 
@@ -104,7 +108,7 @@ final class RecordDeserializer extends BeanDeserializer {
     private List<String> componentsLike(String field) {
         List<String> components = componentsByField.get(field);
         if (components == null) {
-            components = isIgnored(field)
+            components = isIgnored(field) || QUALIFIED.matcher(field).find()
                     ? List.of()
                     : NameMatching.candidates(
                             field,

@@ -51,7 +51,8 @@ final class WesternText {
 
     /** Returns a word that shows that the text is in another encoding, as windows-1252 spells it. */
     static Optional<String> counterexample(byte[] head) {
-        String text = new String(head, CHARSET);
+        // After a digit these signs mark an ordinal number.
+        String text = new String(head, CHARSET).replaceAll("(?<=\\d)\\.?[ºª]", "");
         List<String> words = WORD.matcher(text)
                 .results()
                 .map(MatchResult::group)

@@ -20,7 +20,7 @@ class TextEncodingTest {
             strings = {
                 "Müller Straße „Fuß“",
                 "cœur élève où l’été Œuvre",
-                "¿Qué año? ¡Sí! Nº 1ª",
+                "¿Qué año? ¡Sí! Nº 1ª 1ºandar 2.ºizq",
                 "São João ações",
                 "più così perché È",
                 "Søren Ærø Åse",

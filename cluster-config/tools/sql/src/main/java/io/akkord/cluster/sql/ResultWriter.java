@@ -1,6 +1,5 @@
 package io.akkord.cluster.sql;
 
-import io.akkord.table.source.csv.CsvOutput;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.storage.Storage;
 import io.akkord.table.Table;
@@ -8,6 +7,7 @@ import io.akkord.table.TableWriter;
 import io.akkord.table.query.SkippedRows;
 import io.akkord.table.schema.OutputFormat;
 import io.akkord.table.schema.TableException;
+import io.akkord.table.source.csv.CsvOutput;
 import io.akkord.table.value.Printable;
 import java.io.IOException;
 import java.io.OutputStream;

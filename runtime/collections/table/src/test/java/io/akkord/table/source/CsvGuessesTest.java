@@ -38,6 +38,7 @@ class CsvGuessesTest extends WithFiles {
                 "a,1,2\nb,3,4\nc,9,5",
                 "Ada,2001\nBo,1999\nCy,2010",
                 "0,0\n0.5,0.25\n1.5,2.25",
+                "1,,\n\n2,2,3\n3,5,6",
                 "x,2000\ny,35\nx,7",
                 "\"Ada\",1\n\"Bo\",2\n\"Cy\",3",
                 "a,5%\nb,7%\nc,8%",
@@ -54,6 +55,9 @@ class CsvGuessesTest extends WithFiles {
                 "tea,10,20,30\njam,12.5,22.5,31.5\nrum,9.5,19.5,28.5",
                 "tea,2000\njam,1500.5\nrum,990.5",
                 "Store,1,2,3\nNorth,120,540,700\nSouth,140,610,900",
+                "Product,1,2,3\ntea,5,3,4\njam,7,2,1",
+                "Ann,10+\nBob,7\nCy,9",
+                "0,1\n0.3,0.9\n0.2,0.8",
                 "store,101,205\nA,7,3\nB,5,8")) {
             assertRefused(csv(text), "a.csv, row 1", "header = true", "header = false");
             assertThat(Sources.rows(csv(CSV.header(true)))).hasSize(2);
@@ -68,6 +72,29 @@ class CsvGuessesTest extends WithFiles {
                 csv("id,\"name\",amount\n1,\"a\",\"1,200.50\"\n"),
                 "id BIGINT, name VARCHAR, amount DOUBLE",
                 "1|a|1200.5");
+    }
+
+    @Test
+    void theQuotesOfOtherProgramsAreNotTakenForTypes() throws Exception {
+        assertRead(csv("\"a, b\",\"n #\"\n\"23,634.50\",1\n"), "a, b DOUBLE, n # BIGINT", "23634.5|1");
+        assertRead(csv("\"day\",2023\n\"2024-01-02\",6\n"), "day DATE, 2023 BIGINT", "2024-01-02|6");
+        assertRead(csv("\"2024-01-10\",1\n"), "column0 DATE, column1 BIGINT", "2024-01-10|1");
+        assertRefused(csv("\"k\",2022,2023\n\"a\",5,6\n\"Total\",5,6\n"), "skip_footer = 1");
+    }
+
+    @Test
+    void theFirstRowIsJudgedByAllRowsBelowIt() throws Exception {
+        assertThat(Sources.rows(csv("0,1\n0.1,0.9048\n0.2,0.8187\n0.3,0.7408\n")))
+                .hasSize(4);
+        assertThat(Sources.rows(csv("Country,2022,2023\nA,2000,1950\nB,7,9\nC,8,10\n")))
+                .hasSize(3);
+        assertThat(Sources.rows(csv("# Units,Product\nTBD,tea\n2,jam\n3,egg\n")))
+                .hasSize(3);
+    }
+
+    @Test
+    void aNoteDoesNotHideTheTotalsAboveIt() throws Exception {
+        assertRefused(csv("k,n\na,5\nTotal,5\nExported today,\n"), "row 3", "skip_footer = 2");
     }
 
     @Test
@@ -129,6 +156,8 @@ class CsvGuessesTest extends WithFiles {
             assertThat(Sources.rows(csv(CSV.quote("")))).hasSize(4);
             assertThat(Sources.rows(csv(CSV.with("strict_mode", true)))).hasSize(2);
         }
+        assertThat(Sources.rows(csv("id,text\n1,\"Steps:\n1, open the door\"\n2,x\n")))
+                .hasSize(2);
         assertThat(Sources.rows(csv("id,note\n1,\"one\ntwo, three\"\n"))).hasSize(1);
     }
 

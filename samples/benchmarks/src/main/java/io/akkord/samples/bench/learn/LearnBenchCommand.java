@@ -88,7 +88,9 @@ public final class LearnBenchCommand implements Callable<Integer> {
             Session session = place.session();
             Map<String, Dataset> read = new HashMap<>();
             Function<String, Dataset> reading = table -> Datasets.in(session)
-                    .of(Tables.in(session).onGuess(guess -> {}).csv(files.resolve(table).toString()))
+                    .of(Tables.in(session)
+                            .onGuess(guess -> {})
+                            .csv(files.resolve(table).toString()))
                     .classes(Clouds.TARGET.name());
             Dataset test = reading.apply(TEST);
             cases.forEach(each ->

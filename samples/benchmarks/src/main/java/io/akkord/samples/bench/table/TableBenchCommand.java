@@ -67,7 +67,10 @@ public final class TableBenchCommand implements Callable<Integer> {
         boolean right = true;
         try (Place place = bench.place(directory)) {
             TableBench tables = new TableBench(
-                    Tables.in(place.session()).onGuess(guess -> {}), files, directory.path().resolve("sorted"), bench);
+                    Tables.in(place.session()).onGuess(guess -> {}),
+                    files,
+                    directory.path().resolve("sorted"),
+                    bench);
             for (TableCase what : cases) {
                 right &= report(tables.measure(what), theirs);
             }

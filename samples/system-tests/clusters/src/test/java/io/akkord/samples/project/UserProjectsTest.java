@@ -82,7 +82,8 @@ final class UserProjectsTest {
         assertThat(run.out()).as(run.err()).isEqualTo("[Total[city=Bonn, price=3.5]]\n");
         assertThat(run.err()).containsOnlyOnce("guessed about").contains("sales.csv", "else set header");
         assertThat(run.err().lines())
-                .allMatch(line -> line.startsWith(NO_LOGGING) || line.matches("WARNING: .*|.*guessed.*|  .*; else set .*|"));
+                .allMatch(line ->
+                        line.startsWith(NO_LOGGING) || line.matches("WARNING: .*|.*guessed.*|  .*; else set .*|"));
     }
 
     @Test

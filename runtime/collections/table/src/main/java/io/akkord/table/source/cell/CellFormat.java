@@ -38,8 +38,9 @@ public record CellFormat(CellType type, Convention convention, String pattern, b
         if (type.kind() == CellType.Kind.TEXT) {
             return ColumnNames.quoted(value) + " is not UTF-8; say what it is, such as encoding = 'windows-1252'";
         }
-        if (needsDateOrder(value)) {
-            return Convention.DAY_FIRST.question(value);
+        List<Convention> readings = conventionsOf(value).toList();
+        if (readings.size() == 2) {
+            return readings.get(0).question(value);
         }
         String form = convention == Convention.NEUTRAL ? "" : " with " + convention.meaning;
         return "%s is no %s%s; give %s type, as in types = {%s: 'VARCHAR'}%s"
@@ -50,14 +51,14 @@ public record CellFormat(CellType type, Convention convention, String pattern, b
                         isGiven ? "another" : "its",
                         ColumnNames.quoted(column),
                         (isGiven ? optionForForm() : ", or have it guessed from all rows by sample_size = -1")
-                                + dateOrdersOf(value)
+                                + readings.stream()
                                         .map(order -> ", or set " + order.option)
                                         .collect(Collectors.joining()));
     }
 
-    /** Whether a refused value is a date in both orders of day and month, between which the sample has not decided. */
-    public boolean needsDateOrder(String value) {
-        return dateOrdersOf(value).count() == 2;
+    /** Whether a refused value is valid in a notation that neither an option nor the sample has ruled out. */
+    public boolean needsConvention(String value) {
+        return conventionsOf(value).findAny().isPresent();
     }
 
     /** What to do if an {@link #UNSAMPLED} column has values of another type than text. */
@@ -67,8 +68,8 @@ public record CellFormat(CellType type, Convention convention, String pattern, b
                 .formatted(ColumnNames.quoted(value), ColumnNames.quoted(column), type);
     }
 
-    private Stream<Convention> dateOrdersOf(String value) {
-        if (convention != Convention.NEUTRAL || type.isNumber()) {
+    private Stream<Convention> conventionsOf(String value) {
+        if (convention != Convention.NEUTRAL) {
             return Stream.empty();
         }
         byte[] text = value.getBytes(StandardCharsets.UTF_8);

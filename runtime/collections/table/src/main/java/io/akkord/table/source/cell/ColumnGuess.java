@@ -9,12 +9,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the formats that fit a column, by striking out each one that cannot read one of its values. */
+/**
+ * Finds the formats that fit a column, by striking out each one that cannot read one of its values. A column of a given type may
+ * have bad values, so there the notations that fail least often remain.
+ */
 public final class ColumnGuess {
     private static final int LOOKED_AT = 32;
     private static final int DOUBLE_DIGITS = 17;
+    /** A notation is ruled out if it fails so many times as often as the best one. */
+    private static final int CLEAR_RATIO = 3;
 
     /** A value, and its file and row. */
     record Witness(String place, String value) {
@@ -26,13 +33,14 @@ public final class ColumnGuess {
 
     private record Candidate(CellFormat format, CellReader reader) {}
 
+    private final List<Candidate> all;
+    private final long[] misses;
     private final List<Candidate> left = new ArrayList<>();
     private final Set<Long> numberShapes = new HashSet<>();
     private final ColumnBuffer scratch = new ColumnBuffer();
     private final ValueCounter counter = new ValueCounter();
     private final DigitGroups groups = new DigitGroups();
     private final boolean isGiven;
-    private CellFormat lastLeft;
     private boolean isNumeric;
     private long values;
     private int likeValues;
@@ -43,8 +51,9 @@ public final class ColumnGuess {
 
     ColumnGuess(List<CellFormat> formats) {
         formats.forEach(format -> left.add(new Candidate(format, format.reader())));
-        lastLeft = formats.isEmpty() ? CellFormat.TEXT : formats.get(0);
-        isGiven = formats.isEmpty() || lastLeft.isGiven();
+        all = List.copyOf(left);
+        misses = new long[all.size()];
+        isGiven = formats.isEmpty() || formats.get(0).isGiven();
     }
 
     /** @param place names the file and the row */
@@ -60,10 +69,11 @@ public final class ColumnGuess {
         if (isNumeric && hasKnownShape(text, from, to)) {
             return;
         }
-        lastLeft = left.get(0).format;
-        boolean wasNeutral = lastLeft.convention() == Convention.NEUTRAL;
+        boolean wasNeutral = left.get(0).format.convention() == Convention.NEUTRAL;
         scratch.clear();
-        if (left.removeIf(candidate -> !candidate.reader.read(text, from, to, scratch))) {
+        if (isGiven
+                ? countMisses(text, from, to)
+                : left.removeIf(candidate -> !candidate.reader.read(text, from, to, scratch))) {
             lastDecisive = new Witness(place.get(), Cells.text(text, from, to));
             notNeutral = wasNeutral ? lastDecisive : notNeutral;
             isNumeric =
@@ -75,6 +85,25 @@ public final class ColumnGuess {
         if (rounded == null && isNumeric && !isGiven && significantDigits(text, from, to) > DOUBLE_DIGITS) {
             rounded = new Witness(place.get(), Cells.text(text, from, to));
         }
+    }
+
+    /** Returns whether the value has changed the formats that are left. One that no format reads says nothing about the notation. */
+    private boolean countMisses(byte[] text, int from, int to) {
+        int[] missed = IntStream.range(0, all.size())
+                .filter(i -> all.size() > 1 && !all.get(i).reader.read(text, from, to, scratch))
+                .toArray();
+        if (missed.length == 0 || missed.length == all.size()) {
+            return false;
+        }
+        IntStream.of(missed).forEach(i -> misses[i]++);
+        long least = LongStream.of(misses).min().orElseThrow();
+        List<Candidate> before = List.copyOf(left);
+        left.clear();
+        IntStream.range(0, all.size())
+                .filter(i -> misses[i] == least
+                        || (misses[i] < CLEAR_RATIO * least && all.get(i).format.convention() != Convention.NEUTRAL))
+                .forEach(i -> left.add(all.get(i)));
+        return !left.equals(before);
     }
 
     /** Whether no other type than text fits the values so far. */
@@ -130,7 +159,7 @@ public final class ColumnGuess {
     /** Those that fit, the preferred one first. A given type stays even if it does not fit: reading says where. */
     List<CellFormat> formats() {
         if (left.isEmpty() || isUnknown()) {
-            return List.of(isGiven ? lastLeft : CellFormat.TEXT);
+            return List.of(CellFormat.TEXT);
         }
         return left.stream().map(Candidate::format).toList();
     }

@@ -95,7 +95,12 @@ public final class CsvOutput {
             return Optional.empty();
         }
         BitSet header = chooseHeader();
-        if (rows.haveTextLikeOtherTypes() && !readAs(headWith(header)).equals(Optional.of(Quoting.BY_TYPE))) {
+        Optional<Quoting> understood = readAs(headWith(header));
+        if (understood.isEmpty()) {
+            warnings.accept(
+                    WARNING + "whose header is not recognized as such; read it with header = true and skip = 0");
+        }
+        if (!understood.equals(Optional.of(Quoting.BY_TYPE))) {
             warnOfUnmarkedText(warnings);
         }
         return Optional.of(out -> write(header, pieces, out));

@@ -39,8 +39,9 @@ record Head(Dialect dialect, int skipped, List<Row> rows, Optional<BadRow> failu
     /**
      * @param end offset after it
      * @param written the cells with the spaces inside their quotes
+     * @param isPadded whether this row or an earlier one had spaces around a cell
      */
-    record Row(long number, long end, List<String> cells, List<String> written, BitSet quoted) {
+    record Row(long number, long end, List<String> cells, List<String> written, BitSet quoted, boolean isPadded) {
         static Row of(CsvScanner scanner) {
             List<String> written =
                     IntStream.range(0, scanner.cells()).mapToObj(scanner::text).toList();
@@ -51,7 +52,8 @@ record Head(Dialect dialect, int skipped, List<Row> rows, Optional<BadRow> failu
                     scanner.offset(),
                     written.stream().map(String::strip).toList(),
                     written,
-                    quoted);
+                    quoted,
+                    scanner.hasTrimmed());
         }
 
         boolean isQuoted(int column) {

@@ -28,8 +28,10 @@ final class Headers {
         }
         List<Head.Row> table = rows.subList(count, rows.size());
         Head.Row last = rows.get(count - 1);
-        boolean isProse = last.cell(0).matches("#+ .*|##.*");
         boolean fits = table.stream().anyMatch(row -> row.width() == last.width());
+        boolean isLikeHeader =
+                count == 1 && fits && last.width() > 1 && last.filled() == last.width() && !last.isPadded();
+        boolean isProse = last.cell(0).matches("#+ .*|##.*") && !isLikeHeader;
         return (isProse && hasWordsAboveValues(table)) || (!fits && last.width() == 1) ? count : 0;
     }
 
@@ -45,8 +47,9 @@ final class Headers {
             mostFilled = Math.max(mostFilled, above.filled());
             widest = Math.max(widest, above.width());
             areComments &= above.cell(0).startsWith("#") && above.width() < width;
-            if (row.filled() > mostFilled && row.width() >= width) {
-                boolean isSetOff = row.number() > above.number() + 1 && (widest < width || mostFilled == 1);
+            if (row.filled() > mostFilled && row.width() >= width && (row.filled() <= width || mostFilled < width)) {
+                boolean isSetOff = row.number() > above.number() + 1
+                        && (widest < width || (mostFilled == 1 && !(hasOnlyValues(above) && hasOnlyValues(row))));
                 boolean isSparse = mostFilled <= Math.max(2, width / 2);
                 boolean isCaption = mostFilled == 1 && width > 2 && row.filled() == width && hasOnlyWords(row);
                 if ((mayHaveHeader && isCaption)
@@ -69,7 +72,7 @@ final class Headers {
         if (table.size() == 1) {
             return !first.cells().stream().allMatch(Cells::looksLikeValue)
                     || areNumberedBesideIndex(table)
-                    || Quoting.of(table) != Quoting.USUAL;
+                    || Quoting.marksNumeralsAsNames(first);
         }
         List<Integer> aboveValues = valueColumns(table)
                 .filter(column -> !isMissing(first.cell(column)))
@@ -126,6 +129,10 @@ final class Headers {
         return 2 * first.filled() > first.width()
                 && hasOnlyWords(first)
                 && valueColumns(table).anyMatch(column -> !isMissing(first.cell(column)));
+    }
+
+    private static boolean hasOnlyValues(Head.Row row) {
+        return row.cells().stream().allMatch(cell -> cell.isEmpty() || Cells.looksLikeValue(cell));
     }
 
     private static boolean hasOnlyWords(Head.Row row) {

@@ -39,16 +39,18 @@ final class NumeralHeader {
 
     /** @throws BadRow if both readings are plausible */
     boolean isHeader() {
-        if (numerals.stream().anyMatch(this::isLabelAboveNumbers)
-                || (numerals.size() > 1 && all(this::isPeriodAboveOther))) {
+        boolean hasLabels = numerals.stream().anyMatch(this::isLabelAboveNumbers);
+        // One cell such as 10+ or 5% may as well be an odd value.
+        boolean isOneOddCell =
+                numerals.size() == 1 && first.cell(numerals.get(0)).matches(".*[+%]");
+        if ((hasLabels && (!isOneOddCell || words().anyMatch(this::standsOut)))
+                || (numerals.size() > 1 && (all(this::isPeriodAboveOther) || areConsecutiveYears()))) {
             return true;
         }
-        if (words().anyMatch(column -> below(column).contains(first.cell(column)))) {
+        if (words().anyMatch(column -> below(column).contains(first.cell(column))) || startsRisingColumn()) {
             return false;
         }
-        boolean isPeriod = all(column -> isPeriodAboveOther(column)
-                && 2 * below(column).stream().filter(PERIOD.asMatchPredicate()).count()
-                        < below(column).size());
+        boolean isPeriod = all(column -> isPeriodAboveOther(column) && hasFewPeriods(column));
         boolean isSeries = isSeries(first)
                 && 2
                                 * table.stream()
@@ -62,12 +64,17 @@ final class NumeralHeader {
         // pandas numbers the columns of a matrix from 0.
         boolean isTypical = isPeriod
                 ? all(column -> below(column).stream().allMatch(cell -> cell.matches("-?\\d{1,2}[.,]\\d*")))
-                : first.cell(0).equals("0") && step(first) == 1;
+                : first.cell(0).equals("0") && step(first) == 1 && numerals.size() > 2;
         if ((isPeriod || isSeries) && (standsOut || (isAboveFractions && isTypical))) {
             return true;
         }
-        if ((isPeriod && (first.width() > 1 || isUnlike || isAboveFractions))
-                || (isSeries && (isUnlike || isAboveFractions || numerals.size() >= LONG_SERIES))
+        boolean countsFromOne = numerals.size() > 2
+                && numerals.get(0) > 0
+                && step(first) == 1
+                && first.cell(numerals.get(0)).equals("1");
+        if (hasLabels
+                || (isPeriod && (first.width() > 1 || isUnlike || isAboveFractions))
+                || (isSeries && (isUnlike || isAboveFractions || countsFromOne || numerals.size() >= LONG_SERIES))
                 || (standsOut && table.size() > 2 && (isUnlike || isAscending()))) {
             throw new BadRow(
                     BadRow.Kind.FATAL,
@@ -76,6 +83,29 @@ final class NumeralHeader {
                             + " may be the names of the columns or a row of values; set header = true or header = false");
         }
         return false;
+    }
+
+    private boolean areConsecutiveYears() {
+        return step(first) == 1
+                && all(column -> PERIOD.matcher(first.cell(column)).matches() && hasFewPeriods(column));
+    }
+
+    private boolean hasFewPeriods(int column) {
+        return 2 * below(column).stream().filter(PERIOD.asMatchPredicate()).count()
+                < below(column).size();
+    }
+
+    /** Whether the first column rises from 0 by a constant fraction, as the axis of a curve does. */
+    private boolean startsRisingColumn() {
+        if (table.size() < 4
+                || !first.cell(0).equals("0")
+                || !table.stream().limit(4).allMatch(row -> row.cell(0).matches("\\d+(\\.\\d+)?"))) {
+            return false;
+        }
+        double step = Double.parseDouble(table.get(1).cell(0));
+        return step != Math.rint(step)
+                && IntStream.range(2, 4)
+                        .allMatch(i -> Math.abs(Double.parseDouble(table.get(i).cell(0)) - i * step) < step / 100);
     }
 
     private boolean isLabelAboveNumbers(int column) {

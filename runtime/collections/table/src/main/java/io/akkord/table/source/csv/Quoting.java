@@ -25,7 +25,11 @@ enum Quoting {
     /** @param table begins with its header */
     static Quoting of(List<Head.Row> table) {
         Head.Row header = table.get(0);
-        List<String> bare = cells(header, false).filter(name -> !name.isEmpty()).toList();
+        List<String> bare = IntStream.range(0, header.width())
+                .filter(column -> !header.isQuoted(column) && !isNumeralAboveNumbers(table, column))
+                .mapToObj(header.written()::get)
+                .filter(name -> !name.isEmpty())
+                .toList();
         // Some programs quote whatever has a space in it.
         boolean allowsSpaces = bare.stream().anyMatch(name -> name.contains(" "));
         Predicate<String> needsNoQuotes = cell -> !isSpecial(cell) && (allowsSpaces || !cell.contains(" "));
@@ -41,6 +45,10 @@ enum Quoting {
                     header.written().stream().allMatch(name -> isSpecial(name) || Cells.looksLikeValue(name));
             return hasNoChoice
                             && table.stream().flatMap(row -> cells(row, false)).anyMatch(cell -> !cell.isEmpty())
+                            && table.stream()
+                                    .skip(1)
+                                    .flatMap(row -> cells(row, true))
+                                    .anyMatch(cell -> !isSpecial(cell))
                     ? BY_TYPE
                     : LITERAL;
         }
@@ -49,6 +57,19 @@ enum Quoting {
                         && table.stream().flatMap(row -> cells(row, true)).anyMatch(needsNoQuotes)
                 ? BY_TYPE
                 : USUAL;
+    }
+
+    /** A program that quotes only text leaves a name such as 2023 bare, so that reveals nothing. */
+    private static boolean isNumeralAboveNumbers(List<Head.Row> table, int column) {
+        Head.Row header = table.get(0);
+        return Cells.looksLikeValue(header.cell(column))
+                && cells(header, true).noneMatch(Cells::looksLikeValue)
+                && table.stream().skip(1).anyMatch(row -> !row.cell(column).isEmpty() && !row.isQuoted(column));
+    }
+
+    /** Whether the only row of a file is a header as {@link CsvOutput} writes it. Other programs quote dates and codes. */
+    static boolean marksNumeralsAsNames(Head.Row row) {
+        return of(List.of(row)) != USUAL && cells(row, true).allMatch(cell -> cell.matches("0|[1-9]\\d*%?"));
     }
 
     /**
@@ -95,7 +116,8 @@ enum Quoting {
 
     /**
      * Whether a row with a quoted line break could as well be several rows with two stray quotes: each of its lines has
-     * the width of the table. Commas are common in text, so with them a column of numbers or dates must line up too.
+     * the width of the table. Commas are common in text, so with them a column of numbers or dates must line up too, and
+     * the first one of a later line must not be followed by a space.
      */
     static boolean mayBeStray(CsvScanner row, Pattern delimiter) {
         if (row.cells() < 2
@@ -106,8 +128,9 @@ enum Quoting {
                 row.rowText().lines().map(line -> delimiter.split(line, -1)).toList();
         return lines.stream().allMatch(cells -> cells.length == row.cells())
                 && (delimiter.pattern().equals("\t")
-                        || IntStream.range(0, row.cells()).anyMatch(column -> lines.stream()
-                                .allMatch(cells -> Cells.looksLikeValue(cells[column]))));
+                        || (lines.stream().skip(1).noneMatch(cells -> cells[1].startsWith(" "))
+                                && IntStream.range(0, row.cells()).anyMatch(column -> lines.stream()
+                                        .allMatch(cells -> Cells.looksLikeValue(cells[column])))));
     }
 
     private static Stream<String> cells(Head.Row row, boolean areQuoted) {

@@ -3,6 +3,7 @@ package io.akkord.table.source.csv;
 import io.akkord.table.source.cell.Cells;
 import io.akkord.table.source.file.ColumnNames;
 import io.akkord.table.source.text.BadRow;
+import java.util.stream.IntStream;
 
 /** Notices a row of totals at the end of a file, which would make every sum twice as large. */
 final class TotalsWatch {
@@ -14,8 +15,17 @@ final class TotalsWatch {
     private int length;
     private long row;
     private boolean isQuoted;
+    private int notes;
 
     void see(CsvScanner scanner) {
+        if (length > 0
+                && scanner.start(scanner.cells() - 1) == scanner.end(scanner.cells() - 1)
+                && endsWithTotals()
+                && isNote(scanner)) {
+            notes++;
+            return;
+        }
+        notes = 0;
         cell = 0;
         while (cell + 1 < scanner.cells() && scanner.start(cell) == scanner.end(cell)) {
             cell++;
@@ -31,6 +41,12 @@ final class TotalsWatch {
         }
     }
 
+    /** A line such as "Exported on Monday" may follow the totals. */
+    private static boolean isNote(CsvScanner scanner) {
+        return scanner.text(0).contains(" ")
+                && IntStream.range(1, scanner.cells()).allMatch(cell -> scanner.start(cell) == scanner.end(cell));
+    }
+
     boolean endsWithTotals() {
         return Cells.isLabelOfTotals(Cells.text(firstValue, 0, length));
     }
@@ -43,8 +59,8 @@ final class TotalsWatch {
                     BadRow.Kind.FATAL,
                     row,
                     layout.names().get(cell),
-                    ColumnNames.quoted(label)
-                            + " seems to begin a row of totals; skip_footer = 1 leaves it out, skip_footer = 0 reads it");
+                    ColumnNames.quoted(label) + " seems to begin a row of totals; skip_footer = " + (notes + 1)
+                            + " leaves it out, skip_footer = 0 reads it");
         }
     }
 }

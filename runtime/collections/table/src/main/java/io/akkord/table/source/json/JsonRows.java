@@ -25,6 +25,7 @@ final class JsonRows {
 
     static final JsonFactory FACTORY = JsonSyntax.newFactory(ColumnNames.MAX_DEPTH, Integer.MAX_VALUE);
 
+    private static final int LINES_OF_A_BROKEN_ROW = 4;
     private static final Pattern ARRAY = Pattern.compile("\\s*\\[\\s*([\\[\\]{\"]|[-+.\\w]+\\s*,)");
     private static final Pattern OBJECT_OVER_LINES =
             Pattern.compile("[{,] *[\r\n]\\s*+\"[^\"\r\n]*+\" *:|\\[ *[\r\n]++[ \t]++[{\"\\d]");
@@ -103,11 +104,25 @@ final class JsonRows {
     }
 
     /** Only the start of the file counts, so that all its pieces are read alike. */
-    private boolean hasLines(TextFile file) {
+    private boolean hasLines(TextFile file) throws IOException {
         return extras.layout() == JsonExtras.Layout.AUTO
                 ? !ARRAY.matcher(file.head()).lookingAt()
                         && !OBJECT_OVER_LINES.matcher(file.head()).find()
+                        && !firstValueSpansLines(file.head())
                 : extras.layout() == JsonExtras.Layout.NEWLINE_DELIMITED;
+    }
+
+    /** The head may end inside the value. A broken line of JSON Lines, however, fails within the next two lines. */
+    private static boolean firstValueSpansLines(String head) throws IOException {
+        try (JsonParser parser = FACTORY.createParser(head.strip())) {
+            try {
+                parser.nextToken();
+                parser.skipChildren();
+                return parser.currentTokenLocation().getLineNr() > 1;
+            } catch (JsonProcessingException broken) {
+                return parser.currentLocation().getLineNr() > LINES_OF_A_BROKEN_ROW;
+            }
+        }
     }
 
     private void readValues(InputStream text, Visitor visitor) throws IOException {

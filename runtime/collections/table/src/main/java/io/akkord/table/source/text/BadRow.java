@@ -62,7 +62,7 @@ public final class BadRow extends RuntimeException {
     public static BadRow ofValue(long row, String column, CellFormat format, String value, String advice) {
         Kind kind = format.type().kind() == CellType.Kind.TEXT ? Kind.INVALID_ENCODING : Kind.CAST;
         return new BadRow(
-                format.needsDateOrder(value) ? Kind.FATAL : kind, row, column, format.refusal(column, value) + advice);
+                format.needsConvention(value) ? Kind.FATAL : kind, row, column, format.refusal(column, value) + advice);
     }
 
     public boolean canBeSkipped() {
