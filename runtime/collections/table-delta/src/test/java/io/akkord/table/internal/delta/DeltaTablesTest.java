@@ -165,6 +165,18 @@ class DeltaTablesTest {
         }
     }
 
+    @Test
+    void aValueThatTheTablesTypeCannotHoldIsNamedWithoutAdviceForPlainFiles() throws Exception {
+        commit(
+                PROTOCOL.formatted("timestampNtz"),
+                metadata("", field("t", "timestamp_ntz", 0)),
+                add("0.parquet", "SELECT make_timestamp_ns(1001) AS t", ""));
+
+        assertThatThrownBy(tables.delta(folder.toString())::rows)
+                .hasMessageContainingAll("0.parquet", "'t'", "rounded", "rewrite the file")
+                .hasMessageNotContaining("types =");
+    }
+
     private List<Object> texts(Table table) {
         return tables.sql("SELECT t::VARCHAR FROM {0} t", table).rows().stream()
                 .<Object>map(row -> row.values().get(0))

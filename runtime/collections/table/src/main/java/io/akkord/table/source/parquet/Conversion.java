@@ -22,15 +22,20 @@ final class Conversion {
     static final String ADVICE = "choose a type";
 
     private final String file;
+    private final boolean isOfLakeTable;
     private final List<StoredField> stored;
     private final Map<TableField, String> constants;
     private final BitSet leaves = new BitSet();
     private final BitSet asBytes = new BitSet();
     private int variables;
 
-    /** @param constants SQL for fields that the file may lack, in place of their fallback */
+    /**
+     * @param file as its {@link MappedParquet.Part} has it
+     * @param constants SQL for fields that the file may lack, in place of their fallback
+     */
     Conversion(StoredFile file, List<StoredField> stored, Map<TableField, String> constants) {
         this.file = FileSet.shown(file);
+        this.isOfLakeTable = file.version().isEmpty();
         this.stored = stored;
         this.constants = constants;
     }
@@ -196,7 +201,9 @@ final class Conversion {
     }
 
     private String problem(TableField field, String cause, String otherType) {
-        return "%s, column %s: a value %s; %s, as in types = {%s: '%s'}"
-                .formatted(file, ColumnNames.quoted(field.name()), cause, ADVICE, Sql.text(field.name()), otherType);
+        String advice = isOfLakeTable
+                ? "the table's writer must " + ADVICE + " that holds it, or rewrite the file"
+                : "%s, as in types = {%s: '%s'}".formatted(ADVICE, Sql.text(field.name()), otherType);
+        return "%s, column %s: a value %s; %s".formatted(file, ColumnNames.quoted(field.name()), cause, advice);
     }
 }

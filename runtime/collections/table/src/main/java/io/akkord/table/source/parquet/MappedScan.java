@@ -98,7 +98,7 @@ final class MappedScan {
             return;
         }
         Conversion conversion = new Conversion(
-                opened.file,
+                opened.part.piece().file(),
                 stored,
                 opened.part.constants().entrySet().stream()
                         .collect(Collectors.toMap(
