@@ -83,6 +83,13 @@ class CsvGuessesTest extends WithFiles {
     }
 
     @Test
+    void aQuotedNumberInTheOnlyRowIsAValue() throws Exception {
+        assertRead(csv("\"12\",5\n"), "column0 BIGINT, column1 BIGINT", "12|5");
+        assertRead(csv("\"12\",5\n\n"), "column0 BIGINT, column1 BIGINT", "12|5");
+        assertRead(csv("\"12\"\n"), "column0 BIGINT", "12");
+    }
+
+    @Test
     void theFirstRowIsJudgedByAllRowsBelowIt() throws Exception {
         assertThat(Sources.rows(csv("0,1\n0.1,0.9048\n0.2,0.8187\n0.3,0.7408\n")))
                 .hasSize(4);

@@ -75,7 +75,8 @@ record CsvLayout(
         List<Head.Row> table = head.rows().subList(titles, head.rows().size());
         Head.Row first = table.get(0);
         boolean hasRowNames = mayHaveHeader && settings.names().isEmpty() && Headers.hasRowNames(table, head.dialect());
-        boolean hasHeader = hasRowNames || settings.header().orElseGet(() -> Headers.startsWithNames(table));
+        boolean hasHeader =
+                hasRowNames || settings.header().orElseGet(() -> Headers.startsWithNames(table, head.hasRowOfNulls()));
         Quoting quoting = hasHeader && !hasRowNames && first.number() == 1 ? Quoting.of(table) : Quoting.USUAL;
         int width = hasHeader
                 ? usedWidth(table)

@@ -21,9 +21,16 @@ import java.util.stream.IntStream;
 /**
  * The first rows of a file that are not empty, as one dialect splits them.
  *
+ * @param hasRowOfNulls whether an empty row has as many cells as the first row above it
  * @param failure what ended them early
  */
-record Head(Dialect dialect, int skipped, List<Row> rows, Optional<BadRow> failure, boolean isTooWide) {
+record Head(
+        Dialect dialect,
+        int skipped,
+        List<Row> rows,
+        boolean hasRowOfNulls,
+        Optional<BadRow> failure,
+        boolean isTooWide) {
     static final int ROWS = 64;
     private static final int MOST_BAD_ROWS = 1_000;
     private static final int BYTES = 1 << 20;
@@ -151,6 +158,7 @@ record Head(Dialect dialect, int skipped, List<Row> rows, Optional<BadRow> failu
 
     private static Head read(CsvOutput.Bytes file, Dialect dialect, CsvExtras extras, int skip) throws IOException {
         List<Row> rows = new ArrayList<>();
+        boolean hasRowOfNulls = false;
         CsvScanner scanner = new CsvScanner(file.open(), dialect, extras);
         try (scanner) {
             int badRows = 0;
@@ -162,6 +170,8 @@ record Head(Dialect dialect, int skipped, List<Row> rows, Optional<BadRow> failu
                     Row row = Row.of(scanner);
                     if (row.number > skip && row.filled() > 0) {
                         rows.add(row);
+                    } else if (!rows.isEmpty()) {
+                        hasRowOfNulls |= row.width() == rows.get(0).width();
                     }
                 } catch (BadRow bad) {
                     if (!extras.skipsBadRows()) {
@@ -174,9 +184,9 @@ record Head(Dialect dialect, int skipped, List<Row> rows, Optional<BadRow> failu
                     badRows += rows.isEmpty() ? 0 : 1;
                 }
             }
-            return new Head(dialect, skip, rows, Optional.empty(), false);
+            return new Head(dialect, skip, rows, hasRowOfNulls, Optional.empty(), false);
         } catch (BadRow bad) {
-            return new Head(dialect, skip, rows, Optional.of(bad), scanner.cells() == ColumnNames.LIMIT);
+            return new Head(dialect, skip, rows, hasRowOfNulls, Optional.of(bad), scanner.cells() == ColumnNames.LIMIT);
         }
     }
 }

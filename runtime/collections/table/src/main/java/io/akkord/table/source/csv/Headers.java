@@ -67,12 +67,12 @@ final class Headers {
      *
      * @throws BadRow if that cannot be decided
      */
-    static boolean startsWithNames(List<Head.Row> table) {
+    static boolean startsWithNames(List<Head.Row> table, boolean hasRowOfNulls) {
         Head.Row first = table.get(0);
         if (table.size() == 1) {
             return !first.cells().stream().allMatch(Cells::looksLikeValue)
                     || areNumberedBesideIndex(table)
-                    || Quoting.marksNumeralsAsNames(first);
+                    || (hasRowOfNulls && Quoting.marksNumeralsAsNames(first));
         }
         List<Integer> aboveValues = valueColumns(table)
                 .filter(column -> !isMissing(first.cell(column)))

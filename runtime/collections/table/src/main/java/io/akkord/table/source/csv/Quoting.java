@@ -67,7 +67,7 @@ enum Quoting {
                 && table.stream().skip(1).anyMatch(row -> !row.cell(column).isEmpty() && !row.isQuoted(column));
     }
 
-    /** Whether the only row of a file is a header as {@link CsvOutput} writes it. Other programs quote dates and codes. */
+    /** Whether a row above nothing but nulls is a header as {@link CsvOutput} writes it. Other programs quote dates and codes. */
     static boolean marksNumeralsAsNames(Head.Row row) {
         return of(List.of(row)) != USUAL && cells(row, true).allMatch(cell -> cell.matches("0|[1-9]\\d*%?"));
     }

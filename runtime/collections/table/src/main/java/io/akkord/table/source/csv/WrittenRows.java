@@ -97,7 +97,8 @@ final class WrittenRows {
                 boolean isNulls =
                         row.end(width - 1) - row.start(0) == width - 1 && !row.isQuoted(0) && !row.isQuoted(width - 1);
                 hasRowOfNulls |= isNulls;
-                if (headRows < Head.ROWS && !isNulls && Head.needsMore(headRows, head.size())) {
+                // A row of nulls matters to the reader only directly below the header.
+                if (headRows < Head.ROWS && (!isNulls || rows == 1) && Head.needsMore(headRows, head.size())) {
                     printer.print(row, new BitSet());
                     printer.flush();
                     headRows += Head.Row.of(row).filled() > 0 ? 1 : 0;
