@@ -50,6 +50,16 @@ enum Dialect {
         return this == MYSQL && columns.getColumnTypeName(column).equalsIgnoreCase("TIMESTAMP");
     }
 
+    /** Whether a query has failed because its table does not exist. */
+    boolean isMissingTable(SQLException failure) {
+        String state = String.valueOf(failure.getSQLState());
+        return switch (this) {
+            case SQLITE -> String.valueOf(failure.getMessage()).contains("no such table");
+            case HSQLDB -> state.equals("42501");
+            default -> state.matches("42P01|42S0[234]") || (this == SQL_SERVER && failure.getErrorCode() == 208);
+        };
+    }
+
     String createIfMissing(String table) {
         return this == SQL_SERVER
                 ? "IF OBJECT_ID('" + table + "') IS NULL CREATE TABLE " + table

@@ -71,7 +71,7 @@ public record Upsert(Jdbc database, String table, List<String> key) implements S
         }
     }
 
-    /** The table is only made if it cannot be read, as that takes another right. */
+    /** The table is only created if it is missing, because that needs another privilege. */
     private static boolean isEnrolled(Connection connection, String series) throws SQLException {
         Optional<List<Long>> batches = batchesOf(connection, series);
         if (batches.isEmpty()) {
@@ -83,12 +83,13 @@ public record Upsert(Jdbc database, String table, List<String> key) implements S
         return !batches.orElse(List.of()).isEmpty();
     }
 
-    /** Returns nothing if the table cannot be read. */
+    /** Returns nothing if the table does not exist. */
     private static Optional<List<Long>> batchesOf(Connection connection, String series) throws SQLException {
+        Dialect dialect = Dialect.forWriting(connection);
         try {
             return Optional.of(Sql.query(connection, LAST_BATCH, 0, Sql.eachRow(row -> row.getLong(1)), series));
         } catch (SQLException unreadable) {
-            if (!connection.isValid(0)) {
+            if (!dialect.isMissingTable(unreadable)) {
                 throw unreadable;
             }
             connection.rollback();

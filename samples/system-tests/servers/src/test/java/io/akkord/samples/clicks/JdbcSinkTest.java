@@ -11,6 +11,7 @@ import io.akkord.stream.connect.StatefulSink;
 import io.akkord.stream.jdbc.Jdbc;
 import io.akkord.stream.value.StreamException;
 import io.akkord.table.format.JdbcOptions;
+import java.io.IOException;
 import java.sql.Connection;
 import java.time.Duration;
 import java.time.Instant;
@@ -193,9 +194,25 @@ class JdbcSinkTest {
     }
 
     @Test
-    void aTableKnowsTheLastBatchOfItsStream() throws Exception {
+    void aTimeoutIsNotTakenForATableWithoutBatches() throws Exception {
         create(POSTGRESQL, "k int PRIMARY KEY, v int");
-        POSTGRESQL.execute("DROP TABLE IF EXISTS akkord_batches");
+        write(new Row(1, 1));
+        Sink<Record> sink = POSTGRESQL.jdbc("?options=-clock_timeout%3D50").upsert("target", "k");
+
+        try (Connection other = POSTGRESQL.begin("LOCK TABLE akkord_batches")) {
+            assertThatThrownBy(() -> sink.lastBatch(series))
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContaining("lock timeout");
+            other.rollback();
+        }
+        assertThat(sink.lastBatch(series)).hasValue(0);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aTableKnowsTheLastBatchOfItsStream(TestDatabase in) throws Exception {
+        create(in, "k int PRIMARY KEY, v int");
+        in.execute("DROP TABLE IF EXISTS akkord_batches");
         Sink<Record> sink = jdbc.upsert("target", "k");
         assertThat(sink.lastBatch(series)).isEmpty();
         write(new Row(1, 1));
