@@ -52,6 +52,7 @@ class RestoredStreamTest {
         }
     }
 
+    /** The program accepts losses of its source, which must not cover duplicates in its sink. */
     private StreamHandle nightWith(long number, Session session) throws IOException {
         Path in = Files.createDirectories(directory.resolve("in"));
         Files.writeString(in.resolve("2020-03-0" + number + ".txt"), number + "\n");
@@ -60,6 +61,9 @@ class RestoredStreamTest {
                 .keyBy(line -> "all")
                 .<Long>reduce(Duration.ofDays(1), Long::valueOf, Long::sum)
                 .map(sum -> sum.second())
-                .start("sums", JsonFiles.in(directory + "/out"), StreamOptions.DEFAULT.availableNow());
+                .start(
+                        "sums",
+                        JsonFiles.in(directory + "/out"),
+                        StreamOptions.DEFAULT.availableNow().acceptingDataLoss());
     }
 }

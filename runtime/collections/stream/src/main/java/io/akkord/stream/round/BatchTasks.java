@@ -170,7 +170,7 @@ final class BatchTasks {
                 settings.rules().ends() ? BatchPlan.Ending.DRAIN : bounded,
                 settings.acceptsLosses(),
                 job.tables(),
-                new RestoreCheck(write.series(), job.allOutputs(), settings.acceptsLosses()));
+                new RestoreCheck(write.series(), job.allOutputs(), settings.acceptsDuplicates()));
         while (step < cadence.steps()) {
             add(
                     placed(Task.combine(planner, Task.literal(step), offsets, earlierReceipt, tables), 0)

@@ -15,7 +15,9 @@ public record Settings(Rules rules, boolean availableNow, long maxLagMillis, Los
         REFUSED,
         /** They are accepted until the stream has once caught up with its sources. */
         ACCEPTED_ONCE,
-        ACCEPTED
+        ACCEPTED,
+        /** The program accepts them, and so does an operator until the stream has once caught up. */
+        ACCEPTED_BY_BOTH
     }
 
     public static Settings of(Rules rules) {
@@ -30,10 +32,18 @@ public record Settings(Rules rules, boolean availableNow, long maxLagMillis, Los
         return losses != Losses.REFUSED;
     }
 
-    /** Sets or withdraws an operator's single acceptance. It does not affect a program that accepts all losses. */
+    /** Only an operator can accept that results are written again after a restore. */
+    public boolean acceptsDuplicates() {
+        return losses == Losses.ACCEPTED_ONCE || losses == Losses.ACCEPTED_BY_BOTH;
+    }
+
+    /** Sets or withdraws an operator's single acceptance. A program that accepts all losses continues to do so. */
     public Settings acceptingOnce(boolean accepts) {
-        Losses once = accepts ? Losses.ACCEPTED_ONCE : Losses.REFUSED;
-        return new Settings(
-                rules, availableNow, maxLagMillis, losses == Losses.ACCEPTED ? losses : once, dropsUnusedState);
+        Losses changed =
+                switch (losses) {
+                    case REFUSED, ACCEPTED_ONCE -> accepts ? Losses.ACCEPTED_ONCE : Losses.REFUSED;
+                    case ACCEPTED, ACCEPTED_BY_BOTH -> accepts ? Losses.ACCEPTED_BY_BOTH : Losses.ACCEPTED;
+                };
+        return new Settings(rules, availableNow, maxLagMillis, changed, dropsUnusedState);
     }
 }
