@@ -130,6 +130,12 @@ class CuttingTest {
         // Completions share events as timing has it. A round takes at least two, so the events allowed above may hold
         // three quarters of the rounds.
         assertThat(stored).isLessThan(written * 3 / 4);
+        assertThat(history.events().stream()
+                        .filter(event -> event.event() instanceof GraphEvent.ResultsCarried)
+                        .mapToLong(event -> event.size())
+                        .sum())
+                .as("bytes that are kept of deleted events, which are only the requested sums")
+                .isBetween(1L, written / 100);
 
         // A crash may leave both what LevelDB was merging and what it had merged; whoever opens it next deletes one of
         // them.
