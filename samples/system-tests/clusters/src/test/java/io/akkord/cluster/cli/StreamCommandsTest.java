@@ -268,6 +268,25 @@ public class StreamCommandsTest {
         done("ada", "delete", "totals");
     }
 
+    @Test
+    void deletingAStreamPublishesTheRecordsThatItsRollingSinkHolds() throws IOException {
+        Path files = directory.resolve("files").toRealPath();
+        String out = files.resolve("rolled").toString();
+        Session session =
+                clients.computeIfAbsent("ada", StreamCommandsTest::connect).session();
+        try (Inbox inbox = Inbox.open(files.resolve("held"))) {
+            inbox.appendAll(List.of(new Click("ada", Instant.EPOCH, 2)).iterator());
+            Clicks.of(session, inbox.source())
+                    .start("held", ParquetFiles.in(out, Click.class).rolling(1 << 20, Duration.ofHours(1)))
+                    .awaitRound();
+        }
+        assertThat(Path.of(out)).isDirectoryNotContaining("glob:**.parquet");
+
+        done("ada", "delete", "held");
+
+        assertThat(Tables.in(session).parquet(out).count()).isEqualTo(1);
+    }
+
     /** It comes last, because it replaces the cluster with a node that starts from the backup. */
     @Test
     @Order(Integer.MAX_VALUE)
