@@ -13,6 +13,11 @@
   <name>Akkord: samples</name>
   <description>Adds the commands of all samples to the launcher, and checks the project as a whole.</description>
 
+  <properties>
+    <!-- No other module is built at the same time as this one. -->
+    <forkCount>2</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.akkord</groupId>
@@ -84,7 +89,7 @@
 
   <build>
     <plugins>
-      <!-- The tests share one model of all classes. -->
+      <!-- The tests of a JVM share one model of all classes. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>

@@ -139,6 +139,10 @@ public abstract class ServerProcess {
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-Xmx512m",
+                // A server spends most of its short life loading classes.
+                "-XX:MetaspaceSize=256m",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:-BytecodeVerificationRemote",
                 "-Djava.io.tmpdir=" + directory,
                 "-cp",
                 String.join(File.pathSeparator, path),

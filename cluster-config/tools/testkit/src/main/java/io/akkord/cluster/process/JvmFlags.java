@@ -14,7 +14,7 @@ public record JvmFlags(List<String> flags) {
 
     /** Starts fast and stays small: for tests and short demonstrations. */
     public static final JvmFlags QUICK =
-            new JvmFlags(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-Xmx512m"));
+            new JvmFlags(List.of("-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:MetaspaceSize=256m", "-Xmx512m"));
 
     /** Compiles fully: for benchmarks and long work. */
     public static final JvmFlags FULL = new JvmFlags(List.of("-XX:+UseParallelGC", "-Xmx2g"));
