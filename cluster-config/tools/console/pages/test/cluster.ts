@@ -2,7 +2,7 @@
 
 import { type ChildProcess, execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { mkdtempSync, rmSync } from "node:fs";
+import { mkdtempSync, rmSync, statSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { createInterface } from "node:readline";
@@ -37,10 +37,16 @@ export async function compile(): Promise<void> {
   ]);
 }
 
+/** A program sends its class path to the cluster, and these programs use none of the large native libraries. */
+function withoutLargeJars(classPath: string): string {
+  const jars = classPath.trim().split(":");
+  return jars.filter((jar) => statSync(jar).size < 8_000_000).join(":");
+}
+
 /** The first word is its class. */
 export function program(cluster: string, ...words: string[]): Promise<unknown> {
   return akkord("classpath").then((libraries) =>
-    promisify(execFile)("java", [JAVA, "-cp", `${classes}:${libraries.trim()}`, ...words], {
+    promisify(execFile)("java", [JAVA, "-cp", `${classes}:${withoutLargeJars(libraries)}`, ...words], {
       env: { ...env, AKKORD_CLUSTER: cluster || undefined },
     }),
   );

@@ -1,5 +1,6 @@
 package io.akkord.cluster.cli;
 
+import static io.akkord.TestClassPath.withoutLargeLibraries;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -9,7 +10,6 @@ import io.akkord.cluster.node.ClusterClient;
 import io.akkord.cluster.node.FileTrees;
 import io.akkord.cluster.process.JvmFlags;
 import io.akkord.cluster.process.ProcessCluster;
-import java.io.File;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -17,8 +17,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.concurrent.TimeUnit;
 import java.util.spi.ToolProvider;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import jdk.jshell.JShell;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -195,13 +193,6 @@ class SentCodeClusterTest {
             value = event.value();
         }
         return value;
-    }
-
-    /** The native libraries of collections and the servers of tests would only take time to send. */
-    private static String withoutLargeLibraries() {
-        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-                .filter(entry -> new File(entry).length() < 8_000_000)
-                .collect(Collectors.joining(File.pathSeparator));
     }
 
     private static FileChannel closedGate(String graph) throws IOException {

@@ -1,5 +1,6 @@
 package io.akkord.samples.bags;
 
+import static io.akkord.TestClassPath.withoutLargeLibraries;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -230,7 +231,12 @@ class BagProcessesTest {
                 }
                 """);
         Path log = folder.resolve("log");
-        Process program = JavaCommand.of(source.toString(), cluster.address().toString(), sales.toString())
+        Process program = JavaCommand.of(
+                        "-cp",
+                        withoutLargeLibraries(),
+                        source.toString(),
+                        cluster.address().toString(),
+                        sales.toString())
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile())
                 .start();
