@@ -3,11 +3,13 @@ package io.akkord.actors.client;
 import io.akkord.actors.access.StreamOwnership;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.api.AkkordException;
 import io.akkord.api.Graph;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphOptions;
+import io.akkord.api.GraphRejectedException;
 import io.akkord.api.OpenGraph;
 import io.akkord.api.Results;
 import io.akkord.api.Task;
@@ -81,15 +83,35 @@ final class GraphStarter {
     }
 
     <T> GraphHandle<T> submit(Task<T> task, GraphOptions options) {
-        return accepted(startOne(task, options));
+        return submit(Graph.of(task), options, GraphStarter::only);
     }
 
     GraphHandle<Map<String, Object>> submit(Graph graph, GraphOptions options) {
-        return accepted(start(graph, options, outputs -> outputs));
+        return submit(graph, options, outputs -> outputs);
     }
 
     /** A graph that is on its way. */
-    private record Submitted<T>(GraphHandle<T> graph, CompletionStage<?> accepted) {}
+    private record Submitted<T>(GraphHandle<T> graph, CompletionStage<?> accepted, boolean hasFormerTasks) {}
+
+    /** A name may belong to the graph that the last release built for the same program, which then continues. */
+    private <T> GraphHandle<T> submit(Graph graph, GraphOptions options, Function<Map<String, Object>, T> shape) {
+        Submitted<T> submitted = start(graph, options, shape, false);
+        try {
+            return accepted(submitted);
+        } catch (GraphRejectedException refused) {
+            if (!submitted.hasFormerTasks()) {
+                throw refused;
+            }
+            try {
+                // This fails for a free name, under which the former tasks must not start.
+                Results.await(submitted.graph().status());
+                return accepted(start(graph, options, shape, true));
+            } catch (AkkordException otherWork) {
+                refused.addSuppressed(otherWork);
+                throw refused;
+            }
+        }
+    }
 
     private static <T> GraphHandle<T> accepted(Submitted<T> submitted) {
         Results.await(submitted.accepted());
@@ -97,19 +119,28 @@ final class GraphStarter {
     }
 
     private <T> Submitted<T> startOne(Task<T> task, GraphOptions options) {
-        return start(Graph.of(task), options, outputs -> {
-            @SuppressWarnings("unchecked") // the task says what it returns
-            T only = (T) outputs.values().iterator().next();
-            return only;
-        });
+        return start(Graph.of(task), options, GraphStarter::only, false);
     }
 
-    private <T> Submitted<T> start(Graph graph, GraphOptions options, Function<Map<String, Object>, T> shape) {
+    @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the task says what it returns
+    private static <T> T only(Map<String, Object> outputs) {
+        return (T) outputs.values().iterator().next();
+    }
+
+    private <T> Submitted<T> start(
+            Graph graph, GraphOptions options, Function<Map<String, Object>, T> shape, boolean takesFormer) {
         GraphId id = asked(names.of(options, prefixOf(graph)));
         if (options.id().isPresent()) {
             wake(id);
         }
-        GraphSegment segment = new GraphCompiler(encoderOf(id), options).extend(graph.outputs());
+        ValueEncoder encoder = encoderOf(id);
+        GraphCompiler compiler = new GraphCompiler(encoder, options, takesFormer);
+        GraphSegment segment = compiler.extend(graph.outputs());
+        if (!takesFormer && compiler.hasMetSupersedingTasks() && encoder.isForLastRelease()) {
+            // The version may be a guess, and here it decides the result.
+            Results.await(gateway.version().confirmNewest());
+            segment = new GraphCompiler(encoderOf(id), options).extend(graph.outputs());
+        }
         Submitter.Encoded encoded = Submitter.Encoded.of(segment);
         GraphOptions journaled = options.withoutId();
         long life = names.life(id);
@@ -129,7 +160,7 @@ final class GraphStarter {
                 Optional.of(List.copyOf(graph.outputs().keySet())),
                 early,
                 this::program);
-        return new Submitted<>(handle, accepted);
+        return new Submitted<>(handle, accepted, compiler.hasMetSupersedingTasks());
     }
 
     /** The id of a request to a stream says what is asked, to the guard and in the audit trail. */

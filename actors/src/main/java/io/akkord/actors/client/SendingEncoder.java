@@ -91,6 +91,11 @@ final class SendingEncoder implements ValueEncoder {
     }
 
     @Override
+    public boolean isForLastRelease() {
+        return encoder.isForLastRelease();
+    }
+
+    @Override
     public void requireSameProgram() {
         if (shell != null) {
             shell.requirePacked();

@@ -113,7 +113,7 @@ public final class WorkerHost implements AutoCloseable {
                     requireMayStore();
                     return settings.storage().checkpoints().resolve(CheckpointStore.STATE_FOLDER);
                 });
-        this.environment = new TaskEnvironment(provisions);
+        this.environment = new TaskEnvironment(provisions, slots::idleSlots);
         this.space = settings.storage().spaceBeside(settings.storage().spill());
         this.transferServer = TransferChannel.serve(settings.transfer(), new ServedResults(results, stored));
         this.transferClient = TransferChannel.client(settings.transfer().handshake());

@@ -1,12 +1,14 @@
 package io.akkord.api;
 
 import io.akkord.api.internal.Choice;
+import io.akkord.api.internal.FormerTask;
 import java.lang.invoke.MethodType;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -582,7 +584,22 @@ public final class Task<T> {
 
     /** For runtimes: how the task decides between its inputs; empty if it needs them all. */
     public Optional<Choice> choice() {
-        return kind == Kind.GROW || kind == Kind.GATHER ? literal.map(Choice.class::cast) : Optional.empty();
+        return kind != Kind.LITERAL && literal.orElse(null) instanceof Choice choice
+                ? Optional.of(choice)
+                : Optional.empty();
+    }
+
+    /** For Akkord's libraries: the same call, which replaces a task that the last release built for the same program. */
+    public Task<T> superseding(Supplier<Task<T>> former) {
+        if (literal.isPresent() && former().isEmpty()) {
+            throw new IllegalStateException("only a call can supersede another task");
+        }
+        return new Task<>(kind, operation, inputs, Optional.of(new FormerTask(former, options)), key, options);
+    }
+
+    /** For runtimes: the task that this one supersedes, if there is one. */
+    public Optional<FormerTask> former() {
+        return literal.orElse(null) instanceof FormerTask former ? Optional.of(former) : Optional.empty();
     }
 
     /** What a task of kind {@link Kind#AWAIT} waits for. */

@@ -4,6 +4,7 @@ import io.akkord.api.scratch.Holds;
 import io.akkord.api.scratch.Provisions;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -24,10 +25,17 @@ public final class TaskEnvironment {
     }
 
     private final Provisions given;
+    private final IntSupplier idleSlots;
 
     /** For runtimes. */
     public TaskEnvironment(Provisions given) {
+        this(given, () -> given.limits().slots() - 1);
+    }
+
+    /** For runtimes that know how many of their slots are idle. */
+    public TaskEnvironment(Provisions given, IntSupplier idleSlots) {
         this.given = given;
+        this.idleSlots = idleSlots;
     }
 
     /**
@@ -78,6 +86,11 @@ public final class TaskEnvironment {
     /** How many operations run at a time. */
     public int slots() {
         return given.limits().slots();
+    }
+
+    /** How many slots have no task at this moment. An operation may use as many further threads, but the slots are not reserved. */
+    public int idleSlots() {
+        return idleSlots.getAsInt();
     }
 
     /** Absolute folders and URLs below which tables and bags may read and write, {@code *} for all: {@code akkord.files.allow}. */

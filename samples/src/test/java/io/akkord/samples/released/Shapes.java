@@ -1,5 +1,6 @@
 package io.akkord.samples.released;
 
+import io.akkord.api.internal.Added;
 import io.akkord.execution.naming.StableNames;
 import java.lang.reflect.GenericArrayType;
 import java.lang.reflect.ParameterizedType;
@@ -42,6 +43,10 @@ final class Shapes {
         if (type.isRecord()) {
             lines.add(stored(of(type)));
             Arrays.stream(type.getRecordComponents())
+                    .filter(each -> each.isAnnotationPresent(Added.class))
+                    .forEach(each -> lines.add(stored(
+                            type.getName() + " adds " + each.getGenericType().getTypeName() + " " + each.getName())));
+            Arrays.stream(type.getRecordComponents())
                     .map(RecordComponent::getGenericType)
                     .forEach(this::with);
         } else if (type.isEnum()) {
@@ -64,6 +69,7 @@ final class Shapes {
     static String of(Class<?> record) {
         return record.getName()
                 + Arrays.stream(record.getRecordComponents())
+                        .filter(each -> !each.isAnnotationPresent(Added.class))
                         .map(each -> each.getGenericType().getTypeName() + " " + each.getName())
                         .collect(Collectors.joining(", ", "(", ")"));
     }

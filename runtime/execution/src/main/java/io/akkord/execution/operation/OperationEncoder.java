@@ -77,6 +77,11 @@ public final class OperationEncoder implements ValueEncoder {
         return version.getAsInt();
     }
 
+    @Override
+    public boolean isForLastRelease() {
+        return codec.isForLastRelease();
+    }
+
     private boolean writesCodeFingerprints() {
         return version.getAsInt() >= ClusterVersion.CHECKED_REPLAY;
     }

@@ -2,6 +2,7 @@ package io.akkord.execution.task;
 
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,6 +16,7 @@ public final class SlotExecutor implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(SlotExecutor.class);
 
     private final BlockingQueue<TaskRun> queue = new LinkedBlockingQueue<>();
+    private final AtomicInteger idle = new AtomicInteger();
     private final ClassLoader loader;
     private final int slots;
     private int leakedSlots;
@@ -97,7 +99,21 @@ public final class SlotExecutor implements AutoCloseable {
     }
 
     TaskRun take() throws InterruptedException {
-        return queue.take();
+        TaskRun next = queue.poll();
+        if (next != null) {
+            return next;
+        }
+        idle.incrementAndGet();
+        try {
+            return queue.take();
+        } finally {
+            idle.decrementAndGet();
+        }
+    }
+
+    /** How many slots have nothing to run at this moment. */
+    public int idleSlots() {
+        return Math.max(0, idle.get() - queue.size());
     }
 
     ClassLoader loader() {

@@ -1,5 +1,6 @@
 package io.akkord.execution.value;
 
+import io.akkord.api.internal.Added;
 import io.akkord.execution.value.bean.RefusedClasses;
 import io.akkord.execution.value.layout.Classless;
 import io.akkord.execution.value.layout.Members;
@@ -16,6 +17,7 @@ import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +42,10 @@ final class RecordForm {
     private final MethodHandle[] getters;
     private final MethodHandle constructor;
     private final Members members;
+
+    /** The shape without any {@link Added} component, then those with one more each; the last is that of the whole record. */
+    private final int[] shapes;
+
     private final IntFunction<String> places = this::describe;
 
     private RecordForm(Class<?> type) {
@@ -64,6 +70,17 @@ final class RecordForm {
             throw new Unencodable(RefusedClasses.closed(type));
         }
         this.members = new Members(Tags.RECORD, type, fields);
+        int released = components.length;
+        while (released > 0
+                && members.isOfLibrary()
+                && declared[released - 1] == Optional.class
+                && components[released - 1].isAnnotationPresent(Added.class)) {
+            released--;
+        }
+        this.shapes = new int[components.length - released + 1];
+        for (int added = 0; added < shapes.length; added++) {
+            shapes[added] = members.shapeOfFirst(released + added);
+        }
     }
 
     static RecordForm of(Class<?> type) {
@@ -72,22 +89,39 @@ final class RecordForm {
 
     static Form form(Class<?> type) {
         RecordForm form = of(type);
-        byte[] described = TypeNames.describe(type);
+        byte[][] described = new byte[form.shapes.length][];
+        for (int added = 0; added < described.length; added++) {
+            described[added] = TypeNames.describe(type, form.shapes[added]);
+        }
         return (out, value) -> {
+            int added = form.addedIn(value);
             out.enter(form.members);
             out.oneByte(Tags.RECORD);
-            out.type(type, described);
-            form.writeComponents(out, value);
+            out.type(type, added == 0 ? type : described[added], described[added]);
+            form.writeComponents(out, value, form.released() + added);
             out.leave(form.members);
         };
     }
 
-    Members members() {
-        return members;
+    int releasedShape() {
+        return shapes[0];
     }
 
-    private void writeComponents(ValueWriter out, Object value) {
-        for (int i = 0; i < getters.length; i++) {
+    private int released() {
+        return getters.length - shapes.length + 1;
+    }
+
+    /** How many of the added components have to be written. */
+    private int addedIn(Object value) {
+        int added = shapes.length - 1;
+        while (added > 0 && Optional.empty().equals(get(getters[released() + added - 1], value))) {
+            added--;
+        }
+        return added;
+    }
+
+    private void writeComponents(ValueWriter out, Object value, int count) {
+        for (int i = 0; i < count; i++) {
             try {
                 Forms.write(out, get(getters[i], value));
             } catch (Unencodable refused) {
@@ -125,14 +159,21 @@ final class RecordForm {
             throw in.damaged(type.getName() + " is not a record here");
         }
         RecordForm form = of(type);
+        for (int added = 0; added < form.shapes.length - 1; added++) {
+            if (form.shapes[added] == stored.shape()) {
+                return form.construct(form.readComponents(in, form.released() + added));
+            }
+        }
         Migration migration = in.migration(stored, form.members, stored.shape());
-        return form.construct(migration == null ? form.readComponents(in) : in.members(migration));
+        return form.construct(
+                migration == null ? form.readComponents(in, form.declared.length) : in.members(migration));
     }
 
-    private @Nullable Object[] readComponents(ValueReader in) {
+    private @Nullable Object[] readComponents(ValueReader in, int count) {
         @Nullable Object[] values = new Object[declared.length];
         for (int i = 0; i < values.length; i++) {
-            values[i] = CollectionCoercion.fit(declared[i], in.member(members), places, i);
+            values[i] =
+                    i >= count ? Optional.empty() : CollectionCoercion.fit(declared[i], in.member(members), places, i);
         }
         return values;
     }

@@ -8,13 +8,13 @@ final class TypeNames {
     private TypeNames() {}
 
     static byte[] describe(Class<?> type) {
-        ValueWriter out = ValueWriter.keeping(Integer.MAX_VALUE);
-        out.text(StableNames.of(type));
-        out.fixedInt(shape(type));
-        return out.toBytes();
+        return describe(type, type.isRecord() ? RecordForm.of(type).releasedShape() : 0);
     }
 
-    private static int shape(Class<?> type) {
-        return type.isRecord() ? RecordForm.of(type).members().shape() : 0;
+    static byte[] describe(Class<?> type, int shape) {
+        ValueWriter out = ValueWriter.keeping(Integer.MAX_VALUE);
+        out.text(StableNames.of(type));
+        out.fixedInt(shape);
+        return out.toBytes();
     }
 }

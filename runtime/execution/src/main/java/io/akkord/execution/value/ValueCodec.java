@@ -65,6 +65,9 @@ public final class ValueCodec {
     private final ProgramInstances instances;
     private final boolean writesLayouts;
 
+    /** The {@link ClusterVersion} that it was made for, or 0 if it was made for none. */
+    private final int version;
+
     /**
      * A codec that makes objects only of the classes that the list allows, found by the loader. Encoding needs neither.
      */
@@ -74,7 +77,7 @@ public final class ValueCodec {
                 new ClassFinder(AllowList.everything(), loader),
                 null,
                 ProgramInstances.of(loader),
-                false);
+                0);
     }
 
     private ValueCodec(
@@ -82,9 +85,10 @@ public final class ValueCodec {
             ClassFinder present,
             @Nullable Function<Operation, byte[]> naming,
             ProgramInstances instances,
-            boolean writesLayouts) {
+            int version) {
         this.instances = instances;
-        this.writesLayouts = writesLayouts;
+        this.version = version;
+        this.writesLayouts = version >= ClusterVersion.CHECKED_REPLAY;
         this.classes = classes;
         this.present = present;
         this.naming = naming;
@@ -92,7 +96,7 @@ public final class ValueCodec {
 
     /** A codec whose {@code encode} also takes a {@link io.akkord.api.Portable} that has not travelled yet. */
     public ValueCodec naming(Function<Operation, byte[]> functions) {
-        return new ValueCodec(classes, present, functions, instances, writesLayouts);
+        return new ValueCodec(classes, present, functions, instances, version);
     }
 
     /** The instances of the codec's class loader. {@code encode} refuses them, because a task would get a copy. */
@@ -102,8 +106,12 @@ public final class ValueCodec {
 
     /** A codec of the same classes that writes what this {@link ClusterVersion} allows. A new codec writes the oldest format. */
     public ValueCodec forCluster(int version) {
-        boolean wanted = version >= ClusterVersion.CHECKED_REPLAY;
-        return wanted == writesLayouts ? this : new ValueCodec(classes, present, naming, instances, wanted);
+        return version == this.version ? this : new ValueCodec(classes, present, naming, instances, version);
+    }
+
+    /** Whether it was made for a graph or a cluster that has the version of the last release. */
+    public boolean isForLastRelease() {
+        return version != 0 && !writesLayouts;
     }
 
     /** Whether it writes the formats of {@link ClusterVersion#CHECKED_REPLAY}. */

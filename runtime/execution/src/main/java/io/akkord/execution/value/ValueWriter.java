@@ -63,7 +63,7 @@ final class ValueWriter implements ByteSink {
     private @Nullable List<Layout> described;
     private int libraryDepth;
     private @Nullable Set<Class<?>> stateClasses;
-    private @Nullable List<Class<?>> types;
+    private @Nullable List<Object> types;
     private @Nullable List<Outline.Gap> gaps;
     private @Nullable Function<Operation, byte[]> naming;
     private ProgramInstances refused = NamedInstances.NONE;
@@ -345,12 +345,17 @@ final class ValueWriter implements ByteSink {
 
     /** A class: its name and shape the first time, afterwards its place among the first 64 classes of the value. */
     void type(Class<?> type, byte[] described) {
-        List<Class<?>> known = types;
+        type(type, type, described);
+    }
+
+    /** @param identity tells the shapes apart with which objects of one class are written */
+    void type(Class<?> type, Object identity, byte[] described) {
+        List<Object> known = types;
         if (known == null) {
             known = types = new ArrayList<>(4);
         }
         for (int i = 0; i < known.size(); i++) {
-            if (known.get(i) == type) {
+            if (known.get(i) == identity) {
                 unsigned(i + 1L);
                 return;
             }
@@ -359,7 +364,7 @@ final class ValueWriter implements ByteSink {
             stateClasses.add(type);
         }
         if (known.size() < MAX_TYPES) {
-            known.add(type);
+            known.add(identity);
         }
         unsigned(0);
         raw(described);

@@ -33,10 +33,17 @@ public final class GraphCompiler {
     private final TaskRegistry registry = new TaskRegistry();
     private final OperationTable operations;
     private final OptionsTable taskOptions = new OptionsTable();
+    private final Supersessions supersessions;
     private int firstOperation;
     private int firstOptions;
 
     public GraphCompiler(ValueEncoder encoder, GraphOptions options) {
+        this(encoder, options, encoder.isForLastRelease());
+    }
+
+    /** @param takesFormer whether a task that supersedes another is replaced by that {@linkplain Task#former() former one} */
+    public GraphCompiler(ValueEncoder encoder, GraphOptions options, boolean takesFormer) {
+        this.supersessions = new Supersessions(takesFormer);
         this.encoder = encoder;
         this.options = options;
         this.operations = new OperationTable(encoder);
@@ -104,11 +111,16 @@ public final class GraphCompiler {
         return registry.numberOf(task);
     }
 
+    /** Whether the last release built other tasks for some of those that were compiled. */
+    public boolean hasMetSupersedingTasks() {
+        return supersessions.hadChoice();
+    }
+
     private Drafts draft(Map<String, Task<?>> outputs) {
         Drafts drafts = new Drafts(registry.beginCompilation());
         operations.beginCompilation();
         DraftInterner interner = new DraftInterner(registry, operations, taskOptions, drafts);
-        TaskDrafter drafter = new TaskDrafter(registry, operations, encoder, interner);
+        TaskDrafter drafter = new TaskDrafter(registry, operations, encoder, interner, supersessions);
         TaskWalk walk = new TaskWalk(drafter);
         outputs.forEach((name, output) -> {
             DraftInterner.requireUnicode("the output name", name);

@@ -33,7 +33,15 @@ final class TaskDrafter implements TaskWalk.Visitor {
 
     private final DraftArguments arguments = new DraftArguments();
 
-    TaskDrafter(TaskRegistry registry, OperationTable operations, ValueEncoder encoder, DraftInterner interner) {
+    private final Supersessions supersessions;
+
+    TaskDrafter(
+            TaskRegistry registry,
+            OperationTable operations,
+            ValueEncoder encoder,
+            DraftInterner interner,
+            Supersessions supersessions) {
+        this.supersessions = supersessions;
         this.registry = registry;
         this.operations = operations;
         this.encoder = encoder;
@@ -46,7 +54,18 @@ final class TaskDrafter implements TaskWalk.Visitor {
     }
 
     @Override
+    public List<Task<?>> inputsOf(Task<?> task) {
+        Task<?> chosen = supersessions.choose(task);
+        return chosen == task ? task.inputs() : List.of(chosen);
+    }
+
+    @Override
     public void finish(Task<?> task) {
+        Task<?> chosen = supersessions.choose(task);
+        if (chosen != task) {
+            registry.remember(task, asTask(chosen));
+            return;
+        }
         if (task.kind() == Task.Kind.LITERAL) {
             draftGiven(task, encode(task, () -> "literal \"" + task.key().orElse("") + "\""));
             return;

@@ -20,6 +20,9 @@ final class TaskWalk {
         /** Whether the task needs no visit: it had one, or stands for no work. */
         boolean isDone(Task<?> task);
 
+        /** The tasks to visit before this one. */
+        List<Task<?>> inputsOf(Task<?> task);
+
         /** Visits a task whose inputs are all done; from now on it is done. */
         void finish(Task<?> task);
     }
@@ -39,7 +42,7 @@ final class TaskWalk {
         }
         while (depth > 0) {
             Task<?> task = path[depth - 1];
-            List<Task<?>> inputs = task.inputs();
+            List<Task<?>> inputs = visitor.inputsOf(task);
             int at = nextInput[depth - 1];
             // An input that is on the path could only be met in a cycle, and tasks cannot form one.
             while (at < inputs.size() && visitor.isDone(inputs.get(at))) {

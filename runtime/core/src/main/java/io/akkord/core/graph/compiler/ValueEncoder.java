@@ -37,6 +37,11 @@ public interface ValueEncoder {
         return ClusterVersion.NEWEST;
     }
 
+    /** Whether the graph was begun by the last release, or on a cluster that may still have nodes of it. */
+    default boolean isForLastRelease() {
+        return false;
+    }
+
     /** The code that goes with what was encoded so far; asked for the first segment of a graph. */
     default ProgramCode program() {
         return ProgramCode.NONE;

@@ -73,6 +73,11 @@ public final class Members {
         return shape;
     }
 
+    /** The shape that the class would have with only its first members. */
+    public int shapeOfFirst(int count) {
+        return shape(members.subList(0, count));
+    }
+
     public Layout layout() {
         return layout;
     }
