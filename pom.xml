@@ -995,6 +995,7 @@
                 <exclude>io/akkord/learn/data/Partition.java</exclude>
                 <exclude>io/akkord/learn/data/Ranks.java</exclude>
                 <exclude>io/akkord/learn/data/Shuffle.java</exclude>
+                <exclude>io/akkord/learn/data/SparseRowsBuilder.java</exclude>
                 <exclude>io/akkord/learn/data/Stored.java</exclude>
                 <exclude>io/akkord/learn/evaluate/Judge.java</exclude>
                 <exclude>io/akkord/learn/evaluate/Permutation.java</exclude>

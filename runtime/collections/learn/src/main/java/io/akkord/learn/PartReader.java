@@ -50,4 +50,9 @@ record PartReader(Layout layout, Target target, JsonNode settings, String prefix
         }
         return block.toDoubles();
     }
+
+    @Override
+    public boolean has(String setting) {
+        return settings.hasNonNull(setting);
+    }
 }

@@ -4,13 +4,24 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.akkord.array.Block;
 import io.akkord.array.store.Npy;
+import io.akkord.learn.fitting.Exportable;
+import io.akkord.learn.model.Model;
 import io.akkord.learn.model.ModelWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 
 /** Takes a model or one of its steps. */
 final class PartWriter implements ModelWriter {
+
+    private static final String NOTICE =
+            """
+            The model in this folder takes prepared features. Its own files do not include these steps: %s.
+            Akkord applies them when it loads the folder. Another tool must apply them first, or its predictions are wrong.
+            Their parameters are in model.json and in the files whose names begin with "step-".
+            """;
 
     private final String prefix;
     private final Map<String, byte[]> files;
@@ -25,6 +36,21 @@ final class PartWriter implements ModelWriter {
     static JsonNode write(Kind<?> kind, Object part, String prefix, Map<String, byte[]> files) throws IOException {
         PartWriter out = new PartWriter(prefix, files);
         kind.write(part, out);
+        return out.settings;
+    }
+
+    /** Does the same for the model itself, whose files do not include these steps before it. */
+    static JsonNode writeModel(Kind<?> kind, Model model, List<String> steps, Map<String, byte[]> files)
+            throws IOException {
+        PartWriter out = new PartWriter("", files);
+        if (!steps.isEmpty() && model instanceof Exportable exportable) {
+            exportable.writeLacking(steps, out);
+        } else {
+            kind.write(model, out);
+        }
+        if (!steps.isEmpty()) {
+            out.file("README.txt", NOTICE.formatted(String.join(", ", steps)).getBytes(StandardCharsets.UTF_8));
+        }
         return out.settings;
     }
 

@@ -4,12 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Transform;
+import io.akkord.learn.fitting.Exportable;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.prepare.PreparedModel;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** A model as the content of its folder. */
@@ -18,6 +20,12 @@ record SavedModel(Description description, Map<String, byte[]> files) {
     static SavedModel of(Model whole) throws IOException {
         PreparedModel prepared =
                 whole instanceof PreparedModel it ? it : new PreparedModel(whole.layout(), List.of(), whole);
+        if (!prepared.steps().isEmpty() && prepared.model() instanceof Exportable inner) {
+            Optional<Model> inclusive = inner.including(prepared.layout(), prepared.steps());
+            if (inclusive.isPresent()) {
+                return of(inclusive.get());
+            }
+        }
         Map<String, byte[]> files = new TreeMap<>();
         List<Description.Step> steps = new ArrayList<>();
         for (Transform step : prepared.steps()) {
@@ -26,7 +34,8 @@ record SavedModel(Description description, Map<String, byte[]> files) {
             steps.add(new Description.Step(kind.name(), PartWriter.write(kind, step, prefix, files)));
         }
         Kind<?> kind = Kind.of(prepared.model(), Kinds.MODELS);
-        JsonNode settings = PartWriter.write(kind, prepared.model(), "", files);
+        List<String> lacking = steps.stream().map(Description.Step::kind).toList();
+        JsonNode settings = PartWriter.writeModel(kind, prepared.model(), lacking, files);
         Map<String, String> checksums = new TreeMap<>();
         files.forEach((name, content) -> checksums.put(name, Description.checksum(content)));
         return new SavedModel(

@@ -27,6 +27,12 @@ public record Dataset(
         Optional<String> gap,
         boolean isWeighted) {
 
+    /** Rows with fewer features are always dense. */
+    private static final int FEWEST_SPARSE_FEATURES = 64;
+
+    /** Rows are sparse if at most this share of their numbers has to be stored. */
+    private static final double MOST_DENSITY = 1 / 3.0;
+
     public Dataset {
         partitions = List.copyOf(partitions);
         transforms = List.copyOf(transforms);
@@ -48,23 +54,58 @@ public record Dataset(
         return countsOf(partitions);
     }
 
-    /** What its numbers take in memory. */
+    /** Estimates what its numbers take in memory. Of {@linkplain #isSparse() sparse} rows only the stored ones count. */
     public long bytes() {
-        return count() * (layout().width() + 2) * Double.BYTES;
+        double features = isSparse()
+                ? storedPerRow() * (Double.BYTES + Integer.BYTES) + Integer.BYTES
+                : (double) layout().width() * Double.BYTES;
+        return (long) (count() * (features + 2 * Double.BYTES));
     }
 
-    /** The examples of each partition. */
+    /** Says whether {@link #sparseTasks()} gives sparse rows, which it does if the steps make many features that are mostly 0. */
+    public boolean isSparse() {
+        int width = layout().width();
+        return width >= FEWEST_SPARSE_FEATURES && storedPerRow() <= MOST_DENSITY * width;
+    }
+
+    private double storedPerRow() {
+        double values = stored.width();
+        for (Transform step : transforms) {
+            values = step.storedPerRow(values);
+        }
+        return values;
+    }
+
+    /** Returns the examples of each partition, with dense rows. */
     public List<Task<Examples>> tasks() {
+        return tasks(false);
+    }
+
+    /** Returns the examples of each partition, for a learner that takes both dense and sparse rows. */
+    public List<Task<Examples>> sparseTasks() {
+        return tasks(isSparse());
+    }
+
+    private List<Task<Examples>> tasks(boolean sparse) {
         Task<Dataset> self = Task.literal(this);
         return partitions.stream()
                 .map(partition -> partition.read(target))
-                .map(read -> transforms.isEmpty() ? read : Task.combine(Dataset::transformed, self, read))
+                .map(read -> {
+                    Task<Examples> dense = transforms.isEmpty() ? read : Task.combine(Dataset::transformed, self, read);
+                    return sparse
+                            ? Task.combine(Dataset::transformedSparsely, self, read)
+                                    .superseding(() -> dense)
+                            : dense;
+                })
                 .toList();
     }
 
     /** All examples in one task. */
     public Task<Examples> whole() {
-        List<Task<Examples>> all = tasks();
+        return joined(tasks());
+    }
+
+    private static Task<Examples> joined(List<Task<Examples>> all) {
         return all.size() == 1 ? all.get(0) : Task.gather(all).map(Examples::joined);
     }
 
@@ -73,13 +114,21 @@ public record Dataset(
      * sorted, and no shard has two rows more than another. Within a shard rows keep their order.
      */
     public List<Task<Examples>> dealt(int piles, long seed) {
+        return dealt(tasks(), piles, seed);
+    }
+
+    /** Does the same as {@link #dealt}, for a learner that takes both dense and sparse rows. */
+    public List<Task<Examples>> sparseShards(int shards, long seed) {
+        return dealt(sparseTasks(), shards, seed);
+    }
+
+    private List<Task<Examples>> dealt(List<Task<Examples>> all, int piles, long seed) {
         if (piles < 1 || piles > count()) {
             throw new LearnException(count() + " rows cannot be dealt into " + piles + " shards; give 1 to " + count());
         }
         if (piles == 1) {
-            return List.of(whole());
+            return List.of(joined(all));
         }
-        List<Task<Examples>> all = tasks();
         List<Ranks> ranks = ranks();
         List<Task<Parts<Examples>>> hands = IntStream.range(0, all.size())
                 .mapToObj(i -> Task.combine(Deal::apply, Task.literal(new Deal(ranks.get(i), piles, seed)), all.get(i)))
@@ -194,9 +243,14 @@ public record Dataset(
 
     /** For workers. */
     public Examples transformed(Examples examples) {
+        Examples sparse = transformedSparsely(examples);
+        return sparse.with(sparse.rows().dense());
+    }
+
+    Examples transformedSparsely(Examples examples) {
         Rows rows = examples.rows();
         for (Transform transform : transforms) {
-            rows = transform.apply(rows);
+            rows = transform.applySparse(rows);
         }
         return examples.with(rows);
     }

@@ -13,4 +13,14 @@ public interface Transform {
     default boolean fills() {
         return false;
     }
+
+    /** Does the same as {@link #apply}, but takes dense or sparse rows, and may give sparse ones. */
+    default Rows applySparse(Rows rows) {
+        return rows.isSparse() ? Rows.joined(rows.denseSlices().map(this::apply).toList()) : apply(rows);
+    }
+
+    /** Estimates how many numbers {@link #applySparse} stores for a row, if its argument stores so many on average. */
+    default double storedPerRow(double given) {
+        return layout().width();
+    }
 }

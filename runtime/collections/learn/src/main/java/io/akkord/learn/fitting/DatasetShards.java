@@ -18,9 +18,14 @@ public final class DatasetShards {
         Require.within("the size of a shard in bytes", bytes, LEAST_BYTES, MOST_BYTES);
     }
 
-    /** Into how many shards of at most so many bytes the data is dealt. */
+    /** Returns what the numbers take if all zeros are stored, which is what the former learners count. */
+    public static long denseBytes(Dataset data) {
+        return data.count() * (data.layout().width() + 2) * Double.BYTES;
+    }
+
+    /** Returns into how many shards of at most so many {@linkplain #denseBytes dense bytes} the data is dealt. */
     public static int count(Dataset data, long bytes) {
-        return Math.toIntExact(Math.min(data.count(), needed(data.bytes(), bytes)));
+        return Math.toIntExact(Math.min(data.count(), needed(denseBytes(data), bytes)));
     }
 
     /** As {@link #count(Dataset, long)}, for a model of so many parts, each of which is fitted to one shard: no shard may be left over. */

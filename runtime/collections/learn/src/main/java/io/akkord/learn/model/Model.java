@@ -5,6 +5,7 @@ import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
 import java.io.IOException;
 import java.util.Map;
+import java.util.Optional;
 
 /** What was learnt. It is a record of plain data in an open format, never a serialized object of a library. */
 public interface Model {
@@ -23,6 +24,11 @@ public interface Model {
     /** How much each feature matters, the greatest first and 1 in all; empty if this kind of model does not tell. */
     default Map<String, Double> importance() {
         return Map.of();
+    }
+
+    /** Returns the loss after each round or epoch, if the training has recorded it. */
+    default Optional<LearningCurve> learningCurve() {
+        return Optional.empty();
     }
 
     /** As an ordinary function, for services. */

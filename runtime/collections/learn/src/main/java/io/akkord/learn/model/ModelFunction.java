@@ -30,7 +30,13 @@ public final class ModelFunction implements Function<Rows, Predictions>, AutoClo
             if (closed) {
                 throw new IllegalStateException("the model's function is closed; ask the model for a new one");
             }
-            return rows.count() == 0 ? Predictions.of(target, new double[0]) : predictor.predict(rows);
+            if (rows.count() == 0) {
+                return Predictions.of(target, new double[0]);
+            }
+            return !rows.isSparse() || predictor.takesSparse()
+                    ? predictor.predict(rows)
+                    : Predictions.joined(
+                            rows.denseSlices().map(predictor::predict).toList());
         } finally {
             use.readLock().unlock();
         }

@@ -17,4 +17,9 @@ public interface ModelReader {
 
     /** @param shape what it must have; -1 for an axis of any length */
     double[] array(String name, int... shape) throws IOException;
+
+    /** Says whether a setting was written. Models of earlier releases lack the newer ones. */
+    default boolean has(String setting) {
+        return false;
+    }
 }

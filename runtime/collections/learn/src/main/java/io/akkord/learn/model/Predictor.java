@@ -8,6 +8,11 @@ public interface Predictor extends AutoCloseable {
     /** For one or more rows that fit the model's layout. */
     Predictions predict(Rows rows);
 
+    /** Says whether {@link #predict} may be given sparse rows. If not, they are made dense for it, a slice at a time. */
+    default boolean takesSparse() {
+        return false;
+    }
+
     @Override
     default void close() {}
 }

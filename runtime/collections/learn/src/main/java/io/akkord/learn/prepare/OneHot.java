@@ -39,7 +39,7 @@ public record OneHot(List<String> columns, int mostCategories) implements Prepar
         List<Feature> features =
                 columns.stream().map(name -> Feature.of(layout, name)).toList();
         Task<Categories> none = Task.literal(Categories.none(features, mostCategories));
-        List<Task<Categories>> seen = data.tasks().stream()
+        List<Task<Categories>> seen = data.sparseTasks().stream()
                 .map(examples -> Task.combine(Categories::seenIn, none, examples))
                 .toList();
         return Task.combine(Indicators::of, Task.literal(data), Task.reduce(seen, 8, Categories::plus));

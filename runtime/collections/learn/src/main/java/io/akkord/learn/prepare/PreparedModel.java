@@ -4,6 +4,7 @@ import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.data.Transform;
+import io.akkord.learn.model.LearningCurve;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.ModelFunction;
 import io.akkord.learn.model.ModelWriter;
@@ -12,6 +13,7 @@ import io.akkord.learn.model.Predictor;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -49,6 +51,11 @@ public record PreparedModel(Layout layout, List<Transform> steps, Model model) i
         return model.importance();
     }
 
+    @Override
+    public Optional<LearningCurve> learningCurve() {
+        return model.learningCurve();
+    }
+
     /** Of the model alone: each step is saved as a kind of its own. */
     @Override
     public void write(ModelWriter out) throws IOException {
@@ -57,12 +64,18 @@ public record PreparedModel(Layout layout, List<Transform> steps, Model model) i
 
     @Override
     public Predictor predictor() {
-        int widest = steps.stream().mapToInt(step -> step.layout().width()).reduce(1, Math::max);
+        double stored = layout.width();
+        double widest = 1;
+        for (Transform step : steps) {
+            stored = step.storedPerRow(stored);
+            widest = Math.max(widest, stored);
+        }
+        int atOnce = (int) Math.max(1, NUMBERS_AT_ONCE / widest);
         ModelFunction function = model.function();
         return new Predictor() {
             @Override
             public Predictions predict(Rows rows) {
-                return Predictions.joined(rows.slices(Math.max(1, NUMBERS_AT_ONCE / widest))
+                return Predictions.joined(rows.slices(atOnce)
                         .map(slice -> function.apply(prepared(slice)))
                         .toList());
             }
@@ -77,7 +90,7 @@ public record PreparedModel(Layout layout, List<Transform> steps, Model model) i
     private Rows prepared(Rows raw) {
         Rows rows = raw;
         for (Transform step : steps) {
-            rows = step.apply(rows);
+            rows = step.applySparse(rows);
         }
         return rows;
     }

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.IntFunction;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The values that some features have, each once and sorted. */
@@ -23,8 +22,7 @@ public record Categories(List<Feature> features, int most, List<List<String>> va
 
     /** For workers. */
     public Categories seenIn(Examples examples) {
-        return with(column -> IntStream.range(0, examples.count())
-                .mapToObj(row -> features.get(column).in(examples.rows(), row)));
+        return with(column -> features.get(column).valuesIn(examples.rows()).stream());
     }
 
     /** For workers. */

@@ -5,7 +5,13 @@ import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
 import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -46,5 +52,37 @@ public record Feature(String name, boolean isText, int index) {
         }
         double value = rows.at(row, index);
         return Double.isNaN(value) ? "" : Target.nameOf(value);
+    }
+
+    /** Returns for each row the index of its value among sorted categories, or a negative number. */
+    int[] codesIn(Rows rows, List<String> categories) {
+        Map<Object, Integer> known = new HashMap<>();
+        int[] codes = new int[rows.count()];
+        for (int row = 0; row < codes.length; row++) {
+            Object value = rawIn(rows, row);
+            Integer code = known.get(value);
+            if (code == null) {
+                code = Collections.binarySearch(categories, in(rows, row));
+                known.put(value, code);
+            }
+            codes[row] = code;
+        }
+        return codes;
+    }
+
+    /** Returns each of its values at least once. */
+    List<String> valuesIn(Rows rows) {
+        Set<Object> seen = new HashSet<>();
+        List<String> values = new ArrayList<>();
+        for (int row = 0; row < rows.count(); row++) {
+            if (seen.add(rawIn(rows, row))) {
+                values.add(in(rows, row));
+            }
+        }
+        return values;
+    }
+
+    private Object rawIn(Rows rows, int row) {
+        return isText ? rows.texts().get(index).get(row) : rows.at(row, index);
     }
 }

@@ -7,7 +7,7 @@ import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Transform;
 import io.akkord.learn.model.ModelReader;
 import io.akkord.learn.model.ModelWriter;
-import java.util.Collections;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -42,20 +42,28 @@ public record Indicators(Layout input, List<Feature> features, List<List<String>
 
     @Override
     public Rows apply(Rows rows) {
+        return applySparse(rows).dense();
+    }
+
+    @Override
+    public Rows applySparse(Rows rows) {
         int added = categories.stream().mapToInt(List::size).sum();
-        Rows wide = new Replacement(input, features).widened(rows, added);
-        int first = wide.width() - added;
-        for (int i = 0; i < features.size(); i++) {
-            for (int row = 0; row < rows.count(); row++) {
-                int category = Collections.binarySearch(
-                        categories.get(i), features.get(i).in(rows, row));
-                if (category >= 0) {
-                    wide.numbers()[row * wide.width() + first + category] = 1;
+        int[][] codes = new int[features.size()][];
+        Arrays.setAll(codes, i -> features.get(i).codesIn(rows, categories.get(i)));
+        return new Replacement(input, features).widened(rows, added, (row, first, out) -> {
+            for (int i = 0, offset = first;
+                    i < codes.length;
+                    offset += categories.get(i++).size()) {
+                if (codes[i][row] >= 0) {
+                    out.add(offset + codes[i][row], 1);
                 }
             }
-            first += categories.get(i).size();
-        }
-        return wide;
+        });
+    }
+
+    @Override
+    public double storedPerRow(double given) {
+        return given + features.stream().filter(Feature::isText).count();
     }
 
     public void write(ModelWriter out) {

@@ -3,6 +3,7 @@ package io.akkord.learn.prepare.fitted;
 import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
+import io.akkord.learn.data.Rows;
 
 /**
  * Of each number, over the rows that have it. Partitions are merged by the formula of Chan, Golub and LeVeque, which loses no digits
@@ -15,11 +16,14 @@ public record Moments(double[] weights, double[] means, double[] squares) {
 
     public static Task<Moments> ofAll(Dataset data) {
         return Task.reduce(
-                data.tasks().stream().map(each -> each.map(Moments::of)).toList(), 8, Moments::plus);
+                data.sparseTasks().stream().map(each -> each.map(Moments::of)).toList(), 8, Moments::plus);
     }
 
     /** For workers. */
     public static Moments of(Examples examples) {
+        if (examples.rows().isSparse()) {
+            return ofSparse(examples);
+        }
         int width = examples.rows().width();
         double[] numbers = examples.rows().numbers();
         Moments sum = new Moments(new double[width], new double[width], new double[width]);
@@ -29,6 +33,31 @@ public record Moments(double[] weights, double[] means, double[] squares) {
                 if (!Double.isNaN(value)) {
                     sum.add(column, examples.weight(row), value, 0);
                 }
+            }
+        }
+        return sum;
+    }
+
+    /** The zeros of a feature are added last, all at once. */
+    private static Moments ofSparse(Examples examples) {
+        Rows rows = examples.rows();
+        int width = rows.width();
+        Moments sum = new Moments(new double[width], new double[width], new double[width]);
+        double[] stored = new double[width];
+        double all = 0;
+        for (int row = 0; row < rows.count(); row++) {
+            double weight = examples.weight(row);
+            all += weight;
+            for (int at = rows.start(row), end = rows.start(row + 1); at < end; at++) {
+                stored[rows.column(at)] += weight;
+                if (!Double.isNaN(rows.values()[at])) {
+                    sum.add(rows.column(at), weight, rows.values()[at], 0);
+                }
+            }
+        }
+        for (int column = 0; column < width; column++) {
+            if (all > stored[column]) {
+                sum.add(column, all - stored[column], 0, 0);
             }
         }
         return sum;

@@ -7,8 +7,8 @@ import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Transform;
 import io.akkord.learn.model.ModelReader;
 import io.akkord.learn.model.ModelWriter;
-import java.util.Collections;
 import java.util.List;
+import java.util.function.ToIntFunction;
 
 /**
  * Has a number for each word of a vocabulary: how often a text has it.
@@ -37,15 +37,30 @@ public record WordCounts(Layout input, Feature text, List<String> words) impleme
 
     @Override
     public Rows apply(Rows rows) {
-        Rows wide = new Replacement(input, List.of(text)).widened(rows, words.size());
-        for (int row = 0; row < rows.count(); row++) {
-            int first = (row + 1) * wide.width() - words.size();
-            Frequencies.wordsOf(text.in(rows, row))
-                    .mapToInt(word -> Collections.binarySearch(words, word))
-                    .filter(index -> index >= 0)
-                    .forEach(index -> wide.numbers()[first + index]++);
-        }
-        return wide;
+        return applySparse(rows).dense();
+    }
+
+    @Override
+    public Rows applySparse(Rows rows) {
+        ToIntFunction<String> index = Replacement.indexIn(words, 10L * rows.count());
+        return new Replacement(input, List.of(text)).widened(rows, words.size(), (row, first, out) -> {
+            int[] found = Frequencies.wordsOf(text.in(rows, row))
+                    .mapToInt(index)
+                    .filter(each -> each >= 0)
+                    .sorted()
+                    .toArray();
+            for (int from = 0, to = 0; from < found.length; from = to) {
+                while (to < found.length && found[to] == found[from]) {
+                    to++;
+                }
+                out.add(first + found[from], to - from);
+            }
+        });
+    }
+
+    @Override
+    public double storedPerRow(double given) {
+        return given + Math.min(words.size(), 20);
     }
 
     public void write(ModelWriter out) {

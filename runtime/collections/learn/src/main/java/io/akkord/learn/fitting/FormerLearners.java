@@ -1,0 +1,33 @@
+package io.akkord.learn.fitting;
+
+import io.akkord.api.Task;
+import io.akkord.learn.model.Model;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/** Keeps trainings of the last release on the algorithms that they began with. */
+public final class FormerLearners {
+
+    private static final System.Logger LOG = System.getLogger(FormerLearners.class.getName());
+    private static final Set<String> REPORTED = ConcurrentHashMap.newKeySet();
+
+    private FormerLearners() {}
+
+    /**
+     * Returns the present training, which {@linkplain Task#superseding supersedes} the former one.
+     *
+     * @param learner its name for the log, as in "a forest"
+     */
+    public static Task<Model> superseded(String learner, Task<Model> present, Supplier<Task<Model>> former) {
+        return present.superseding(() -> {
+            if (REPORTED.add(learner)) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        learner + " uses the less accurate algorithm of the last release if that release began"
+                                + " the training, or if the version of the cluster had not been raised then");
+            }
+            return former.get();
+        });
+    }
+}
