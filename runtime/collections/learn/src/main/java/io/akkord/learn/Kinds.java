@@ -7,11 +7,13 @@ import io.akkord.learn.model.Model;
 import io.akkord.learn.neighbours.Neighbourhood;
 import io.akkord.learn.onnx.OnnxModel;
 import io.akkord.learn.prepare.PrincipalComponents;
+import io.akkord.learn.prepare.fitted.CategoryCodes;
 import io.akkord.learn.prepare.fitted.Filling;
 import io.akkord.learn.prepare.fitted.ImageDescription;
 import io.akkord.learn.prepare.fitted.Indicators;
 import io.akkord.learn.prepare.fitted.Scaling;
 import io.akkord.learn.prepare.fitted.WordCounts;
+import io.akkord.learn.prepare.fitted.WordWeights;
 import io.akkord.learn.svm.SvmModel;
 import io.akkord.learn.tree.TreeModel;
 import java.util.List;
@@ -32,6 +34,8 @@ final class Kinds {
             new Kind<>("scale", Scaling.class, Scaling::write, Scaling::read),
             new Kind<>("impute", Filling.class, Filling::write, Filling::read),
             new Kind<>("one-hot", Indicators.class, Indicators::write, Indicators::read),
+            new Kind<>("category-codes", CategoryCodes.class, CategoryCodes::write, CategoryCodes::read),
+            new Kind<>("tf-idf", WordWeights.class, WordWeights::write, WordWeights::read),
             new Kind<>("words", WordCounts.class, WordCounts::write, WordCounts::read),
             new Kind<>("image-features", ImageDescription.class, ImageDescription::write, ImageDescription::read),
             new Kind<>("pca", PrincipalComponents.class, PrincipalComponents::write, PrincipalComponents::read));

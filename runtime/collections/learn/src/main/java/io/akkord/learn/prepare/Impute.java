@@ -1,16 +1,61 @@
 package io.akkord.learn.prepare;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.Added;
 import io.akkord.learn.data.Dataset;
+import io.akkord.learn.data.Examples;
+import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Transform;
+import io.akkord.learn.prepare.fitted.Feature;
 import io.akkord.learn.prepare.fitted.Filling;
 import io.akkord.learn.prepare.fitted.Moments;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 
-/** See {@link Prepare#impute()}. Rows count by their weights; a feature without any value becomes 0. */
-public record Impute() implements Preparation {
+/**
+ * See {@link Prepare#impute()}. Rows count by their weights, and a feature without any value becomes 0.
+ *
+ * @param columns is empty for all numbers
+ */
+public record Impute(@Added Optional<List<String>> columns) implements Preparation {
+
+    public Impute {
+        columns = columns.map(List::copyOf);
+    }
+
+    public Impute() {
+        this(Optional.empty());
+    }
 
     @Override
     public Task<Transform> fit(Dataset data) {
-        return Task.combine(Filling::of, Task.literal(data), Moments.ofAll(data));
+        Task<Dataset> given = Task.literal(data);
+        if (columns.isEmpty()) {
+            return Task.combine(Filling::of, given, Moments.ofAll(data));
+        }
+        Feature.choose(data.layout(), columns);
+        Task<boolean[]> chosen = Task.combine(Impute::choose, Task.literal(this), given);
+        List<Task<Boolean>> gaps = data.sparseTasks().stream()
+                .map(examples -> Task.combine(Impute::hasOtherGaps, chosen, examples))
+                .toList();
+        return Task.combine(Impute::filling, given, chosen, Moments.ofAll(data), Task.gather(gaps));
+    }
+
+    boolean[] choose(Dataset data) {
+        return Feature.choose(data.layout(), columns);
+    }
+
+    static boolean hasOtherGaps(boolean[] chosen, Examples examples) {
+        Rows rows = examples.rows();
+        return IntStream.range(0, rows.values().length)
+                .anyMatch(at -> Double.isNaN(rows.values()[at]) && !chosen[rows.column(at)]);
+    }
+
+    static Transform filling(Dataset data, boolean[] chosen, Moments moments, List<Boolean> otherGaps) {
+        double[] values = IntStream.range(0, chosen.length)
+                .mapToDouble(column -> chosen[column] ? moments.means()[column] : Double.NaN)
+                .toArray();
+        return new Filling(data.layout(), values, Optional.of(otherGaps.contains(true)));
     }
 }

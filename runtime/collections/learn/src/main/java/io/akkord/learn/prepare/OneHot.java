@@ -2,11 +2,9 @@ package io.akkord.learn.prepare;
 
 import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
-import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Transform;
 import io.akkord.learn.prepare.fitted.Categories;
-import io.akkord.learn.prepare.fitted.Feature;
 import io.akkord.learn.prepare.fitted.Indicators;
 import java.util.List;
 import java.util.Set;
@@ -35,13 +33,6 @@ public record OneHot(List<String> columns, int mostCategories) implements Prepar
 
     @Override
     public Task<Transform> fit(Dataset data) {
-        Layout layout = data.layout();
-        List<Feature> features =
-                columns.stream().map(name -> Feature.of(layout, name)).toList();
-        Task<Categories> none = Task.literal(Categories.none(features, mostCategories));
-        List<Task<Categories>> seen = data.sparseTasks().stream()
-                .map(examples -> Task.combine(Categories::seenIn, none, examples))
-                .toList();
-        return Task.combine(Indicators::of, Task.literal(data), Task.reduce(seen, 8, Categories::plus));
+        return Task.combine(Indicators::of, Task.literal(data), Categories.ofAll(data, columns, mostCategories));
     }
 }

@@ -2,6 +2,7 @@ package io.akkord.learn.prepare;
 
 import io.akkord.image.feature.Feature;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The usual preparations.
@@ -19,9 +20,19 @@ public final class Prepare {
         return new Scale();
     }
 
+    /** Scales only these numbers. */
+    public static Scale scale(String... columns) {
+        return new Scale(Optional.of(List.of(columns)));
+    }
+
     /** Puts the mean of its feature in place of each number that is missing. */
     public static Impute impute() {
         return new Impute();
+    }
+
+    /** Imputes only these numbers. */
+    public static Impute impute(String... columns) {
+        return new Impute(Optional.of(List.of(columns)));
     }
 
     /** Replaces each of these texts or numbers by a feature for each of its values. */
@@ -32,6 +43,11 @@ public final class Prepare {
     /** Replaces a text by how often it has each of the 1,000 most frequent words. */
     public static Words words(String column) {
         return new Words(column, 1000);
+    }
+
+    /** Replaces a text by the TF-IDF weights of the 100,000 most frequent words, in which a word counts less the more texts have it. */
+    public static TfIdf tfIdf(String column) {
+        return new TfIdf(column, 100_000);
     }
 
     /** Replaces the pixels of an image by numbers that describe it, such as histograms of its colours and gradients. */

@@ -7,6 +7,7 @@ import io.akkord.learn.data.Transform;
 import io.akkord.learn.prepare.fitted.Feature;
 import io.akkord.learn.prepare.fitted.Frequencies;
 import io.akkord.learn.prepare.fitted.WordCounts;
+import io.akkord.learn.prepare.fitted.WordStatistics;
 import java.util.List;
 
 /**
@@ -30,6 +31,16 @@ public record Words(String column, int vocabulary) implements Preparation {
     @Override
     public Task<Transform> fit(Dataset data) {
         Task<Feature> text = Task.literal(Feature.ofText(data.layout(), column));
+        return Task.combine(
+                        WordCounts::fit,
+                        Task.literal(data),
+                        text,
+                        Task.literal(vocabulary),
+                        WordStatistics.ofAll(data, text))
+                .superseding(() -> former(data, text));
+    }
+
+    private Task<Transform> former(Dataset data, Task<Feature> text) {
         List<Task<Frequencies>> counted = data.tasks().stream()
                 .map(examples -> Task.combine(Frequencies::of, text, examples))
                 .toList();

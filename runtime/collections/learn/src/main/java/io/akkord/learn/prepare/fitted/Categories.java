@@ -1,6 +1,9 @@
 package io.akkord.learn.prepare.fitted;
 
+import io.akkord.api.Task;
+import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
+import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -16,8 +19,18 @@ public record Categories(List<Feature> features, int most, List<List<String>> va
         values = values.stream().map(List::copyOf).toList();
     }
 
-    public static Categories none(List<Feature> features, int most) {
-        return new Categories(features, most, Collections.nCopies(features.size(), List.of()));
+    public static Task<Categories> ofAll(Dataset data, List<String> columns, int most) {
+        Layout layout = data.layout();
+        List<Feature> features =
+                columns.stream().map(name -> Feature.of(layout, name)).toList();
+        Task<Categories> none =
+                Task.literal(new Categories(features, most, Collections.nCopies(features.size(), List.of())));
+        return Task.reduce(
+                data.sparseTasks().stream()
+                        .map(examples -> Task.combine(Categories::seenIn, none, examples))
+                        .toList(),
+                8,
+                Categories::plus);
     }
 
     /** For workers. */
@@ -40,7 +53,7 @@ public record Categories(List<Feature> features, int most, List<List<String>> va
             if (all.get(column).size() > most) {
                 throw new LearnException("\"" + features.get(column).name() + "\" has more than " + most
                         + " different values; leave it out if it only names the row, take Prepare.words for prose, or"
-                        + " allow more by withMostCategories");
+                        + " allow more by Prepare.oneHot(...).withMostCategories");
             }
         }
         return new Categories(features, most, all);

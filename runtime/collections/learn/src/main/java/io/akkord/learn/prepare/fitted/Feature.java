@@ -6,11 +6,13 @@ import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
 import java.text.Normalizer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -84,5 +86,19 @@ public record Feature(String name, boolean isText, int index) {
 
     private Object rawIn(Rows rows, int row) {
         return isText ? rows.texts().get(index).get(row) : rows.at(row, index);
+    }
+
+    /** Says for each number whether it is among the named ones. If no names are given, all are. */
+    public static boolean[] choose(Layout layout, Optional<List<String>> names) {
+        boolean[] chosen = new boolean[layout.width()];
+        Arrays.fill(chosen, names.isEmpty());
+        for (String name : names.orElse(List.of())) {
+            Feature feature = of(layout, name);
+            if (feature.isText) {
+                throw new LearnException("\"" + name + "\" is a text, and this step takes only numbers; leave it out");
+            }
+            chosen[feature.index] = true;
+        }
+        return chosen;
     }
 }

@@ -3,28 +3,18 @@ package io.akkord.learn.prepare.fitted;
 import io.akkord.learn.data.Examples;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.regex.MatchResult;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** How often each word occurs. */
 public record Frequencies(Map<String, Long> counts) {
-
-    private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{M}\\p{N}_]{2,}");
-
-    static Stream<String> wordsOf(String text) {
-        return WORD.matcher(text.toLowerCase(Locale.ROOT)).results().map(MatchResult::group);
-    }
 
     /** For workers. */
     public static Frequencies of(Feature text, Examples examples) {
         return new Frequencies(IntStream.range(0, examples.count())
                 .mapToObj(row -> text.in(examples.rows(), row))
-                .flatMap(Frequencies::wordsOf)
+                .flatMap(each -> Tokenizer.wordsOf(each).stream())
                 .collect(Collectors.groupingBy(word -> word, Collectors.counting())));
     }
 

@@ -7,7 +7,6 @@ import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Transform;
 import io.akkord.learn.model.ModelReader;
 import io.akkord.learn.model.ModelWriter;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -48,8 +47,7 @@ public record Indicators(Layout input, List<Feature> features, List<List<String>
     @Override
     public Rows applySparse(Rows rows) {
         int added = categories.stream().mapToInt(List::size).sum();
-        int[][] codes = new int[features.size()][];
-        Arrays.setAll(codes, i -> features.get(i).codesIn(rows, categories.get(i)));
+        int[][] codes = indicesIn(rows);
         return new Replacement(input, features).widened(rows, added, (row, first, out) -> {
             for (int i = 0, offset = first;
                     i < codes.length;
@@ -64,6 +62,13 @@ public record Indicators(Layout input, List<Feature> features, List<List<String>
     @Override
     public double storedPerRow(double given) {
         return given + features.stream().filter(Feature::isText).count();
+    }
+
+    /** Returns for each feature and row the index of the category, or a negative number. */
+    int[][] indicesIn(Rows rows) {
+        return IntStream.range(0, features.size())
+                .mapToObj(i -> features.get(i).codesIn(rows, categories.get(i)))
+                .toArray(int[][]::new);
     }
 
     public void write(ModelWriter out) {
