@@ -3,7 +3,7 @@ package io.akkord.learn;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.onnx.OnnxModel;
-import io.akkord.learn.tree.TreeModel;
+import io.akkord.learn.tree.LightGbmFile;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import java.io.IOException;
@@ -31,7 +31,7 @@ final class ModelFile {
                             + " export the model as ONNX, and give that");
         }
         if (head.matches("(?s)tree\\r?\\nversion=.*")) {
-            return TreeModel.ofText(new String(ModelFolder.bytesOf(storage, file), StandardCharsets.UTF_8));
+            return LightGbmFile.read(new String(ModelFolder.bytesOf(storage, file), StandardCharsets.UTF_8));
         }
         if (file.name().endsWith(".onnx")) {
             return OnnxModel.of(ModelFolder.bytesOf(storage, file));

@@ -196,8 +196,14 @@ class ModelsTest {
 
         for (String line : lines) {
             String[] words = line.split(" ");
-            Predictions ours = Models.load(work.resolve(words[0]).toString()).predict(rows);
+            List<List<String>> texts =
+                    words[0].equals("pandas.txt") ? List.of(List.of("city 3", "city 38", "Rome")) : List.of();
+            Model loaded = Models.load(work.resolve(words[0]).toString());
+            Predictions ours = Models.load(Models.save(
+                            loaded, work.resolve(words[0] + ".saved").toString()))
+                    .predict(new Rows(3, 2, rows.numbers(), texts));
             assertThat(ours.hasProbabilities() ? ours.probabilities() : ours.values())
+                    .as(words[0])
                     .containsExactly(
                             Stream.of(words)
                                     .skip(1)
@@ -205,8 +211,8 @@ class ModelsTest {
                                     .toArray(),
                             within(1e-12));
         }
-        assertThat(lines).hasSize(3);
-        assertRefused(work.resolve("poisson.txt").toString(), "for the objective poisson");
+        assertThat(lines).hasSize(20);
+        assertRefused(work.resolve("linear.txt").toString(), "has linear leaves");
     }
 
     @Test

@@ -31,12 +31,17 @@ public final class DatasetShards {
     /** As {@link #count(Dataset, long)}, for a model of so many parts, each of which is fitted to one shard: no shard may be left over. */
     public static int count(Dataset data, long bytes, int parts, String partsName) {
         int piles = count(data, bytes);
+        requireParts(piles, bytes, parts, partsName);
+        return piles;
+    }
+
+    /** Refuses more shards than the model has parts. */
+    public static void requireParts(int piles, long bytes, int parts, String partsName) {
         if (piles > parts) {
             throw new LearnException("the data fills " + piles + " shards of " + bytes + " bytes, and " + parts + " "
                     + partsName + " would see only " + parts + " of them; give at least " + piles + " " + partsName
                     + ", larger shards, or a sample");
         }
-        return piles;
     }
 
     /** How many containers of this size hold so much. */

@@ -1,35 +1,49 @@
 package io.akkord.learn.tree;
 
-import io.akkord.api.StableHash;
 import io.akkord.api.Task;
+import io.akkord.api.internal.Added;
 import io.akkord.learn.data.Dataset;
-import io.akkord.learn.data.Examples;
 import io.akkord.learn.fitting.DatasetShards;
+import io.akkord.learn.fitting.FormerLearners;
 import io.akkord.learn.fitting.Require;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;
-import io.akkord.learn.tree.lightgbm.Grove;
+import io.akkord.learn.prepare.OneHot;
+import io.akkord.learn.prepare.Prepare;
+import io.akkord.learn.tree.internal.forest.ForestPlan;
 import io.akkord.learn.tree.lightgbm.Growth;
+import io.akkord.learn.tree.lightgbm.Objective;
 import io.akkord.learn.tree.lightgbm.Tree;
+import io.akkord.learn.tree.lightgbm.TreeDetails;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Optional;
 
 /**
  * A random forest, for classes or a number: each tree is grown on a bootstrap sample, with a random choice of features at each split.
- * Rows may have weights and missing values. Trees are grown in groups of about ten, a checkpointed task each. Data beyond one shard is
- * dealt into shards, and each tree sees one of them.
+ * Splits are exact. Rows may be sparse and have weights and missing values, and texts are one-hot encoded. Each checkpointed task
+ * grows 10 to 25 trees, and every tree draws its sample from all rows as long as these fit into a worker's memory.
+ *
+ * @param leaves is present if the limit of the growth was given although it equals the value that stands for the default
  */
-public record Forest(int trees, Growth growth, long pileBytes, long seed) implements Learner {
+public record Forest(int trees, Growth growth, long pileBytes, long seed, @Added Optional<Integer> leaves)
+        implements Learner {
 
-    private static final int TREES_A_GROUP = 10;
+    /** It stands for the default, and is the least that the default allows. */
     private static final int USUAL_LEAVES = 4096;
+
+    /** So many take about 170 MB. */
+    private static final int LEAVES_OF_ALL_TREES = 1 << 22;
+
+    public Forest(int trees, Growth growth, long pileBytes, long seed) {
+        this(trees, growth, pileBytes, seed, Optional.empty());
+    }
 
     public Forest {
         Require.atLeast("the number of trees", trees, 1);
         DatasetShards.check(pileBytes);
     }
 
-    /** Of trees of any depth, with at most 4,096 leaves. */
+    /** Makes a forest whose trees grow until their leaves are pure, within the limit of {@link #withLeaves}. */
     public static Forest ofTrees(int trees) {
         return new Forest(trees, Growth.of(USUAL_LEAVES, 1), DatasetShards.USUAL_BYTES, 0);
     }
@@ -39,9 +53,17 @@ public record Forest(int trees, Growth growth, long pileBytes, long seed) implem
         return with(growth.withDepth(depth));
     }
 
-    /** The most leaves of a tree; the splits that gain most are made first. */
-    public Forest withLeaves(int leaves) {
-        return with(growth.withLeaves(leaves));
+    /**
+     * Limits the leaves of a tree; the splits that gain most are made first. By default the trees share four million leaves, and each
+     * may have between 4,096 and 131,072.
+     */
+    public Forest withLeaves(int most) {
+        return new Forest(
+                trees,
+                growth.withLeaves(most),
+                pileBytes,
+                seed,
+                most == USUAL_LEAVES ? Optional.of(most) : Optional.empty());
     }
 
     /** The fewest rows of its sample that a leaf has; 1 unless given. */
@@ -55,11 +77,11 @@ public record Forest(int trees, Growth growth, long pileBytes, long seed) implem
     }
 
     /**
-     * Sets the size of a shard, which is the most {@linkplain Dataset#bytes() bytes} of data that one task holds. The default is
-     * 32 MiB. Larger data is divided into shards at random, and each tree sees one shard.
+     * Divides data of more than so many {@linkplain Dataset#bytes() bytes} into random shards, of which each tree sees one. That may
+     * cost accuracy. By default, which the value 32 MiB stands for, only data that exceeds a worker's working memory is divided.
      */
     public Forest withShardBytes(long bytes) {
-        return new Forest(trees, growth, bytes, seed);
+        return new Forest(trees, growth, bytes, seed, leaves);
     }
 
     /** This is the earlier name of {@link #withShardBytes}. */
@@ -68,28 +90,42 @@ public record Forest(int trees, Growth growth, long pileBytes, long seed) implem
     }
 
     public Forest withSeed(long value) {
-        return new Forest(trees, growth, pileBytes, value);
+        return new Forest(trees, growth, pileBytes, value, leaves);
     }
 
     private Forest with(Growth other) {
-        return new Forest(trees, other, pileBytes, seed);
+        return new Forest(trees, other, pileBytes, seed, leaves);
     }
 
     @Override
     public Task<Model> fit(Dataset data) {
+        List<String> texts = data.layout().texts();
+        if (!texts.isEmpty()) {
+            data.neededBy("a forest").labels();
+            return Prepare.steps(new OneHot(texts, CategoryEncoding.mostCategories(data)))
+                    .then(this)
+                    .fit(data);
+        }
         data.neededBy("a forest").numbers().labels();
-        List<Task<Examples>> piles = data.dealt(DatasetShards.count(data, pileBytes, trees, "trees"), seed);
-        int groups = piles.size() * (int) DatasetShards.needed(trees / piles.size(), TREES_A_GROUP);
         Growth chosen = growth.unlessGiven(
                 data.target().hasClasses() ? 1 / Math.sqrt(data.layout().width()) : 1);
-        List<Task<List<Tree>>> grown = IntStream.range(0, groups)
-                .mapToObj(i -> Task.combine(
-                                Grove::grow,
-                                Task.literal(new Grove(
-                                        chosen, DatasetShards.piece(trees, groups, i), StableHash.draw(seed, i))),
-                                piles.get(i % piles.size()))
-                        .checkpointed())
-                .toList();
-        return TreeModel.of(data, true, grown);
+        if (growth.leaves() == USUAL_LEAVES && leaves.isEmpty()) {
+            chosen = chosen.withLeaves(
+                    Math.max(USUAL_LEAVES, Math.min(Growth.MOST_LEAVES, LEAVES_OF_ALL_TREES / trees)));
+        }
+        ForestPlan plan = ForestPlan.of(data, trees, chosen, seed);
+        Task<Integer> shards = plan.footprint().shards(data, pileBytes, trees, "trees");
+        Task<Model> model = Task.combine(Forest::model, Task.literal(data), shards, plan.tasks(data, shards));
+        return FormerLearners.superseded("a forest", model, () -> FormerTrees.fit(this, data));
+    }
+
+    static Model model(Dataset data, int shards, List<List<Tree>> groups) {
+        TreeDetails details = new TreeDetails(Objective.usualFor(data.target(), true), shards, Optional.empty());
+        return new TreeModel(
+                data.layout(),
+                data.target(),
+                true,
+                groups.stream().flatMap(List::stream).toList(),
+                Optional.of(details));
     }
 }

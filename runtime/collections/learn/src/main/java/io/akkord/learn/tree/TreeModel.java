@@ -1,40 +1,54 @@
 package io.akkord.learn.tree;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.Added;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Layout;
+import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
-import io.akkord.learn.fitting.Logits;
+import io.akkord.learn.data.Transform;
+import io.akkord.learn.fitting.Exportable;
 import io.akkord.learn.model.Importance;
+import io.akkord.learn.model.LearningCurve;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.ModelReader;
 import io.akkord.learn.model.ModelWriter;
 import io.akkord.learn.model.Predictions;
 import io.akkord.learn.model.Predictor;
 import io.akkord.learn.tree.lightgbm.ModelText;
+import io.akkord.learn.tree.lightgbm.Objective;
+import io.akkord.learn.tree.lightgbm.StepFolding;
 import io.akkord.learn.tree.lightgbm.Tree;
+import io.akkord.learn.tree.lightgbm.TreeDetails;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.DoubleStream;
+import java.util.Optional;
 
 /**
  * A forest, or boosted trees. It is saved as LightGBM's text, and predicts in plain Java: a service needs no native library, and no file
  * reaches one.
  *
  * @param isForest whether the trees are averaged; else they are added up, and give the log-odds of classes
- * @param trees round after round: one for a number or two classes, else one for each class
+ * @param trees round after round; for more than two classes a round has one tree for each, or one tree with the shares of all
+ * @param details is empty where they are the usual ones
  */
-public record TreeModel(Layout layout, Target target, boolean isForest, List<Tree> trees) implements Model {
+public record TreeModel(
+        Layout layout, Target target, boolean isForest, List<Tree> trees, @Added Optional<TreeDetails> details)
+        implements Model, Exportable {
 
     private static final String FILE = "lightgbm.txt";
 
     public TreeModel {
         trees = List.copyOf(trees);
+        details = details.filter(given -> !given.equals(TreeDetails.usualFor(target, isForest)));
+    }
+
+    public TreeModel(Layout layout, Target target, boolean isForest, List<Tree> trees) {
+        this(layout, target, isForest, trees, Optional.empty());
     }
 
     static Task<Model> of(Dataset data, boolean isForest, List<Task<List<Tree>>> grown) {
@@ -50,28 +64,67 @@ public record TreeModel(Layout layout, Target target, boolean isForest, List<Tre
                 grown.stream().flatMap(List::stream).toList());
     }
 
-    /** Of the text that LightGBM has saved of boosted trees over numbers; its classes are called 0, 1 and so on. */
+    /**
+     * Reads a text that LightGBM has saved. It does not name classes, so they are called 0, 1 and so on.
+     *
+     * @throws LearnException if it was trained on categories of pandas, for which {@code Models.load} adds a step
+     */
     public static TreeModel ofText(String text) {
-        ModelText form = ModelText.ofHeader(text);
-        return new TreeModel(form.layout(), form.target(), false, form.read(text));
+        if (LightGbmFile.read(text) instanceof TreeModel model) {
+            return model;
+        }
+        throw new LearnException("the LightGBM text was trained on categories of pandas; read it with Models.load");
     }
 
-    /** What LightGBM reads. */
+    /** Returns the text that LightGBM reads. */
     public String text() {
-        return new ModelText(layout, target, isForest).write(trees);
+        return text(List.of());
+    }
+
+    private String text(List<String> lacking) {
+        return new ModelText(layout, target, isForest, detailsOrUsual().objective()).write(trees, lacking);
+    }
+
+    private TreeDetails detailsOrUsual() {
+        return details.orElseGet(() -> TreeDetails.usualFor(target, isForest));
+    }
+
+    /**
+     * Returns into how many shards the training rows were divided, of which each tree has seen one. It is 1 if every tree could see
+     * all rows, and for models of other tools and of releases that did not record it.
+     */
+    public int shards() {
+        return detailsOrUsual().shards();
+    }
+
+    @Override
+    public Optional<LearningCurve> learningCurve() {
+        return details.flatMap(TreeDetails::curve);
     }
 
     @Override
     public void write(ModelWriter out) throws IOException {
+        writeLacking(List.of(), out);
+    }
+
+    @Override
+    public void writeLacking(List<String> steps, ModelWriter out) throws IOException {
         out.setting("forest", isForest);
-        out.file(FILE, text().getBytes(StandardCharsets.UTF_8));
+        details.ifPresent(given -> given.write(out));
+        out.file(FILE, text(steps).getBytes(StandardCharsets.UTF_8));
+    }
+
+    @Override
+    public Optional<Model> including(Layout raw, List<Transform> steps) {
+        return StepFolding.fold(steps, trees).map(folded -> new TreeModel(raw, target, isForest, folded, details));
     }
 
     public static TreeModel read(ModelReader in) throws IOException {
         boolean isForest = in.setting("forest", Boolean.class);
+        TreeDetails details = TreeDetails.read(in, isForest);
         String text = new String(in.file(FILE), StandardCharsets.UTF_8);
-        return new TreeModel(
-                in.layout(), in.target(), isForest, new ModelText(in.layout(), in.target(), isForest).read(text));
+        List<Tree> trees = new ModelText(in.layout(), in.target(), isForest, details.objective()).read(text);
+        return new TreeModel(in.layout(), in.target(), isForest, trees, Optional.of(details));
     }
 
     /** By how much the splits of each feature lowered the loss. */
@@ -88,46 +141,28 @@ public record TreeModel(Layout layout, Target target, boolean isForest, List<Tre
 
     @Override
     public Predictor predictor() {
-        BitSet needed = needed();
-        return rows -> {
-            rows.requireComplete(layout, needed::get);
-            return predictions(rows);
+        Objective objective = detailsOrUsual().objective();
+        int outputs = objective.outputs(target);
+        return new Predictor() {
+            @Override
+            public Predictions predict(Rows rows) {
+                return objective.predictions(target, scores(rows, outputs));
+            }
+
+            @Override
+            public boolean takesSparse() {
+                return true;
+            }
         };
     }
 
-    /** The features that must not be missing, as a split has no way for that. */
-    private BitSet needed() {
-        BitSet needed = new BitSet();
-        for (Tree tree : trees) {
-            for (int split = 0; split < tree.splits(); split++) {
-                if (!tree.knowsMissing(split)) {
-                    needed.set(tree.features()[split]);
-                }
-            }
-        }
-        return needed;
-    }
-
-    private Predictions predictions(Rows rows) {
-        int classes = target.classes().size();
-        int outputs = Logits.outputs(classes);
+    private double[] scores(Rows rows, int outputs) {
         double[] scores = Rows.allocate(rows.count(), outputs);
         Tree.addUp(trees, rows, scores);
         if (isForest) {
-            int rounds = trees.size() / outputs;
+            int rounds = trees.get(0).shares().isPresent() ? trees.size() : trees.size() / outputs;
             Arrays.setAll(scores, i -> scores[i] / rounds);
         }
-        if (!target.hasClasses()) {
-            return Predictions.of(target, scores);
-        }
-        return Predictions.mostProbable(target, isForest ? shares(scores) : Logits.probabilities(scores, classes));
-    }
-
-    private double[] shares(double[] scores) {
-        return target.classes().size() == 2
-                ? DoubleStream.of(scores)
-                        .flatMap(second -> DoubleStream.of(1 - second, second))
-                        .toArray()
-                : scores;
+        return scores;
     }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.akkord.api.Session;
+import io.akkord.api.Task;
 import io.akkord.execution.inline.InlineSession;
 import io.akkord.learn.Models;
 import io.akkord.learn.Python;
@@ -19,13 +20,15 @@ import io.akkord.learn.fitting.Trials;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.Predictions;
-import io.akkord.learn.tree.lightgbm.Grove;
-import io.akkord.learn.tree.lightgbm.Growth;
+import io.akkord.learn.prepare.Prepare;
+import io.akkord.learn.tree.internal.rows.Threads;
 import io.akkord.learn.tree.lightgbm.ModelText;
+import io.akkord.learn.tree.lightgbm.Objective;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
@@ -68,28 +71,78 @@ class TreesTest {
 
     @ParameterizedTest
     @MethodSource("learners")
-    void aFeatureThatWasNeverMissingMustNotBeAlsoAfterTheTreesWereSaved(Learner learner, @TempDir Path folder) {
-        double[] numbers = ROWS.numbers().clone();
-        for (int row = 0; row < ROWS.count(); row += 10) {
-            numbers[row * ROWS.width()] = Double.NaN;
-        }
-        Rows rows = Rows.of(ROWS.count(), ROWS.width(), numbers);
-        Model model = fit(learner, Made.classes(session, rows, 1, row -> Trials.disc(filled(row))));
+    void aValueThatWasNeverMissingGoesWithMostRowsAlsoAfterSaving(Learner learner, @TempDir Path folder) {
+        // LightGBM alone would take it for 0, which is rare.
+        Rows rows = Made.rows(2000, 1, 1);
+        Model model = fit(learner, Made.classes(session, rows, 1, row -> Math.abs(row[0]) < 0.1 ? "rare" : "usual"));
         Model loaded = Models.load(Models.save(model, folder.resolve("model").toString()));
 
-        assertThat(loaded.predict(Rows.of(new double[] {Double.NaN, 0.1, 0.2, 0.3}))
-                        .count())
-                .isOne();
-        assertThatThrownBy(() -> loaded.predict(Rows.of(new double[] {0.1, Double.NaN, 0.2, 0.3})))
-                .hasMessageStartingWith("\"x1\" is missing in a row");
+        assertThat(loaded.predict(Rows.of(new double[] {0})).label(0)).isEqualTo("rare");
+        assertThat(loaded.predict(Rows.of(new double[] {Double.NaN})).label(0)).isEqualTo("usual");
+    }
+
+    @ParameterizedTest
+    @MethodSource("learners")
+    void theExportedTreesIncludeScalingAndImputation(Learner learner, @TempDir Path folder) {
+        Dataset data = Made.numbers(session, withGaps(ROWS), 1, row -> Trials.wave(filled(row)));
+        Model model = session.compute(Prepare.steps(Prepare.scale(), Prepare.impute("x0"))
+                .then(learner)
+                .fit(data));
+
+        Model loaded = Models.load(Models.save(model, folder.resolve("model").toString()));
+
+        assertThat(loaded).isInstanceOf(TreeModel.class);
+        assertThat(loaded.predict(withGaps(OTHERS)).values())
+                .isEqualTo(model.predict(withGaps(OTHERS)).values());
     }
 
     @Test
-    void aTextOfLightGbmRefusesAMissingValueThatItWouldTakeForZero() {
-        TreeModel own = fit(Boosting.ofRounds(2), Made.classes(session, ROWS, 1, Trials::disc));
+    void anExportThatLacksStepsSaysSoAndRenamesItsFeatures(@TempDir Path folder) {
+        Learner learner = Prepare.steps(Prepare.pca(2)).then(Boosting.ofRounds(2));
+        Models.save(session.compute(learner.fit(Made.classes(session, ROWS, 1, Trials::disc))), folder.toString());
 
-        assertThatThrownBy(() -> TreeModel.ofText(own.text()).predict(Rows.of(new double[] {Double.NaN, 0, 0, 0})))
-                .hasMessageContaining("is missing in a row");
+        assertThat(folder.resolve("lightgbm.txt")).content().contains("feature_names=prepared_pc1 prepared_pc2");
+        assertThat(folder.resolve("README.txt")).content().contains("do not include these steps: pca");
+        assertThatThrownBy(() -> Models.load(folder + "/lightgbm.txt"))
+                .hasMessageContaining("lacks these steps of its model: pca");
+    }
+
+    @Test
+    void rowsAreShardedOnlyBeyondTheWorkersMemoryAndTheModelSaysSo(@TempDir Path folder) {
+        Dataset data = Made.classes(session, Made.rows(250_000, 2, 1), 4, row -> row[0] < 0 ? "low" : "high");
+        for (Learner learner :
+                List.of(Forest.ofTrees(3).withDepth(2), Boosting.ofRounds(3).withLeaves(2))) {
+            TreeModel sharded = (TreeModel) Workers.fit(session, learner.fit(data), 16 << 20, 1);
+
+            assertThat(fit(learner, data).shards()).isOne();
+            assertThat(((TreeModel) Models.load(Models.replace(sharded, folder.toString()))).shards())
+                    .isEqualTo(2);
+            assertThatThrownBy(() -> Workers.fit(session, learner.fit(data), 1 << 20, 1))
+                    .hasMessageContaining("akkord.worker.working-memory is 1 MiB");
+        }
+    }
+
+    @Test
+    void theModelDoesNotDependOnTheIdleSlots() {
+        Dataset data = Made.numbers(session, Made.rows(10_000, 10, 1), 2, Trials::wave);
+        for (Learner learner : List.of(
+                Forest.ofTrees(6).withDepth(4),
+                Boosting.ofRounds(10).withFeatureShare(0.5).withValidationShare(0.1))) {
+            TreeModel alone = (TreeModel) Workers.fit(session, learner.fit(data), 1 << 30, 1);
+            TreeModel helped = (TreeModel) Workers.fit(session, learner.fit(data), 1 << 30, 4);
+
+            assertThat(helped.text()).isEqualTo(alone.text());
+            assertThat(helped.learningCurve()).isEqualTo(alone.learningCurve());
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("learners")
+    void theFormerLearnersStillFitAModel(Learner learner) {
+        Task<Model> present = learner.fit(Made.classes(session, ROWS, 2, Trials::thirds));
+        Model former = (Model) session.compute(present.former().orElseThrow().inPlaceOf(present));
+
+        assertThat(Trials.accuracy(former, OTHERS, Trials::thirds)).isGreaterThan(0.92);
     }
 
     @ParameterizedTest
@@ -216,16 +269,17 @@ class TreesTest {
 
     @Test
     void anInterruptEndsTheGrowing() {
-        Examples pile =
-                session.compute(Made.classes(session, ROWS, 1, Trials::disc).whole());
-        Grove endless = new Grove(Growth.of(8, 1).unlessGiven(1), Integer.MAX_VALUE, 0);
-
-        Thread.currentThread().interrupt();
+        AtomicInteger done = new AtomicInteger();
         try {
-            assertThatThrownBy(() -> endless.grow(pile)).isInstanceOf(CancellationException.class);
+            assertThatThrownBy(() -> Threads.forEach(100, () -> 1, () -> item -> {
+                        done.incrementAndGet();
+                        Thread.currentThread().interrupt();
+                    }))
+                    .isInstanceOf(CancellationException.class);
         } finally {
             Thread.interrupted();
         }
+        assertThat(done).hasValue(1);
     }
 
     @Test
@@ -288,8 +342,8 @@ class TreesTest {
                         text.replaceFirst("num_leaves=\\d+", "num_leaves=2000000000"),
                         text.replaceFirst("decision_type=\\d+", "decision_type=1"),
                         text.replaceFirst("leaf_value=\\S+", "leaf_value=x")))
-                .allSatisfy(damaged -> assertThatThrownBy(
-                                () -> new ModelText(model.layout(), model.target(), true).read(damaged))
+                .allSatisfy(damaged -> assertThatThrownBy(() ->
+                                new ModelText(model.layout(), model.target(), true, new Objective("")).read(damaged))
                         .isInstanceOf(LearnException.class)
                         .hasMessageContaining("is damaged"));
     }

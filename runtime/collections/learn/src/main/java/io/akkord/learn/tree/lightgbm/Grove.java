@@ -9,7 +9,7 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /**
- * Some trees of a forest, on one pile.
+ * Some trees of a forest on one shard, for trainings that the last release began.
  *
  * <p>LightGBM's own forests average Newton steps of log-odds, which are no probabilities and favour rare classes. So it only finds the
  * splits here, by least squares on a bootstrap sample, and {@link Leaves} gives each leaf the mean or the shares of classes of its rows.
@@ -32,7 +32,8 @@ public record Grove(Growth growth, int trees, long seed) {
         double[] weights = UnitScaling.weights(pile);
         double[] numbers = pile.classes().isEmpty() ? standardised(pile) : pile.labels();
         List<Tree> grown = new ArrayList<>();
-        try (Booster booster = new Booster(pile.rows(), parameters, seed)) {
+        try (BinnedRows rows = BinnedRows.ofShard(pile.rows(), parameters, seed);
+                Booster booster = new Booster(rows, 1)) {
             for (int i = 0; i < trees; i++) {
                 double[] sample = bootstrap(weights, random);
                 Tree splits = booster.fit(pile.classes().size() > 2 ? projected(pile, random) : numbers, sample);

@@ -11,7 +11,7 @@ import java.util.OptionalDouble;
 public record Growth(int depth, int leaves, int leafRows, OptionalDouble featureShare) {
 
     /** LightGBM's limit. */
-    private static final int MOST_LEAVES = 1 << 17;
+    public static final int MOST_LEAVES = 1 << 17;
 
     public Growth {
         Require.atLeast("the depth of a tree", depth, 1);

@@ -3,7 +3,6 @@ package io.akkord.learn.tree.lightgbm;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Target;
-import io.akkord.learn.fitting.Logits;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,71 +13,75 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** LightGBM's text of a model. The trees of a forest give shares of classes, so its text has no objective that would change them. */
-public record ModelText(Layout layout, Target target, boolean isForest) {
+public record ModelText(Layout layout, Target target, boolean isForest, Objective objective) {
+
+    /** This line of the header is for people and for Akkord. LightGBM ignores it. */
+    private static final String LACKS = "lacks_preparation";
 
     private static final String TREE = "\nTree=";
     private static final String END = "\nend of trees";
     private static final List<String> DECISIVE =
             List.of("num_class", "num_tree_per_iteration", "max_feature_idx", "objective", "average_output");
 
-    /** As the header of a text says, which LightGBM has written of boosted trees. Classes are called 0, 1 and so on. */
+    /** Reads the header of a text that has no folder. It does not name classes, so they are called 0, 1 and so on. */
     public static ModelText ofHeader(String text) {
-        Map<String, String> header = TreeText.lines(text.substring(0, Math.max(0, text.indexOf(TREE))));
-        String objective = header.getOrDefault("objective", "none");
-        if (header.containsKey("average_output")
-                || !objective.matches("regression|binary sigmoid:1|multiclass num_class:([3-9]|[1-9]\\d{1,3})")) {
-            throw new LearnException(
-                    "the LightGBM text is "
-                            + (header.containsKey("average_output") ? "of a forest" : "for the objective " + objective)
-                            + "; give one of boosted trees for regression, binary or multiclass, or the folder that it was saved to");
+        if (!text.contains(TREE)) {
+            throw damaged(new IllegalArgumentException("it is cut off, or has no trees"));
         }
+        Map<String, String> header = TreeText.lines(text.substring(0, text.indexOf(TREE)));
+        if (header.containsKey(LACKS)) {
+            throw new LearnException("the LightGBM text lacks these steps of its model: " + header.get(LACKS)
+                    + "; load the folder that it was saved to");
+        }
+        if (header.getOrDefault("objective", "").isEmpty()) {
+            throw new LearnException(
+                    "the LightGBM text has no objective, so the meaning of its scores is not known; if it is of a forest, load the folder that it was saved to, and otherwise train it with one of LightGBM's own objectives");
+        }
+        Objective objective = new Objective(header.getOrDefault("objective", ""));
         List<String> names = List.of(header.getOrDefault("feature_names", "").split(" "));
         Layout layout = names.get(0).equals("Column_0") ? Layout.ofShape(names.size()) : Layout.of(names, List.of());
-        if (objective.equals("regression")) {
-            return new ModelText(layout, Target.number("label"), false);
-        }
-        int classes = objective.startsWith("binary") ? 2 : Integer.parseInt(objective.replaceAll("\\D", ""));
-        List<String> labels =
-                IntStream.range(0, classes).mapToObj(Integer::toString).toList();
-        return new ModelText(layout, new Target(Target.Kind.CLASSES, "label", labels), false);
+        List<String> labels = IntStream.range(0, objective.classes())
+                .mapToObj(Integer::toString)
+                .toList();
+        Target target = labels.isEmpty() ? Target.number("label") : new Target(Target.Kind.CLASSES, "label", labels);
+        return new ModelText(layout, target, header.containsKey("average_output"), objective);
     }
 
-    public String write(List<Tree> trees) {
-        StringBuilder text = new StringBuilder(header());
-        for (int index = 0; index < trees.size(); index++) {
-            text.append(TREE)
-                    .append(index)
-                    .append('\n')
-                    .append(TreeText.write(trees.get(index)))
-                    .append('\n');
+    /** @param lacking the steps of the model that the trees do not include */
+    public String write(List<Tree> trees, List<String> lacking) {
+        StringBuilder text = new StringBuilder(header(lacking));
+        int index = 0;
+        for (Tree whole : trees) {
+            for (Tree tree : ClassTrees.of(whole)) {
+                text.append(TREE)
+                        .append(index++)
+                        .append('\n')
+                        .append(TreeText.write(tree))
+                        .append('\n');
+            }
         }
         return text.append(END).append('\n').toString();
     }
 
-    private String header() {
+    private String header(List<String> lacking) {
         return "tree\nversion=v4\nnum_class=" + outputs() + "\nnum_tree_per_iteration=" + outputs()
                 + "\nlabel_index=0\nmax_feature_idx=" + (layout.width() - 1)
-                + (isForest ? "\naverage_output" : "\nobjective=" + objective())
-                + "\nfeature_names=" + String.join(" ", names())
+                + (objective.text().isEmpty() ? "" : "\nobjective=" + objective.text())
+                + (isForest ? "\naverage_output" : "")
+                + (lacking.isEmpty() ? "" : "\n" + LACKS + "=" + String.join(", ", lacking))
+                + "\nfeature_names=" + String.join(" ", names(lacking.isEmpty() ? "" : "prepared_"))
                 + "\nfeature_infos=" + String.join(" ", Collections.nCopies(layout.width(), "none")) + "\n";
     }
 
     private int outputs() {
-        return Logits.outputs(target.classes().size());
-    }
-
-    private String objective() {
-        if (!target.hasClasses()) {
-            return "regression";
-        }
-        return outputs() == 1 ? "binary sigmoid:1" : "multiclass num_class:" + outputs();
+        return objective.outputs(target);
     }
 
     /** LightGBM takes no blanks in a name and no signs of JSON, and no name twice. */
-    private Set<String> names() {
+    private Set<String> names(String prefix) {
         Set<String> names = new LinkedHashSet<>();
         for (String given : layout.numbers()) {
-            String name = given.isEmpty() ? "_" : given.replaceAll("[^\\p{L}\\p{N}_.-]", "_");
+            String name = given.isEmpty() ? "_" : prefix + given.replaceAll("[^\\p{L}\\p{N}_.-]", "_");
             while (!names.add(name)) {
                 name = name + "_" + names.size();
             }
@@ -97,14 +100,17 @@ public record ModelText(Layout layout, Target target, boolean isForest) {
             }
             return trees;
         } catch (IllegalArgumentException damage) {
-            throw new LearnException(
-                    "the LightGBM text of the model is damaged: " + damage.getMessage() + "; save the model again",
-                    damage);
+            throw damaged(damage);
         }
     }
 
+    private static LearnException damaged(IllegalArgumentException damage) {
+        return new LearnException(
+                "the LightGBM text of the model is damaged: " + damage.getMessage() + "; save the model again", damage);
+    }
+
     private void requireHeader(Map<String, String> given) {
-        Map<String, String> wanted = TreeText.lines(header());
+        Map<String, String> wanted = TreeText.lines(header(List.of()));
         for (String key : DECISIVE) {
             if (!Objects.equals(given.get(key), wanted.get(key))) {
                 throw new IllegalArgumentException("its " + key + " does not fit the model's features and labels");

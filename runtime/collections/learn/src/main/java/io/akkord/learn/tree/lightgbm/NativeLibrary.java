@@ -1,15 +1,17 @@
 package io.akkord.learn.tree.lightgbm;
 
 import com.microsoft.ml.lightgbm.lightgbmlib;
+import com.sun.jna.Library;
+import com.sun.jna.Platform;
 import io.akkord.learn.data.LearnException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Loads LightGBM from the jar of lightgbm4j. That one's own loader is left alone: it unpacks to one name that all processes and users of
@@ -17,7 +19,11 @@ import java.util.stream.Stream;
  */
 public final class NativeLibrary {
 
-    private static boolean loaded;
+    /** Of dlopen: it does not offer the symbols to other libraries. */
+    private static final int RTLD_LAZY = 1;
+
+    private static com.sun.jna.@Nullable NativeLibrary loaded;
+    private static boolean hasThreads;
 
     private NativeLibrary() {}
 
@@ -31,18 +37,63 @@ public final class NativeLibrary {
         }
     }
 
-    static synchronized void load() {
-        if (loaded) {
-            return;
+    private static synchronized com.sun.jna.NativeLibrary load() {
+        if (loaded != null) {
+            return loaded;
         }
+        com.sun.jna.NativeLibrary library;
         try {
-            unpackAndLoad();
-        } catch (IOException | UnsatisfiedLinkError e) {
+            limitSpinning();
+            library = unpackAndLoad();
+        } catch (IOException | LinkageError e) {
             throw new LearnException(
                     "cannot load LightGBM: " + e.getMessage() + "; " + advice(String.valueOf(e.getMessage())), e);
         }
-        lightgbmlib.LGBM_SetMaxThreads(1);
-        loaded = true;
+        try {
+            library.getFunction("omp_set_num_threads");
+            hasThreads = true;
+        } catch (UnsatisfiedLinkError unreachable) {
+            library.getFunction("LGBM_SetMaxThreads").invokeInt(new Object[] {1});
+        }
+        loaded = library;
+        return library;
+    }
+
+    /** By default a waiting thread of OpenMP spins for milliseconds, which makes a training crawl on a busy machine. */
+    private static void limitSpinning() {
+        if (Platform.isLinux() && System.getenv("OMP_WAIT_POLICY") == null) {
+            com.sun.jna.NativeLibrary.getProcess()
+                    .getFunction("setenv")
+                    .invokeInt(new Object[] {"GOMP_SPINCOUNT", "3000", 0});
+        }
+    }
+
+    /**
+     * Calls a function of LightGBM's C API with so many threads. They are set in OpenMP for the calling thread alone. LightGBM's own
+     * parameter {@code num_threads} must never be given, because it is one variable for all trainings of the process.
+     */
+    static void call(int threads, String function, @Nullable Object... arguments) {
+        com.sun.jna.NativeLibrary library = load();
+        int before = swapThreads(library, threads);
+        try {
+            if (library.getFunction("LGBM_" + function).invokeInt(arguments) != 0) {
+                throw new LearnException("LightGBM failed: "
+                        + library.getFunction("LGBM_GetLastError")
+                                .invokeString(new Object[0], false)
+                                .strip());
+            }
+        } finally {
+            swapThreads(library, before);
+        }
+    }
+
+    private static int swapThreads(com.sun.jna.NativeLibrary library, int threads) {
+        if (!hasThreads) {
+            return 1;
+        }
+        int before = library.getFunction("omp_get_max_threads").invokeInt(new Object[0]);
+        library.getFunction("omp_set_num_threads").invokeVoid(new Object[] {threads});
+        return before;
     }
 
     static String advice(String failure) {
@@ -52,31 +103,27 @@ public final class NativeLibrary {
         return "it needs Linux with glibc, macOS or Windows, and a java.io.tmpdir from which libraries may be loaded";
     }
 
-    private static void unpackAndLoad() throws IOException {
+    private static com.sun.jna.NativeLibrary unpackAndLoad() throws IOException {
         String name = System.getProperty("os.name");
         String system =
                 name.startsWith("Mac") ? "osx" : name.startsWith("Windows") ? "windows" : name.toLowerCase(Locale.ROOT);
         String ending = Map.of("osx", ".dylib", "windows", ".dll").getOrDefault(system, ".so");
         String platform = system + "/" + System.getProperty("os.arch").replace("amd64", "x86_64");
         Path folder = Files.createTempDirectory("akkord-lightgbm-");
-        List<Path> files =
-                List.of(folder.resolve("lib_lightgbm" + ending), folder.resolve("lib_lightgbm_swig" + ending));
-        try {
-            for (Path file : files) {
-                try (InputStream packed =
-                        lightgbmlib.class.getResourceAsStream("/lightgbm4j/" + platform + "/" + file.getFileName())) {
-                    if (packed == null) {
-                        throw new IOException("there is no build for " + platform);
-                    }
-                    Files.copy(packed, file);
-                }
-                System.load(file.toAbsolutePath().toString());
+        Path file = folder.resolve("lib_lightgbm" + ending);
+        try (InputStream packed =
+                lightgbmlib.class.getResourceAsStream("/lightgbm4j/" + platform + "/" + file.getFileName())) {
+            if (packed == null) {
+                throw new IOException("there is no build for " + platform);
             }
+            Files.copy(packed, file);
+            return com.sun.jna.NativeLibrary.getInstance(
+                    file.toAbsolutePath().toString(),
+                    Platform.isLinux() ? Map.of(Library.OPTION_OPEN_FLAGS, RTLD_LAZY) : Map.of());
         } finally {
             // What is loaded stays so without its file, and a killed process leaves nothing. Windows refuses, and keeps
             // them.
-            Stream.concat(files.stream(), Stream.of(folder))
-                    .forEach(each -> each.toFile().delete());
+            Stream.of(file, folder).forEach(each -> each.toFile().delete());
         }
     }
 }

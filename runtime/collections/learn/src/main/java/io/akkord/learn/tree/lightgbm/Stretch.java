@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
-/** Some rounds of boosting on one pile, which go on from the scores that all earlier trees give its rows. */
+/** Some rounds of boosting on one shard, for trainings that the last release began. They continue from the scores of all earlier trees. */
 public record Stretch(Growth growth, double rate, int rounds, long seed) {
 
     /** A few rows that the model is sure of and wrong about would get a Newton step without bounds. */
-    private static final String BOUNDED_STEPS = " max_delta_step=10";
+    static final String BOUNDED_STEPS = " max_delta_step=10";
 
     /** For workers: the round before the first, whose trees are one leaf each. */
     public static List<Tree> prior(Examples pile) {
@@ -64,18 +64,22 @@ public record Stretch(Growth growth, double rate, int rounds, long seed) {
     private List<Tree> boost(String objective, Examples pile, double[] labels, double[] scores) {
         String parameters = growth.parameters(pile.count()) + " min_data_in_leaf=" + growth.leafRows()
                 + " learning_rate=" + rate + " objective=" + objective;
-        try (Booster booster = new Booster(pile.rows(), parameters, seed)) {
-            booster.set("label", row -> labels[row]);
+        try (BinnedRows rows = BinnedRows.ofShard(pile.rows(), parameters, seed)) {
+            rows.set("label", labels, 1);
             if (pile.weights().length > 0) {
-                double[] weights = UnitScaling.weights(pile);
-                booster.set("weight", row -> weights[row]);
+                rows.set("weight", UnitScaling.weights(pile), 1);
             }
-            booster.startAt(scores);
-            int done = 0;
-            while (done < rounds && booster.round()) {
-                done++;
+            int count = pile.count();
+            rows.startAt(IntStream.range(0, scores.length)
+                    .mapToDouble(at -> scores[at % count * (scores.length / count) + at / count])
+                    .toArray());
+            try (Booster booster = new Booster(rows, 1)) {
+                int done = 0;
+                while (done < rounds && booster.round()) {
+                    done++;
+                }
+                return done == 0 ? List.of() : booster.treesFrom(0);
             }
-            return done == 0 ? List.of() : booster.treesFrom(0);
         }
     }
 }

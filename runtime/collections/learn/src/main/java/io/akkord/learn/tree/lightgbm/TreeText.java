@@ -1,8 +1,11 @@
 package io.akkord.learn.tree.lightgbm;
 
+import io.akkord.learn.data.LearnException;
+import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Map;
-import java.util.function.IntUnaryOperator;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -21,7 +24,8 @@ final class TreeText {
         int[] decisions = IntStream.range(0, tree.splits())
                 .map(split -> tree.decisions()[split])
                 .toArray();
-        return "num_leaves=" + tree.values().length + "\nnum_cat=0\n"
+        return "num_leaves=" + tree.values().length + "\nnum_cat="
+                + tree.categories().map(List::size).orElse(0) + "\n"
                 + line("split_feature", tree.features())
                 + line("split_gain", tree.gains())
                 + line("threshold", tree.thresholds())
@@ -30,18 +34,23 @@ final class TreeText {
                 + line("right_child", tree.right())
                 + line("leaf_value", tree.values())
                 + line("leaf_count", tree.rows())
-                + line("internal_count", rowsOfSplits(tree))
+                + line(
+                        "internal_count",
+                        IntStream.range(0, tree.splits()).map(tree.rowsBelow()).toArray())
+                + tree.categories().map(TreeText::categoryLines).orElse("")
                 + "is_linear=0\nshrinkage=1\n";
     }
 
-    /** LightGBM explains predictions by them. */
-    private static int[] rowsOfSplits(Tree tree) {
-        int[] rows = new int[tree.splits()];
-        IntUnaryOperator of = node -> node < 0 ? tree.rows()[~node] : rows[node];
-        for (int split = rows.length - 1; split >= 0; split--) {
-            rows[split] = of.applyAsInt(tree.left()[split]) + of.applyAsInt(tree.right()[split]);
+    private static String categoryLines(List<int[]> sets) {
+        int[] boundaries = new int[sets.size() + 1];
+        for (int set = 0; set < sets.size(); set++) {
+            boundaries[set + 1] = boundaries[set] + sets.get(set).length;
         }
-        return rows;
+        return line("cat_boundaries", boundaries)
+                + sets.stream()
+                        .flatMapToInt(IntStream::of)
+                        .mapToObj(Integer::toUnsignedString)
+                        .collect(Collectors.joining(" ", "cat_threshold=", "\n"));
     }
 
     private static String line(String key, int[] values) {
@@ -67,7 +76,10 @@ final class TreeText {
     }
 
     private Tree tree(int width) {
-        require(!"1".equals(lines.get("is_linear")), "has linear leaves");
+        if ("1".equals(lines.get("is_linear"))) {
+            throw new LearnException(
+                    "the LightGBM model has linear leaves, which are not supported; train it without linear_tree");
+        }
         int leaves = whole("num_leaves", 1)[0];
         double[] values = numbers("leaf_value", leaves);
         require(leaves > 0 && DoubleStream.of(values).allMatch(Double::isFinite), "has no finite leaf_value");
@@ -87,9 +99,36 @@ final class TreeText {
                 whole("right_child", splits),
                 numbers("split_gain", splits),
                 values,
-                whole("leaf_count", leaves));
+                whole("leaf_count", leaves),
+                categories(),
+                Optional.empty());
+        int sets = tree.categories().map(List::size).orElse(0);
+        for (int split = 0; split < splits; split++) {
+            double set = tree.thresholds()[split];
+            require(
+                    (tree.decisions()[split] & Tree.CATEGORICAL) == 0 || (0 <= set && set < sets),
+                    "has a categorical split without its categories");
+        }
         requireOneParentEach(tree);
         return tree;
+    }
+
+    private Optional<List<int[]>> categories() {
+        int count = lines.containsKey("num_cat") ? whole("num_cat", 1)[0] : 0;
+        if (count <= 0) {
+            return Optional.empty();
+        }
+        int[] boundaries = whole("cat_boundaries", count + 1);
+        int[] bits = words("cat_threshold", boundaries[count])
+                .mapToInt(Integer::parseUnsignedInt)
+                .toArray();
+        require(
+                IntStream.range(0, count)
+                        .allMatch(set -> 0 <= boundaries[set] && boundaries[set] <= boundaries[set + 1]),
+                "has cat_boundaries that do not ascend");
+        return Optional.of(IntStream.range(0, count)
+                .mapToObj(set -> Arrays.copyOfRange(bits, boundaries[set], boundaries[set + 1]))
+                .toList());
     }
 
     private byte[] decisions(int splits) {
@@ -97,7 +136,9 @@ final class TreeText {
         byte[] decisions = new byte[splits];
         for (int split = 0; split < splits; split++) {
             int decision = read[split];
-            require((decision & ~(Tree.MISSING_LEFT | Tree.KNOWS_MISSING)) == 0, "has the decision_type " + decision);
+            require(
+                    0 <= decision && decision < (Tree.KNOWS_MISSING | Tree.ZERO_IS_MISSING),
+                    "has the decision_type " + decision);
             decisions[split] = (byte) decision;
         }
         return decisions;

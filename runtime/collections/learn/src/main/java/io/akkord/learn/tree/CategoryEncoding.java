@@ -1,0 +1,35 @@
+package io.akkord.learn.tree;
+
+import io.akkord.api.Task;
+import io.akkord.learn.data.Dataset;
+import io.akkord.learn.data.Transform;
+import io.akkord.learn.prepare.Preparation;
+import io.akkord.learn.prepare.fitted.Categories;
+import io.akkord.learn.prepare.fitted.CategoryCodes;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The last step before boosting, which replaces categories by the codes that LightGBM splits on. */
+record CategoryEncoding(List<String> columns) implements Preparation {
+
+    /** A column in which most values occur once holds names or prose, from which categories learn nothing. */
+    static int mostCategories(Dataset data) {
+        return (int) Math.max(1000, Math.min(1_000_000, data.count() / 2));
+    }
+
+    @Override
+    public Task<Transform> fit(Dataset data) {
+        return Task.combine(
+                CategoryCodes::of, Task.literal(data), Categories.ofAll(data, columns, mostCategories(data)));
+    }
+
+    /** Returns the columns that hold codes. */
+    static List<Integer> columnsOf(Dataset data) {
+        List<Transform> steps = data.transforms();
+        int count = !steps.isEmpty() && steps.get(steps.size() - 1) instanceof CategoryCodes codes
+                ? codes.features().size()
+                : 0;
+        int width = data.layout().width();
+        return IntStream.range(width - count, width).boxed().toList();
+    }
+}

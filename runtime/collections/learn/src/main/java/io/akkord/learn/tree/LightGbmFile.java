@@ -1,0 +1,34 @@
+package io.akkord.learn.tree;
+
+import io.akkord.api.Internal;
+import io.akkord.learn.data.Layout;
+import io.akkord.learn.model.Model;
+import io.akkord.learn.prepare.PreparedModel;
+import io.akkord.learn.prepare.fitted.CategoryCodes;
+import io.akkord.learn.tree.lightgbm.ModelText;
+import io.akkord.learn.tree.lightgbm.PandasCategories;
+import io.akkord.learn.tree.lightgbm.Tree;
+import io.akkord.learn.tree.lightgbm.TreeDetails;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads a text that LightGBM has saved. */
+@Internal
+public final class LightGbmFile {
+
+    private LightGbmFile() {}
+
+    public static Model read(String text) {
+        ModelText form = ModelText.ofHeader(text);
+        List<Tree> trees = form.read(text);
+        Optional<TreeDetails> details = Optional.of(new TreeDetails(form.objective(), 1, Optional.empty()));
+        Optional<CategoryCodes> step = PandasCategories.step(text, form.layout());
+        if (step.isEmpty()) {
+            return new TreeModel(form.layout(), form.target(), form.isForest(), trees, details);
+        }
+        Layout coded = step.get().layout();
+        Model inner = new TreeModel(
+                coded, form.target(), form.isForest(), PandasCategories.reorder(trees, form.layout(), coded), details);
+        return PreparedModel.of(step.get().input(), step.get(), inner);
+    }
+}

@@ -1,0 +1,73 @@
+package io.akkord.learn.tree.internal.rows;
+
+import io.akkord.api.Task;
+import io.akkord.api.TaskEnvironment;
+import io.akkord.learn.data.Dataset;
+import io.akkord.learn.data.LearnException;
+import io.akkord.learn.fitting.DatasetShards;
+
+/**
+ * Estimates the memory of a training, and so into how many shards its rows must be divided.
+ *
+ * @param sampleRows so many rows take the further bytes of a sample
+ */
+public record Footprint(long rows, double rowBytes, int sampleRows, double sampleRowBytes) {
+
+    private static final System.Logger LOG = System.getLogger(Footprint.class.getName());
+
+    /** No worker is asked about so little. */
+    private static final long SMALL_BYTES = 16 << 20;
+
+    /** Keeps the rows of a shard, times 8 bytes, within one array or buffer. */
+    private static final int MOST_ROWS = 250_000_000;
+
+    /** Returns how many numbers are stored for a row, on average. */
+    public static double storedPerRow(Dataset data) {
+        return data.isSparse()
+                ? (double) data.bytes() / data.count() / (Double.BYTES + Integer.BYTES)
+                : data.layout().width();
+    }
+
+    public long bytes(int shards) {
+        long ofShard = DatasetShards.needed(rows, shards);
+        return (long) (ofShard * rowBytes + Math.min(ofShard, sampleRows) * sampleRowBytes);
+    }
+
+    /**
+     * Returns the number of shards. It is recorded, so that it stays the same whichever worker continues the training.
+     *
+     * @param shardBytes the learner's setting, whose default leaves it to a worker's memory
+     * @param parts how many trees or rounds there are, each of which sees one shard
+     */
+    public Task<Integer> shards(Dataset data, long shardBytes, int parts, String partsName) {
+        int asked = shardBytes == DatasetShards.USUAL_BYTES
+                ? 1
+                : (int) Math.min(data.count(), DatasetShards.needed(data.bytes(), shardBytes));
+        DatasetShards.requireParts(asked, shardBytes, parts, partsName);
+        return asked == 1 && bytes(1) <= SMALL_BYTES
+                ? Task.literal(1)
+                : Task.call(Footprint::chooseShards, this, asked, parts, partsName)
+                        .impure();
+    }
+
+    int chooseShards(int asked, int parts, String partsName) {
+        long memory = TaskEnvironment.current().workingMemory();
+        String shortage = "all " + rows + " rows need about " + (bytes(1) >> 20)
+                + " MiB, and akkord.worker.working-memory is " + (memory >> 20) + " MiB";
+        int shards = (int) Math.max(asked, DatasetShards.needed(rows, MOST_ROWS));
+        while (shards <= parts && bytes(shards) > memory) {
+            shards++;
+        }
+        if (shards > Math.min(parts, rows)) {
+            throw new LearnException(shortage + ", so " + parts + " " + partsName
+                    + " cannot see all rows; give the workers more memory, or use more " + partsName + " or a sample");
+        }
+        if (shards > 1) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "each tree sees only one of " + shards + " shards of the rows, which may cost accuracy, because "
+                            + (shards == asked ? "withShardBytes was given" : shortage));
+        }
+        return shards;
+    }
+}

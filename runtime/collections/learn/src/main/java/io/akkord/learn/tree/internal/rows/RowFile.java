@@ -1,0 +1,122 @@
+package io.akkord.learn.tree.internal.rows;
+
+import io.akkord.api.Blob;
+import io.akkord.api.Task;
+import io.akkord.learn.data.Dataset;
+import io.akkord.learn.data.Examples;
+import io.akkord.learn.data.Rows;
+import io.akkord.learn.data.SparseIndex;
+import io.akkord.learn.fitting.Interrupts;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * A partition in a file, so that a task can have all partitions as inputs and hold only a slice of one in its heap.
+ *
+ * @param stored how many numbers its features have
+ * @param scores what the trees so far give each row; it is empty before the first round of boosting
+ */
+public record RowFile(int count, int width, long stored, boolean isSparse, Blob slices, Blob scores) {
+
+    private static final int SLICE_NUMBERS = 1 << 15;
+
+    /** Some consecutive rows. They always have weights, and they have scores if their file has. */
+    public record Slice(Rows rows, double[] labels, double[] weights, double[] scores) {
+
+        Slice pick(int[] some) {
+            return new Slice(rows.pick(some), pick(labels, some), pick(weights, some), pick(scores, some));
+        }
+
+        private double[] pick(double[] values, int[] some) {
+            return Rows.of(rows.count(), values.length / rows.count(), values)
+                    .pick(some)
+                    .numbers();
+        }
+    }
+
+    /** @param classes those of the model, among which the labels are counted */
+    public static List<Task<RowFile>> ofAll(Dataset data, List<String> classes) {
+        Task<List<String>> names = Task.literal(classes);
+        return data.sparseTasks().stream()
+                .map(examples -> Task.combine(RowFile::write, names, examples))
+                .toList();
+    }
+
+    static RowFile write(List<String> classes, Examples examples) throws IOException {
+        Rows rows = examples.rows();
+        int[] indices = examples.classes().stream().mapToInt(classes::indexOf).toArray();
+        Blob slices = Blob.write(out -> {
+            ArrayStreams arrays = new ArrayStreams();
+            for (int from = 0, to = 0; from < rows.count(); from = to) {
+                while (to < rows.count() && rows.start(to) - rows.start(from) + to - from < SLICE_NUMBERS) {
+                    to++;
+                }
+                double[] labels = new double[to - from];
+                double[] weights = new double[to - from];
+                for (int row = from; row < to; row++) {
+                    labels[row - from] = classes.isEmpty() ? examples.labels()[row] : indices[examples.stratum(row)];
+                    weights[row - from] = examples.weight(row);
+                }
+                arrays.write(out, labels, 0, labels.length);
+                arrays.write(out, weights, 0, weights.length);
+                arrays.write(out, rows.values(), rows.start(from), rows.start(to));
+                if (rows.isSparse()) {
+                    SparseIndex index = rows.sparseIndex().orElseThrow();
+                    arrays.write(out, index.starts(), from, to + 1);
+                    arrays.write(out, index.columns(), rows.start(from), rows.start(to));
+                }
+            }
+        });
+        return new RowFile(
+                rows.count(), rows.width(), rows.values().length, rows.isSparse(), slices, Blob.of(new byte[0]));
+    }
+
+    void forEach(Consumer<Slice> reader) {
+        ArrayStreams arrays = new ArrayStreams();
+        try (InputStream in = slices.open();
+                InputStream scored = scores.open()) {
+            for (int done = 0; done < count; ) {
+                Interrupts.check();
+                double[] labels = arrays.readDoubles(in);
+                double[] weights = arrays.readDoubles(in);
+                double[] values = arrays.readDoubles(in);
+                Rows rows = new Rows(labels.length, width, values, List.of(), readIndex(arrays, in));
+                reader.accept(new Slice(
+                        rows, labels, weights, scores.size() == 0 ? new double[0] : arrays.readDoubles(scored)));
+                done += labels.length;
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Optional<SparseIndex> readIndex(ArrayStreams arrays, InputStream in) throws IOException {
+        if (!isSparse) {
+            return Optional.empty();
+        }
+        int[] starts = arrays.readInts(in);
+        for (int row = starts.length - 1; row >= 0; row--) {
+            starts[row] -= starts[0];
+        }
+        return Optional.of(new SparseIndex(starts, arrays.readInts(in)));
+    }
+
+    /** Returns the same rows with the scores that a function gives each slice. */
+    public RowFile withScores(Function<Slice, double[]> scoring) throws IOException {
+        ArrayStreams arrays = new ArrayStreams();
+        Blob next = Blob.write(out -> forEach(slice -> {
+            double[] ofSlice = scoring.apply(slice);
+            try {
+                arrays.write(out, ofSlice, 0, ofSlice.length);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }));
+        return new RowFile(count, width, stored, isSparse, slices, next);
+    }
+}

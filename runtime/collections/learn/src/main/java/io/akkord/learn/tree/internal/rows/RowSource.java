@@ -1,0 +1,99 @@
+package io.akkord.learn.tree.internal.rows;
+
+import io.akkord.learn.data.Rows;
+import io.akkord.learn.data.Shuffle;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+
+/** All rows of some files, or a random selection of them. Neither their order nor a selection depends on the partitions. */
+public final class RowSource {
+
+    private final List<RowFile> files;
+    private final long count;
+    private final Consumer<Consumer<RowFile.Slice>> reading;
+
+    private RowSource(List<RowFile> files, long count, Consumer<Consumer<RowFile.Slice>> reading) {
+        this.files = files;
+        this.count = count;
+        this.reading = reading;
+    }
+
+    public static RowSource of(List<RowFile> files) {
+        return new RowSource(files, countOf(files), reader -> files.forEach(file -> file.forEach(reader)));
+    }
+
+    private static long countOf(List<RowFile> files) {
+        return files.stream().mapToLong(RowFile::count).sum();
+    }
+
+    public int count() {
+        return Math.toIntExact(count);
+    }
+
+    public int width() {
+        return files.get(0).width();
+    }
+
+    public boolean isSparse() {
+        return files.get(0).isSparse();
+    }
+
+    /** Returns how many numbers are stored for a row, on average. */
+    public double storedPerRow() {
+        return files.stream().mapToDouble(RowFile::stored).sum() / countOf(files);
+    }
+
+    /** Reads the files once more. No slice is empty, and the reader may change its arrays. */
+    public void forEach(Consumer<RowFile.Slice> reader) {
+        reading.accept(reader);
+    }
+
+    /** Returns one of so many disjoint random shards of equal size. */
+    public RowSource shard(int index, int shards, long seed) {
+        return between(count * index / shards, count * (index + 1) / shards, seed);
+    }
+
+    public RowSource sample(int most, long seed) {
+        return between(0, Math.min(most, count), seed);
+    }
+
+    /** Keeps the rows that have these places in a random order. */
+    private RowSource between(long from, long to, long seed) {
+        if (to - from == count) {
+            return this;
+        }
+        Shuffle order = new Shuffle(count, seed);
+        long[] chosen = new long[Math.toIntExact(count / Long.SIZE + 1)];
+        for (long place = from; place < to; place++) {
+            long row = order.place(place);
+            chosen[(int) (row / Long.SIZE)] |= 1L << row;
+        }
+        return new RowSource(files, to - from, reader -> {
+            AtomicLong next = new AtomicLong();
+            forEach(slice -> {
+                long first = next.getAndAdd(slice.rows().count());
+                int[] kept = IntStream.range(0, slice.rows().count())
+                        .filter(row -> (chosen[(int) ((first + row) / Long.SIZE)] & (1L << (first + row))) != 0)
+                        .toArray();
+                if (kept.length > 0) {
+                    reader.accept(slice.pick(kept));
+                }
+            });
+        });
+    }
+
+    /** Counts for each feature the values that are not 0. */
+    public int[] countNonZeros() {
+        int[] counts = new int[width()];
+        forEach(slice -> {
+            Rows rows = slice.rows();
+            double[] values = rows.values();
+            for (int at = 0; at < values.length; at++) {
+                counts[rows.column(at)] += values[at] == 0 ? 0 : 1;
+            }
+        });
+        return counts;
+    }
+}

@@ -1,0 +1,96 @@
+package io.akkord.learn.tree.lightgbm;
+
+import com.fasterxml.jackson.core.JacksonException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.akkord.learn.data.Layout;
+import io.akkord.learn.data.LearnException;
+import io.akkord.learn.data.Target;
+import io.akkord.learn.prepare.fitted.CategoryCodes;
+import io.akkord.learn.prepare.fitted.Feature;
+import java.text.Normalizer;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** LightGBM's Python package replaces the categories of a data frame by their codes, and lists them in the last line of its text. */
+public final class PandasCategories {
+
+    private static final String LINE = "\npandas_categorical:";
+    private static final Pattern COLUMNS = Pattern.compile("\n\\[categorical_(?:feature|column): ([\\d,]+)]");
+
+    private PandasCategories() {}
+
+    /** Returns the step that does the same, if the model was trained on such columns. Those with categories of text take texts. */
+    public static Optional<CategoryCodes> step(String text, Layout coded) {
+        JsonNode lists = parse(text);
+        if (lists.isEmpty()) {
+            return Optional.empty();
+        }
+        Matcher listed = COLUMNS.matcher(text);
+        Set<String> indices = listed.find() ? Set.copyOf(List.of(listed.group(1).split(","))) : Set.of();
+        List<String> columns = IntStream.range(0, coded.width())
+                .filter(column -> indices.contains(Integer.toString(column)))
+                .mapToObj(coded::name)
+                .toList();
+        if (columns.size() != lists.size()) {
+            throw new LearnException(
+                    "the LightGBM text lists the pandas categories of " + lists.size() + " columns, but has "
+                            + columns.size()
+                            + " categorical features, so they cannot be matched; train it with exactly the columns of the type category as its categorical features");
+        }
+        List<String> texts = IntStream.range(0, columns.size())
+                .filter(i -> values(lists.get(i)).anyMatch(JsonNode::isTextual))
+                .mapToObj(columns::get)
+                .toList();
+        Layout raw = Layout.of(
+                coded.numbers().stream().filter(name -> !texts.contains(name)).toList(), texts);
+        return Optional.of(new CategoryCodes(
+                raw,
+                columns.stream().map(name -> Feature.of(raw, name)).toList(),
+                values(lists)
+                        .map(list -> values(list).map(PandasCategories::name).toList())
+                        .toList()));
+    }
+
+    private static JsonNode parse(String text) {
+        int at = text.lastIndexOf(LINE);
+        try {
+            return new JsonMapper().readTree(at < 0 ? "[]" : text.substring(at + LINE.length()));
+        } catch (JacksonException e) {
+            throw new LearnException(
+                    "the line pandas_categorical of the LightGBM text is damaged; save the model again", e);
+        }
+    }
+
+    private static Stream<JsonNode> values(JsonNode list) {
+        return IntStream.range(0, list.size()).mapToObj(list::path);
+    }
+
+    private static String name(JsonNode category) {
+        return category.isTextual()
+                ? Normalizer.normalize(category.asText(), Normalizer.Form.NFC)
+                : Target.nameOf(category.asDouble());
+    }
+
+    /** Returns the same trees for rows that have the same features in another order. */
+    public static List<Tree> reorder(List<Tree> trees, Layout from, Layout to) {
+        Map<String, Integer> places = new HashMap<>();
+        to.numbers().forEach(name -> places.put(name, places.size()));
+        return trees.stream()
+                .map(tree -> tree.withSplits(
+                        IntStream.of(tree.features())
+                                .map(feature -> Objects.requireNonNull(places.get(from.name(feature))))
+                                .toArray(),
+                        tree.thresholds(),
+                        tree.decisions()))
+                .toList();
+    }
+}

@@ -1,0 +1,170 @@
+package io.akkord.learn.tree;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
+
+import io.akkord.api.Session;
+import io.akkord.execution.inline.InlineSession;
+import io.akkord.learn.Models;
+import io.akkord.learn.Python;
+import io.akkord.learn.data.Dataset;
+import io.akkord.learn.data.Examples;
+import io.akkord.learn.data.Intake;
+import io.akkord.learn.data.Layout;
+import io.akkord.learn.data.Made;
+import io.akkord.learn.data.Rows;
+import io.akkord.learn.data.Split;
+import io.akkord.learn.data.Target;
+import io.akkord.learn.evaluate.Evaluation;
+import io.akkord.learn.fitting.Trials;
+import io.akkord.learn.model.Learner;
+import io.akkord.learn.model.LearningCurve;
+import io.akkord.learn.model.Model;
+import io.akkord.learn.prepare.Prepare;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+
+@EnabledIf(value = "io.akkord.learn.tree.lightgbm.NativeLibrary#loads", disabledReason = "LightGBM lacks OpenMP")
+class BoostingTest {
+
+    private static final Rows ROWS = Made.rows(2000, 3, 1);
+
+    private final Session session = new InlineSession();
+    private final Random noise = new Random(1);
+
+    /** The shop alone decides the class. */
+    private Dataset orders(int count, int shops) {
+        List<String> names =
+                IntStream.range(0, count).mapToObj(i -> "shop" + i % shops).toList();
+        Examples all = Examples.ofClasses(
+                new Rows(count, 0, new double[0], List.of(names)),
+                IntStream.range(0, count)
+                        .mapToObj(i -> i % 2 == 0 ? "late" : "punctual")
+                        .toList());
+        return new Intake(session, Layout.of(List.of(), List.of("shop")), Target.classes("delivery"))
+                .given(List.of(all));
+    }
+
+    @Test
+    void hundredsOfCategoriesAreLearntOneHotAndAsTexts(@TempDir Path folder) {
+        Split split = orders(30_000, 600).split(0.2, 1);
+        for (Learner learner : List.of(
+                Prepare.steps(Prepare.oneHot("shop")).then(Boosting.ofRounds(20)),
+                Boosting.ofRounds(20),
+                Forest.ofTrees(3))) {
+            Model model =
+                    Models.load(Models.replace(session.compute(learner.fit(split.training())), folder.toString()));
+
+            assertThat(session.compute(Evaluation.of(model, split.test())).accuracy())
+                    .isGreaterThan(0.96);
+            assertThat(model.predict(new Rows(2, 0, new double[0], List.of(List.of("unseen", ""))))
+                            .count())
+                    .isEqualTo(2);
+        }
+    }
+
+    @Test
+    void aTextThatOnlyNamesTheRowIsRefused() {
+        assertThatThrownBy(() -> session.compute(Boosting.ofRounds(1).fit(orders(2000, 2000))))
+                .hasMessageContaining("\"shop\" has more than 1000 different values");
+    }
+
+    @Test
+    void oneSplitSeparatesNumbersThatAreCategories() {
+        Rows codes = Rows.of(
+                4000,
+                1,
+                IntStream.range(0, 4000).mapToDouble(i -> 10_000 + i % 20).toArray());
+        Function<double[], String> truth = row -> row[0] % 2 == 0 ? "even" : "odd";
+        Learner stump = Boosting.ofRounds(1).withLeaves(2).withCategories("x0");
+
+        assertThat(Trials.accuracy(session.compute(stump.fit(Made.classes(session, codes, 2, truth))), codes, truth))
+                .isOne();
+    }
+
+    @Test
+    void flagsThatFiveOfManyRowsHaveAreFound() {
+        Rows rows = Rows.of(100_000, 10, new double[1_000_000]);
+        IntStream.range(0, 50).forEach(i -> rows.values()[i * 1997 * 10 + i % 10] = 1);
+        Function<double[], String> truth = row -> Arrays.equals(row, new double[10]) ? "fine" : "broken";
+        Model model = session.compute(
+                Boosting.ofRounds(12).withRate(0.3).withLeafRows(1).fit(Made.classes(session, rows, 2, truth)));
+
+        assertThat(Trials.accuracy(model, rows, truth)).isOne();
+    }
+
+    @Test
+    void earlyStoppingKeepsTheBestRoundAndReportsTheTrueLosses(@TempDir Path folder) {
+        Split split = Made.numbers(session, ROWS, 2, row -> 1000 * (row[0] + noise.nextGaussian()))
+                .split(0.3, 1);
+        Boosting boosting =
+                Boosting.ofRounds(200).withStretch(7).withEarlyStopping(9).withValidation(split.test());
+        Model model =
+                session.compute(Prepare.steps(Prepare.scale()).then(boosting).fit(split.training()));
+        LearningCurve curve = Models.load(Models.save(model, folder.toString()))
+                .learningCurve()
+                .orElseThrow();
+
+        assertThat(curve.validation()).hasSize(curve.kept() + 9);
+        assertThat(Math.sqrt(Collections.min(curve.validation())))
+                .isCloseTo(session.compute(Evaluation.of(model, split.test())).rmse(), within(1e-3));
+        assertThat(Math.sqrt(curve.training().get(curve.kept() - 1)))
+                .isCloseTo(
+                        session.compute(Evaluation.of(model, split.training())).rmse(), within(1e-3));
+    }
+
+    @Test
+    void earlyStoppingOfClassesSetsATenthOfTheRowsAside() {
+        Dataset data =
+                Made.classes(session, ROWS, 2, row -> Trials.thirds(new double[] {row[0], noise.nextGaussian()}));
+        Model model =
+                session.compute(Boosting.ofRounds(10_000).withEarlyStopping(3).fit(data));
+
+        assertThat(Collections.min(model.learningCurve().orElseThrow().validation()))
+                .isCloseTo(
+                        session.compute(Evaluation.of(model, data.split(0.1, 0).test()))
+                                .logLoss(),
+                        within(1e-9));
+    }
+
+    @Test
+    void eachLossPredictsWhatLightGbmDoesWithIt(@TempDir Path folder) throws Exception {
+        Dataset data = Made.numbers(session, ROWS, 3, row -> Math.exp(row[0] + noise.nextGaussian() / 2));
+        List<String> theirs =
+                Python.run("lightgbm_fits.py", Trials.csv(folder.resolve("rows.csv"), session.compute(data.whole())));
+        Boosting plain = Boosting.ofRounds(20).withLeaves(4).withStretch(8);
+        List<Boosting> ours =
+                List.of(plain, plain.withAbsoluteLoss(), plain.withQuantileLoss(0.9), plain.withPoissonLoss());
+
+        for (int i = 0; i < ours.size(); i++) {
+            Model model = Models.load(Models.save(session.compute(ours.get(i).fit(data)), folder + "/model" + i));
+            double[] predicted = model.predict(ROWS).values();
+            double[] expected = Trials.numbers(theirs.get(i));
+            assertThat(IntStream.range(0, expected.length)
+                            .mapToDouble(row -> Math.abs(predicted[row] - expected[row]))
+                            .average()
+                            .orElseThrow())
+                    .as("loss " + i)
+                    .isLessThan(0.01);
+        }
+    }
+
+    @Test
+    void labelsThatDoNotFitTheLossAreRefused() {
+        Boosting counts = Boosting.ofRounds(2).withPoissonLoss();
+
+        assertThatThrownBy(() -> session.compute(counts.fit(Made.numbers(session, ROWS, 1, Trials::wave))))
+                .hasMessageContaining("needs labels of 0 or more");
+        assertThatThrownBy(() -> counts.fit(Made.classes(session, ROWS, 1, Trials::disc)))
+                .hasMessageContaining("needs a number");
+    }
+}

@@ -1,0 +1,22 @@
+package io.akkord.learn.tree;
+
+import io.akkord.api.Session;
+import io.akkord.api.Task;
+import io.akkord.api.TaskEnvironment;
+import io.akkord.api.scratch.Provisions;
+import io.akkord.learn.model.Model;
+import java.util.List;
+
+/** Runs a training of an inline session with the memory and the idle slots of a worker. */
+final class Workers {
+
+    private Workers() {}
+
+    static Model fit(Session inline, Task<Model> training, long memory, int slots) {
+        Provisions.Limits limits = new Provisions.Limits(memory, slots, List.of("*"));
+        try (Provisions worker = new Provisions(TaskEnvironment.current().scratch(), limits, bytes -> {});
+                TaskEnvironment.Binding bound = new TaskEnvironment(worker).bind()) {
+            return inline.compute(training);
+        }
+    }
+}
