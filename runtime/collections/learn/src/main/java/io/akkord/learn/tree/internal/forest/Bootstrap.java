@@ -3,6 +3,7 @@ package io.akkord.learn.tree.internal.forest;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The sample of one tree, in an order in which each node is a range. Its arrays are indexed by item. An item is a row or, beyond
@@ -43,7 +44,7 @@ final class Bootstrap {
         this.data = data;
         this.outputs = outputs;
         order = new int[data.count];
-        places = new int[data.sparseColumns.length == 0 ? 0 : data.count];
+        places = new int[Stream.of(data.columns).anyMatch(RankedColumn::isSparse) ? data.count : 0];
         sizes = new long[data.count + sums];
         amounts = new double[sizes.length];
         classes = new int[sizes.length];
@@ -83,11 +84,13 @@ final class Bootstrap {
 
     private Node node(int from, int to) {
         Node node = new Node(from, to, outputs);
+        long size = 0;
+        double amount = 0;
         for (int place = from; place < to; place++) {
             int row = order[place];
-            node.size += sizes[row];
+            size += sizes[row];
             if (outputs == 1) {
-                node.amount += amounts[row];
+                amount += amounts[row];
             } else {
                 node.sizes[classes[row]] += sizes[row];
             }
@@ -95,8 +98,10 @@ final class Bootstrap {
                 places[row] = place;
             }
         }
+        node.size = size;
+        node.amount = amount;
         if (outputs == 1) {
-            node.sizes[0] = node.size;
+            node.sizes[0] = size;
         }
         return node;
     }
@@ -129,9 +134,9 @@ final class Bootstrap {
             for (int place = node.from; place < node.to; place++) {
                 keys[count++] = RadixSort.key(ranks[order[place]], order[place]);
             }
-        } else if (node.rows() < listed.length / SEARCH_COST) {
+        } else if (node.rows() < listed.length / (column.isRare() ? SEARCH_COST : 1)) {
             for (int place = node.from; place < node.to; place++) {
-                int at = Arrays.binarySearch(listed, order[place]);
+                int at = column.find(order[place]);
                 if (at >= 0) {
                     keys[count++] = RadixSort.key(ranks[at], order[place]);
                 }

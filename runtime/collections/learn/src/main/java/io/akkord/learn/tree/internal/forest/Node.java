@@ -14,6 +14,9 @@ final class Node {
 
     int depth;
 
+    /** Has a bit for each of some features that are known to have only one value here, and so in all nodes below. */
+    long constants;
+
     /** Twice the number of its parent's split, plus 1 for a right child; -1 for the root. */
     int link = -1;
 

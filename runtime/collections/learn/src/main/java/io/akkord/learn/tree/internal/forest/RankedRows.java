@@ -12,19 +12,19 @@ import java.util.stream.Stream;
 /** The training rows of a forest, by column. Nothing changes once it is made. */
 final class RankedRows {
 
-    /** A column is sparse if fewer than one in so many of its values are not 0. */
-    private static final int SPARSE_RATIO = 8;
-
     final int count;
     final RankedColumn[] columns;
-    final int[] denseColumns;
+    final int[] commonColumns;
     final double[] labels;
 
-    /** For each row, where it starts in {@link #sparseColumns}. */
-    final int[] sparseStarts;
+    /** For each column, its bit in {@link Node#constants}, or 0 if it has none. */
+    final long[] bits;
 
-    /** Row after row, the sparse columns in which it is not 0. */
-    final int[] sparseColumns;
+    /** For each row, where it starts in {@link #rareColumns}. */
+    final int[] rareStarts;
+
+    /** Row after row, the rare columns in which it is not 0. */
+    final int[] rareColumns;
 
     private final double[] cumulativeWeights;
     private boolean isWeighted;
@@ -33,11 +33,13 @@ final class RankedRows {
         count = source.count();
         labels = new double[count];
         cumulativeWeights = new double[count];
-        sparseStarts = new int[count + 1];
+        rareStarts = new int[count + 1];
         Loader loader = new Loader(source.countNonZeros());
-        sparseColumns = new int
-                [Math.toIntExact(
-                        Stream.of(loader.rowsOf).mapToLong(rows -> rows.length).sum())];
+        rareColumns = new int
+                [Math.toIntExact(Stream.of(loader.rowsOf)
+                        .filter(rows -> RankedColumn.isRare(rows.length, count))
+                        .mapToLong(rows -> rows.length)
+                        .sum())];
         source.forEach(loader::add);
         RankedColumn[] ranked = new RankedColumn[source.width()];
         Threads.forEach(ranked.length, threads, () -> {
@@ -45,9 +47,13 @@ final class RankedRows {
             return column -> ranked[column] = loader.rank(column, sorter);
         });
         columns = ranked;
-        denseColumns = IntStream.range(0, ranked.length)
-                .filter(column -> !ranked[column].isSparse())
+        commonColumns = IntStream.range(0, ranked.length)
+                .filter(column -> !ranked[column].isRare())
                 .toArray();
+        bits = new long[ranked.length];
+        for (int i = 0; i < Math.min(Long.SIZE, commonColumns.length); i++) {
+            bits[commonColumns[i]] = 1L << i;
+        }
     }
 
     /** Draws a row with a probability that is proportional to its weight. */
@@ -73,7 +79,7 @@ final class RankedRows {
             rowsOf = new int[nonZeros.length][];
             filled = new int[nonZeros.length];
             for (int column = 0; column < nonZeros.length; column++) {
-                isSparse[column] = nonZeros[column] < count / SPARSE_RATIO;
+                isSparse[column] = RankedColumn.isSparse(nonZeros[column], count);
                 valuesOf[column] = new double[isSparse[column] ? nonZeros[column] + 1 : count];
                 rowsOf[column] = new int[isSparse[column] ? nonZeros[column] : 0];
             }
@@ -89,7 +95,7 @@ final class RankedRows {
         }
 
         private void addFeatures(Rows rows, int row) {
-            int listed = sparseStarts[next];
+            int listed = rareStarts[next];
             for (int at = rows.start(row), end = rows.start(row + 1); at < end; at++) {
                 int column = rows.column(at);
                 double value = rows.values()[at];
@@ -99,16 +105,18 @@ final class RankedRows {
                 } else if (value != 0) {
                     valuesOf[column][filled[column]] = value;
                     rowsOf[column][filled[column]++] = next;
-                    sparseColumns[listed++] = column;
+                    if (RankedColumn.isRare(rowsOf[column].length, count)) {
+                        rareColumns[listed++] = column;
+                    }
                 }
             }
-            sparseStarts[next + 1] = listed;
+            rareStarts[next + 1] = listed;
         }
 
         RankedColumn rank(int column, RadixSort sorter) {
             double[] values = valuesOf[column];
             valuesOf[column] = new double[0];
-            return RankedColumn.of(values, isSparse[column], rowsOf[column], sorter);
+            return RankedColumn.of(values, rowsOf[column], count, sorter);
         }
     }
 }

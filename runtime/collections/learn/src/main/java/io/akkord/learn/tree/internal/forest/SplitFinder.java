@@ -10,7 +10,11 @@ final class SplitFinder {
 
     private static final int MOST_CELLS = 1 << 12;
 
+    /** Sorting a row costs about as much as visiting so many sums. */
+    private static final int CELLS_OF_A_ROW = 3;
+
     final Bootstrap sample;
+    private final int firstSum;
     private final int leafRows;
     private final RadixSort sorter = new RadixSort();
     private final long[] keys;
@@ -22,6 +26,7 @@ final class SplitFinder {
     SplitFinder(RankedRows data, int outputs, int leafRows) {
         this.leafRows = leafRows;
         sample = new Bootstrap(data, outputs, outputs + MOST_CELLS);
+        firstSum = data.count;
         keys = sample.keys;
         sizes = sample.sizes;
         amounts = sample.amounts;
@@ -34,20 +39,14 @@ final class SplitFinder {
 
     /** Gives the node a split by this feature if that is better than the one it has. */
     void tryFeature(Node node, int feature) {
-        RankedColumn column = sample.data.columns[feature];
-        int count = sample.gather(column, node);
-        if (count == 0) {
+        long bit = sample.data.bits[feature];
+        if ((node.constants & bit) != 0) {
             return;
         }
-        if (count < node.rows()) {
-            count = addZeros(node, column.rankOfZero(), count);
-        }
-        if ((long) column.levels().length * sample.outputs <= Math.min(MOST_CELLS, count)) {
-            count = sumByRank(column.levels().length, count);
-        } else {
-            sorter.sort(keys, count);
-        }
-        if (RadixSort.upper(keys[0]) == RadixSort.upper(keys[count - 1])) {
+        RankedColumn column = sample.data.columns[feature];
+        int count = order(node, column);
+        if (count == 0 || RadixSort.upper(keys[0]) == RadixSort.upper(keys[count - 1])) {
+            node.constants |= bit;
             return;
         }
         int present = count;
@@ -64,39 +63,91 @@ final class SplitFinder {
         }
     }
 
-    /** Adds an item for each class that stands for all its rows with a 0. */
-    private int addZeros(Node node, int rank, int count) {
-        int first = sample.data.count;
-        System.arraycopy(node.sizes, 0, sizes, first, sample.outputs);
-        amounts[first] = node.amount;
-        for (int i = 0; i < count; i++) {
-            int row = (int) keys[i];
-            sizes[first + classes[row]] -= sizes[row];
-            amounts[first] -= amounts[row];
+    /** Puts items for all rows of the node into the keys, ordered by rank, and returns their number. It may be 0 if all values are 0. */
+    private int order(Node node, RankedColumn column) {
+        int ranks = column.levels().length;
+        long cells = (long) ranks * sample.outputs;
+        if (!column.isSparse() && cells <= Math.min(MOST_CELLS, CELLS_OF_A_ROW * (long) node.rows())) {
+            return cells == 2 ? sumFlags(node, column.ranks()) : sumByRank(node, column.ranks(), ranks);
         }
-        return append(count, rank, first);
+        int count = sample.gather(column, node);
+        if (0 < count && count < node.rows()) {
+            if (cells == 2) {
+                sumKeys(count);
+                return twoSums(node, 1 - column.rankOfZero());
+            }
+            count = addZeros(node, column.rankOfZero(), count);
+        }
+        sorter.sort(keys, count);
+        return count;
     }
 
-    private int sumByRank(int ranks, int count) {
-        int outputs = sample.outputs;
-        int first = sample.data.count + outputs;
-        Arrays.fill(sizes, first, first + ranks * outputs, 0);
-        Arrays.fill(amounts, first, first + ranks, 0);
+    /** Sums the items of the keys into the first sum. */
+    private void sumKeys(int count) {
+        long size = 0;
+        double amount = 0;
         for (int i = 0; i < count; i++) {
-            int item = (int) keys[i];
-            int cell = first + RadixSort.upper(keys[i]) * outputs;
+            size += sizes[(int) keys[i]];
+            amount += amounts[(int) keys[i]];
+        }
+        sizes[firstSum] = size;
+        amounts[firstSum] = amount;
+    }
+
+    /** Handles a column of two values, whose sums can stay in registers. */
+    private int sumFlags(Node node, int[] ranks) {
+        long size = 0;
+        double amount = 0;
+        for (int place = node.from; place < node.to; place++) {
+            int row = sample.order[place];
+            size += ranks[row] * sizes[row];
+            amount += ranks[row] * amounts[row];
+        }
+        sizes[firstSum] = size;
+        amounts[firstSum] = amount;
+        return twoSums(node, 1);
+    }
+
+    /** Makes the keys of a column of two values, where the first sum is that of the given rank. */
+    private int twoSums(Node node, int rank) {
+        sizes[firstSum + 1] = node.size - sizes[firstSum];
+        amounts[firstSum + 1] = node.amount - amounts[firstSum];
+        return append(append(0, 0, firstSum + rank), 1, firstSum + 1 - rank);
+    }
+
+    /** Adds an item for each class that stands for all its rows with a 0. */
+    private int addZeros(Node node, int rank, int count) {
+        System.arraycopy(node.sizes, 0, sizes, firstSum, sample.outputs);
+        double amount = node.amount;
+        for (int i = 0; i < count; i++) {
+            int row = (int) keys[i];
+            sizes[firstSum + classes[row]] -= sizes[row];
+            amount -= amounts[row];
+        }
+        amounts[firstSum] = amount;
+        return append(count, rank, firstSum);
+    }
+
+    private int sumByRank(Node node, int[] rankOf, int ranks) {
+        int outputs = sample.outputs;
+        Arrays.fill(sizes, firstSum, firstSum + ranks * outputs, 0);
+        Arrays.fill(amounts, firstSum, firstSum + ranks, 0);
+        for (int place = node.from; place < node.to; place++) {
+            int row = sample.order[place];
             if (outputs == 1) {
-                sizes[cell] += sizes[item];
-                amounts[cell] += amounts[item];
+                sizes[firstSum + rankOf[row]] += sizes[row];
+                amounts[firstSum + rankOf[row]] += amounts[row];
             } else {
-                sizes[cell + classes[item]] += sizes[item];
+                sizes[firstSum + rankOf[row] * outputs + classes[row]] += sizes[row];
             }
         }
-        int cells = 0;
-        for (int rank = 0; rank < ranks; rank++) {
-            cells = append(cells, rank, first + rank * outputs);
+        int count = 0;
+        for (int rank = 0, item = firstSum; rank < ranks; item++) {
+            keys[count] = RadixSort.key(rank, item);
+            count += Long.signum(sizes[item]);
+            rank += classes[item] == outputs - 1 ? 1 : 0;
         }
-        return cells;
+        return count;
     }
 
     /** Appends the sums of all classes for one rank, unless they are empty, and returns the new number of keys. */

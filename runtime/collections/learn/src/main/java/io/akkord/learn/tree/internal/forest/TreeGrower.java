@@ -65,6 +65,7 @@ final class TreeGrower {
             for (Node child : sample.split(node)) {
                 child.link = link++;
                 child.depth = node.depth + 1;
+                child.constants = node.constants;
                 (findSplit(child, random) ? open : leaves).add(child);
             }
         }
@@ -79,7 +80,8 @@ final class TreeGrower {
             return false;
         }
         // In a small node, listing the features that it has costs less than scanning the drawn columns.
-        boolean isSmall = (long) node.rows() * features.length < (long) featuresToTry * data.count;
+        boolean isSmall = 2L * node.rows() * features.length
+                < (long) featuresToTry * Math.min(data.count, data.rareColumns.length);
         if (!isSmall) {
             for (int drawn = 0; drawn < featuresToTry; drawn++) {
                 finder.tryFeature(node, random.pick(features, drawn, features.length));
@@ -109,19 +111,19 @@ final class TreeGrower {
     }
 
     private int listPresent(Node node) {
-        int count = data.denseColumns.length;
-        System.arraycopy(data.denseColumns, 0, present, 0, count);
+        int count = data.commonColumns.length;
+        System.arraycopy(data.commonColumns, 0, present, 0, count);
         for (int place = node.from; place < node.to && count < present.length; place++) {
             int row = sample.order[place];
-            for (int at = data.sparseStarts[row]; at < data.sparseStarts[row + 1]; at++) {
-                int column = data.sparseColumns[at];
+            for (int at = data.rareStarts[row]; at < data.rareStarts[row + 1]; at++) {
+                int column = data.rareColumns[at];
                 if (!isPresent[column]) {
                     isPresent[column] = true;
                     present[count++] = column;
                 }
             }
         }
-        for (int i = data.denseColumns.length; i < count; i++) {
+        for (int i = data.commonColumns.length; i < count; i++) {
             isPresent[present[i]] = false;
         }
         return count;

@@ -54,20 +54,23 @@ class TreeGrowerTest {
         assertThat(leaves.applyAsInt(Forest.ofTrees(1).withLeaves(4096))).isEqualTo(4096);
     }
 
-    /** The columns are continuous, of few values, sparse with both signs, and each of these with missing values. */
+    /** The columns are continuous, of few values or flags; they are dense, sparse or rare; and half of them have missing values. */
+    private static double value(int column, Random random) {
+        double value = column >= 6 && random.nextInt(10) == 0
+                ? Double.NaN
+                : column % 6 == 0 ? random.nextGaussian() : column % 2 == 0 ? random.nextInt(2) : random.nextInt(7) - 3;
+        return column % 6 < 3 || random.nextInt(column % 6 < 5 ? 6 : 100) == 0 ? value : 0;
+    }
+
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(ints = {0, 1, 2, 3, 4, 5})
     void everySplitIsTheBestThatAnExhaustiveSearchFinds(int seed) {
         Random random = new Random(seed);
         Rows rows = Rows.of(
                 300,
-                6,
-                IntStream.range(0, 1800)
-                        .mapToDouble(at -> at % 6 >= 3 && random.nextInt(30) == 0
-                                ? Double.NaN
-                                : at % 3 == 0
-                                        ? random.nextGaussian()
-                                        : at % 3 == 1 || random.nextInt(12) == 0 ? random.nextInt(7) - 3 : 0)
+                12,
+                IntStream.range(0, 3600)
+                        .mapToDouble(at -> value(at % 12, random))
                         .toArray());
         Dataset data = seed % 3 == 0
                 ? Made.numbers(session, rows, 2, row -> random.nextGaussian())
