@@ -15,6 +15,7 @@ import io.akkord.samples.learn.BoostingCommand;
 import io.akkord.samples.learn.DigitsCommand;
 import io.akkord.samples.learn.LargeTrainingCommand;
 import io.akkord.samples.learn.PhotographsCommand;
+import io.akkord.samples.learn.TreesCommand;
 import io.akkord.samples.nexmark.NexmarkCommand;
 import io.akkord.samples.orders.OrdersCommand;
 import io.akkord.samples.streams.ClicksCommand;
@@ -50,6 +51,7 @@ final class RunCommand implements Runnable {
                 .add("boosting", () -> new BoostingCommand(terminal))
                 .add("photographs", () -> new PhotographsCommand(terminal))
                 .add("digits", () -> new DigitsCommand(terminal))
+                .add("trees", () -> new TreesCommand(terminal))
                 .add("large-training", () -> new LargeTrainingCommand(terminal))
                 .add("crawl", () -> new CrawlCommand(terminal))
                 .add("search", () -> new SearchCommand(terminal))

@@ -42,7 +42,7 @@ public final class LargeTrainingCommand implements Callable<Integer> {
     private static final int WORKERS = 2;
     private static final int HEAP_MEGABYTES = 128;
     private static final int PARTITION_ROWS = 10_000;
-    private static final long PILE_BYTES = 8 << 20;
+    private static final long BYTES_OF_A_TREE = 8 << 20;
     private static final Clouds CLOUDS = new Clouds(50);
     private static final double BETTER_THAN_CHANCE = 0.53;
     private static final double NANOS_A_SECOND = 1e9;
@@ -110,11 +110,8 @@ public final class LargeTrainingCommand implements Callable<Integer> {
     }
 
     private static List<Learner> learners(Dataset data) {
-        int parts = (int) Math.max(100, data.bytes() / PILE_BYTES + 1);
-        return List.of(
-                Forest.ofTrees(parts).withDepth(10).withShardBytes(PILE_BYTES),
-                Boosting.ofRounds(parts).withShardBytes(PILE_BYTES),
-                LogisticRegression.ofCost(1));
+        int parts = (int) Math.max(100, data.bytes() / BYTES_OF_A_TREE + 1);
+        return List.of(Forest.ofTrees(parts).withDepth(10), Boosting.ofRounds(parts), LogisticRegression.ofCost(1));
     }
 
     private static ProcessCluster.Plan plan(RunDirectory directory) {

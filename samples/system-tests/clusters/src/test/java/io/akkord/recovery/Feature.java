@@ -17,6 +17,7 @@ enum Feature {
     DELTA_TABLE(LakePrograms::changingTable),
     STREAM(CollectionPrograms::windowedStream),
     SEARCH(LearningPrograms::search),
+    TREES(LearningPrograms::trees),
     NETWORK(LearningPrograms::network);
 
     interface Program {

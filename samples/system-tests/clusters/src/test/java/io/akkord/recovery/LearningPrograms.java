@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.akkord.Akkord;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.Session;
+import io.akkord.api.StableHash;
 import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.model.Learner;
@@ -18,8 +19,13 @@ import io.akkord.learn.search.Candidate;
 import io.akkord.learn.search.Search;
 import io.akkord.learn.search.SearchResult;
 import io.akkord.learn.svm.Svm;
+import io.akkord.learn.tree.Boosting;
+import io.akkord.learn.tree.Forest;
+import io.akkord.learn.tree.TreeModel;
+import io.akkord.learn.tree.lightgbm.NativeLibrary;
 import io.akkord.samples.learn.SampleData;
 import java.util.List;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Trainings, which must end with the same result as in one thread, bit for bit. */
@@ -32,7 +38,7 @@ final class LearningPrograms {
             .withBatch(64)
             .withShards(2);
 
-    /** About a tenth of the tasks of the training. */
+    /** Less than half of the tasks of each training. */
     private static final int UNDER_WAY = 30;
 
     private LearningPrograms() {}
@@ -69,25 +75,37 @@ final class LearningPrograms {
         return Search.among(candidates).withHalving(3).run(SampleData.BREAST_CANCER.in(session));
     }
 
-    /** No code of the user's runs between the steps, so the fault strikes as soon as some are recorded. */
     static void network(Run run) {
-        Task<String> held = Task.combine(LearningPrograms::release, run.gate(), weights(run.session()));
+        train(run, session -> NETWORK.fit(SampleData.DIGITS.in(session)).map(model -> ((OnnxModel) model).digest()));
+    }
+
+    static void trees(Run run) {
+        Learner boosting = NativeLibrary.loads()
+                ? Boosting.ofRounds(30).withStretch(2).withEarlyStopping(20)
+                : Forest.ofTrees(200);
+        train(run, session -> {
+            Dataset data = SampleData.BREAST_CANCER.in(session);
+            return Task.combine(LearningPrograms::digest, Forest.ofTrees(100).fit(data), boosting.fit(data));
+        });
+    }
+
+    static String digest(Model forest, Model boosted) {
+        return Long.toHexString(StableHash.of(((TreeModel) forest).text() + ((TreeModel) boosted).text()));
+    }
+
+    /** No code of the user's runs between the steps, so the fault strikes as soon as some are recorded. */
+    private static void train(Run run, Function<Session, Task<String>> training) {
+        Task<String> held = Task.combine(LearningPrograms::release, run.gate(), training.apply(run.session()));
         GraphHandle<String> graph = run.session().submit(run.name(), held);
         graph.onProgress(status -> {
             if (status.recorded() >= UNDER_WAY) {
                 run.gate().arrive();
             }
         });
-
-        String weights = graph.await();
-
+        String digest = graph.await();
         try (Session inline = Akkord.inline()) {
-            assertThat(weights).isEqualTo(inline.compute(weights(inline)));
+            assertThat(digest).isEqualTo(inline.compute(training.apply(inline)));
         }
-    }
-
-    private static Task<String> weights(Session session) {
-        return NETWORK.fit(SampleData.DIGITS.in(session)).map(model -> ((OnnxModel) model).digest());
     }
 
     static String release(Gate gate, String digest) {

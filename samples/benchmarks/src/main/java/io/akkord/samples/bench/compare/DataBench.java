@@ -17,7 +17,7 @@ public final class DataBench {
     private static final double NANOS_A_SECOND = 1e9;
 
     @Option(names = "--runs", description = "Measured runs of each. Default: ${DEFAULT-VALUE}.")
-    private int runs = 3;
+    private int runs;
 
     @Option(names = "--warm", description = "Unmeasured runs before. Default: ${DEFAULT-VALUE}.")
     private int warm = 1;
@@ -30,6 +30,14 @@ public final class DataBench {
             paramLabel = "DIR",
             description = "Where the files are generated and kept. Default: in .akkord/data.")
     private @Nullable Path data;
+
+    public DataBench() {
+        this(3);
+    }
+
+    public DataBench(int defaultRuns) {
+        runs = defaultRuns;
+    }
 
     public void check() {
         Options.requireAtLeast("--runs", runs, 1);

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -46,12 +47,22 @@ public final class DataPeers {
     public record Figures(List<JsonNode> lines, BiPredicate<Double, Double> agreement) {
         /** Says for each peer how many times as fast we were, and whether it has our answer. */
         public List<Json> compare(String name, double seconds, double value, Terminal terminal) {
+            return compare(name, seconds, Map.of("value", value), terminal);
+        }
+
+        /** Does the same for several values, of which those are compared that the peer has given. */
+        public List<Json> compare(String name, double seconds, Map<String, Double> values, Terminal terminal) {
             List<Json> all = new ArrayList<>();
             for (JsonNode line : lines) {
                 if (line.path("case").asText().equals(name)) {
                     String system = line.path("system").asText();
                     double theirs = line.path("seconds").asDouble();
-                    boolean agrees = agreement.test(value, line.path("value").asDouble());
+                    boolean agrees = line.has("value")
+                            && values.entrySet().stream()
+                                    .allMatch(own -> !line.has(own.getKey())
+                                            || agreement.test(
+                                                    own.getValue(),
+                                                    line.path(own.getKey()).asDouble()));
                     terminal.say(String.format(
                             Locale.ROOT,
                             "  %-15s %7.3f s, %.1f times ours%s",
@@ -59,12 +70,12 @@ public final class DataPeers {
                             theirs,
                             theirs / seconds,
                             agrees ? "" : ", with ANOTHER ANSWER"));
-                    all.add(Json.object()
-                            .put("system", system)
-                            .put("seconds", theirs)
-                            .put("ratio", theirs / seconds)
-                            .put("value", line.path("value").asDouble())
-                            .put("agrees", agrees));
+                    Json peer = Json.object().put("system", system);
+                    line.properties().stream()
+                            .filter(field -> field.getValue().isNumber())
+                            .forEach(field ->
+                                    peer.put(field.getKey(), field.getValue().asDouble()));
+                    all.add(peer.put("ratio", theirs / seconds).put("agrees", agrees));
                 }
             }
             return all;

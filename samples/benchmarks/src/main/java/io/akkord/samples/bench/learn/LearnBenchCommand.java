@@ -1,7 +1,6 @@
 package io.akkord.samples.bench.learn;
 
 import io.akkord.api.Session;
-import io.akkord.api.StableHash;
 import io.akkord.api.Task;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
@@ -14,37 +13,35 @@ import io.akkord.learn.model.Model;
 import io.akkord.samples.bench.Medians;
 import io.akkord.samples.bench.compare.DataBench;
 import io.akkord.samples.bench.compare.DataPeers;
-import io.akkord.samples.learn.Clouds;
 import io.akkord.samples.support.GeneratedFiles;
 import io.akkord.samples.support.Load;
 import io.akkord.samples.support.Options;
 import io.akkord.samples.support.Place;
 import io.akkord.samples.support.RunDirectory;
 import io.akkord.samples.support.RunOptions;
+import io.akkord.table.Table;
 import io.akkord.table.Tables;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The benchmark of learning as a command. Its value, also for peers, is the accuracy on the rows in {@code test}. */
+/** The benchmark of learning. The runs take five seeds and test folds in turn, and the value that is compared is their mean accuracy. */
 @Command(
         name = "learn",
         description =
-                "Measure trainings on rows of 20 numbers: seconds from the rows that were read to the model, median of the runs, and its accuracy on other rows.")
+                "Measure trainings on numbers, categories, texts and rare events: the median seconds from stored rows to a model, and its mean accuracy on other rows. Each run has the next of five seeds and splits.")
 public final class LearnBenchCommand implements Callable<Integer> {
 
-    private static final String TEST = "test";
-    private static final double TEST_SHARE = 0.2;
     private static final double ACCURACY_THAT_MAY_LACK = 0.005;
 
     private final Terminal terminal;
@@ -57,11 +54,12 @@ public final class LearnBenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--rows",
-            description = "To learn from; the vector machine gets a fifth. Default: ${DEFAULT-VALUE}.")
+            description =
+                    "Rows to learn from. Categories get twice as many; texts, the deep forest and the SVM get a fifth. Default: ${DEFAULT-VALUE}.")
     private int rows = 100_000;
 
     @Mixin
-    private DataBench bench = new DataBench();
+    private DataBench bench = new DataBench(LearnTable.FOLDS);
 
     @Mixin
     private DataPeers peers = new DataPeers("learn.py", (ours, theirs) -> ours >= theirs - ACCURACY_THAT_MAY_LACK);
@@ -86,17 +84,23 @@ public final class LearnBenchCommand implements Callable<Integer> {
         DataPeers.Figures theirs = peers.measure(files, names(cases), bench.warm(), bench.runs(), directory);
         try (Place place = bench.place(directory)) {
             Session session = place.session();
-            Map<String, Dataset> read = new HashMap<>();
-            Function<String, Dataset> reading = table -> Datasets.in(session)
-                    .of(Tables.in(session)
-                            .onGuess(guess -> {})
-                            .csv(files.resolve(table).toString()))
-                    .classes(Clouds.TARGET.name());
-            Dataset test = reading.apply(TEST);
-            cases.forEach(each ->
-                    measure(session, each, new Split(read.computeIfAbsent(each.table(), reading), test), theirs));
+            Map<LearnTable, List<Split>> read = new EnumMap<>(LearnTable.class);
+            cases.forEach(each -> measure(
+                    session,
+                    each,
+                    read.computeIfAbsent(each.table(), table -> splits(session, files.resolve(table.folder()))),
+                    theirs));
         }
         return ExitCode.OK;
+    }
+
+    private List<Split> splits(Session session, Path folder) {
+        Table all = Tables.in(session).onGuess(guess -> {}).csv(folder.toString());
+        Function<String, Dataset> where = condition ->
+                Datasets.in(session).of(all.where(condition).drop("fold")).classes("label");
+        return IntStream.range(0, Math.min(LearnTable.FOLDS, bench.warm() + bench.runs()))
+                .mapToObj(fold -> new Split(where.apply("fold <> " + fold), where.apply("fold = " + fold)))
+                .toList();
     }
 
     private static List<String> names(List<LearnCase> cases) {
@@ -104,37 +108,57 @@ public final class LearnBenchCommand implements Callable<Integer> {
     }
 
     private Path generate(List<LearnCase> cases, RunDirectory directory) throws IOException {
-        GeneratedFiles files = new GeneratedFiles(bench.folder("clouds-" + rows), rows + " rows of clouds");
-        Map<String, Double> shares = new TreeMap<>(Map.of(TEST, TEST_SHARE));
-        cases.forEach(each -> shares.put(each.table(), each.share()));
-        shares.forEach((table, share) -> files.add(
-                table,
-                0,
-                "csv",
-                file -> Task.call(CloudsFile::write, (int) (rows * share), StableHash.of(table), file)));
+        GeneratedFiles files = new GeneratedFiles(bench.folder("learning-" + rows), rows + " rows of clouds");
+        cases.stream()
+                .map(LearnCase::table)
+                .distinct()
+                .forEach(table ->
+                        files.add(table.folder(), 0, "csv", file -> Task.call(LearnTable::write, table, rows, file)));
         return files.make(directory, terminal);
     }
 
-    private void measure(Session session, LearnCase what, Split data, DataPeers.Figures theirs) {
+    private void measure(Session session, LearnCase what, List<Split> splits, DataPeers.Figures theirs) {
         List<Model> models = new ArrayList<>();
         double before = Load.cpuSeconds();
-        List<Double> runs =
-                bench.time(1, () -> models.add(session.compute(what.learner().fit(data.training()))));
+        List<Double> runs = bench.time(1, () -> {
+            int seed = models.size() % splits.size();
+            models.add(session.compute(
+                    what.learner().apply(seed).fit(splits.get(seed).training())));
+        });
         double processor = (Load.cpuSeconds() - before) / models.size();
         double seconds = Medians.of(runs);
+        List<Evaluation> evaluations = IntStream.range(0, splits.size())
+                .mapToObj(seed -> session.compute(
+                        Evaluation.of(models.get(seed), splits.get(seed).test())))
+                .toList();
         double accuracy =
-                session.compute(Evaluation.of(models.get(0), data.test())).accuracy();
-        terminal.say(String.format(Locale.ROOT, "%-17s %7.3f s, accuracy %.4f", what.name(), seconds, accuracy));
+                evaluations.stream().mapToDouble(Evaluation::accuracy).average().orElseThrow();
+        double recall = evaluations.stream()
+                .mapToDouble(each -> each.confusion().recall("1"))
+                .average()
+                .orElseThrow();
+        terminal.say(String.format(
+                Locale.ROOT,
+                "%-17s %7.3f s, accuracy %.4f, recall of class 1 %.4f",
+                what.name(),
+                seconds,
+                accuracy,
+                recall));
         run.print(
                 terminal,
                 Json.object()
                         .put("case", what.name())
                         .put("seconds", seconds)
                         .put("accuracy", accuracy)
-                        .put("peers", theirs.compare(what.name(), seconds, accuracy, terminal))
+                        .put("recall", recall)
+                        .put("seeds", splits.size())
+                        .put(
+                                "peers",
+                                theirs.compare(
+                                        what.name(), seconds, Map.of("value", accuracy, "recall", recall), terminal))
                         .put("runs", runs)
                         .put("cpuSecondsHere", processor)
-                        .put("rows", data.training().count())
+                        .put("rows", splits.get(0).training().count())
                         .put("workers", bench.workers())
                         .put("load", Load.average()));
     }

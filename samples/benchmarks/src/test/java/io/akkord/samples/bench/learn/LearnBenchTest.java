@@ -17,19 +17,19 @@ import org.junit.jupiter.api.io.TempDir;
 class LearnBenchTest {
 
     @Test
-    void aPeerAgreesUnlessItIsMoreAccurate(@TempDir Path folder) throws IOException {
+    void aPeerAgreesUnlessItIsMoreAccurateOrFindsMoreRareEvents(@TempDir Path folder) throws IOException {
         Files.writeString(
                 folder.resolve("learn.py"),
                 """
-                echo '{"system":"oracle","case":"forest","seconds":1,"value":1}'
-                echo '{"system":"coin","case":"boosting","seconds":1,"value":0.6}'
+                echo '{"system":"oracle","case":"deep-forest","seconds":1,"value":1}'
+                echo '{"system":"coin","case":"rare-boosting","seconds":1,"value":0.6,"recall":1.1}'
                 echo '{"system":"coin","case":"svm","seconds":1,"value":0.6}'
                 """);
         TestTerminal terminal = new TestTerminal();
 
         int code = terminal.run(
                 LearnBenchCommand::new,
-                "--only=forest,boosting,svm",
+                "--only=svm,deep-forest,rare-boosting",
                 "--rows=1000",
                 "--runs=1",
                 "--warm=0",
@@ -42,6 +42,6 @@ class LearnBenchTest {
         assertThat(code).as(terminal.messages()).isEqualTo(ExitCode.OK);
         assertThat(terminal.data())
                 .map(line -> line.contains("\"agrees\":true"))
-                .containsExactly(false, true, true);
+                .containsExactly(true, false, false);
     }
 }
