@@ -14,6 +14,9 @@ def report(file: str) -> None:
         print(metrics.root_mean_squared_error(truth, said, **weighted))
         print(metrics.mean_absolute_error(truth, said, **weighted))
         print(metrics.r2_score(truth, said, **weighted))
+        print(metrics.mean_pinball_loss(truth, said, alpha=0.9, **weighted))
+        print(metrics.mean_poisson_deviance(truth, said, **weighted))
+        print(metrics.median_absolute_error(truth, said))
         return
     print(metrics.accuracy_score(truth, said, **weighted))
     print(metrics.balanced_accuracy_score(truth, said, **weighted))
@@ -22,6 +25,11 @@ def report(file: str) -> None:
     print(metrics.log_loss(truth, chances, **weighted))
     print(metrics.roc_auc_score(truth, chances[:, 1] if chances.shape[1] == 2 else chances, multi_class="ovr", **weighted))
     print(metrics.average_precision_score(truth == 1, chances[:, 1], **weighted))
+    print(metrics.average_precision_score(np.eye(chances.shape[1])[truth.astype(int)], chances, **weighted))
+    for score in (metrics.precision_score, metrics.recall_score, metrics.f1_score):
+        print(score(truth == 1, said == 1, **weighted))
+    precision, recall, thresholds = metrics.precision_recall_curve(truth == 1, chances[:, 1], **weighted)
+    print(thresholds[np.argmax(precision * recall / np.maximum(precision + recall, 1e-300))])
 
 
 for name in sys.argv[1:]:

@@ -40,7 +40,7 @@ public final class ArrayData {
         return new ArrayData(datasets, shaped, rows, weights);
     }
 
-    /** How much each row counts, above 0. */
+    /** How much each row counts. Rows with the weight 0 are left out. */
     public ArrayData weights(double... each) {
         requireOneEach(each.length, "weights");
         return new ArrayData(datasets, layout, rows, each.clone());

@@ -32,7 +32,7 @@ public final class ChunkedData {
         this.weights = weights;
     }
 
-    /** How much each row counts, above 0. */
+    /** How much each row counts. Rows with the weight 0 are left out. */
     public ChunkedData weights(Chunked each) {
         return new ChunkedData(datasets, rows, oneEach(each, "weights"));
     }

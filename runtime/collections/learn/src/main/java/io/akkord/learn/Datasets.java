@@ -17,6 +17,7 @@ import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Pixels;
 import io.akkord.learn.data.Rows;
+import io.akkord.learn.data.SplitKey;
 import io.akkord.learn.data.Stored;
 import io.akkord.learn.data.Target;
 import io.akkord.table.Table;
@@ -77,9 +78,9 @@ public final class Datasets {
         return new ChunkedData(this, rows, Optional.empty());
     }
 
-    /** Its numbers and booleans are numbers, its texts are texts, and NULL is missing. */
+    /** Its numbers, booleans, dates and times are numbers, its texts are texts, and NULL is missing. */
     public TableData of(Table table) {
-        return new TableData(this, table, List.of(), Optional.empty());
+        return new TableData(this, table, List.of(), Optional.empty(), Optional.empty());
     }
 
     /** As of a table whose columns are the components of the records. */
@@ -101,9 +102,17 @@ public final class Datasets {
     }
 
     Dataset computed(Layout layout, Target target, Task<List<Stored>> partitions, Consumer<String> leftOut) {
+        return computed(new Intake(session, layout, target), partitions, leftOut);
+    }
+
+    Dataset sorted(Layout layout, Target target, SplitKey key, Task<List<Stored>> partitions) {
+        return computed(new Intake(session, layout, target, Optional.of(key)), partitions, none -> {});
+    }
+
+    private Dataset computed(Intake intake, Task<List<Stored>> partitions, Consumer<String> leftOut) {
         GraphId graph = name.orElseGet(() -> new GraphId("dataset-" + UUID.randomUUID()));
         try {
-            return new Intake(session, layout, target).computed(graph.value(), partitions, leftOut);
+            return intake.computed(graph.value(), partitions, leftOut);
         } catch (TaskFailedException failed) {
             throw Failures.explained(failed);
         } catch (GraphRejectedException refused) {

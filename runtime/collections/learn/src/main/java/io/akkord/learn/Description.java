@@ -9,7 +9,6 @@ import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Target;
 import java.io.IOException;
@@ -29,7 +28,7 @@ record Description(
         String format,
         int version,
         String kind,
-        Layout layout,
+        Features layout,
         Target target,
         JsonNode settings,
         List<Step> preparation,
@@ -37,7 +36,11 @@ record Description(
 
     static final String FILE = "model.json";
     static final String FORMAT = "akkord-model";
-    static final int VERSION = 1;
+
+    /** The newest version. A model has it only if it has {@link Extras}, which readers of the first version would ignore. */
+    static final int VERSION = 2;
+
+    static final int FIRST_VERSION = 1;
 
     /** Makes nothing fit. */
     static final JsonMapper JSON = JsonMapper.builder()
@@ -52,6 +55,9 @@ record Description(
             .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL))
             .visibility(PropertyAccessor.IS_GETTER, Visibility.NONE)
             .build();
+
+    /** A layout without its times, which are among the {@link Extras}. */
+    record Features(List<Integer> shape, List<String> names, List<String> texts) {}
 
     record Step(String kind, JsonNode settings) {}
 

@@ -8,6 +8,7 @@ import io.akkord.learn.neighbours.Neighbourhood;
 import io.akkord.learn.onnx.OnnxModel;
 import io.akkord.learn.prepare.PrincipalComponents;
 import io.akkord.learn.prepare.fitted.CategoryCodes;
+import io.akkord.learn.prepare.fitted.CalendarFeatures;
 import io.akkord.learn.prepare.fitted.Filling;
 import io.akkord.learn.prepare.fitted.ImageDescription;
 import io.akkord.learn.prepare.fitted.Indicators;
@@ -37,6 +38,7 @@ final class Kinds {
             new Kind<>("category-codes", CategoryCodes.class, CategoryCodes::write, CategoryCodes::read),
             new Kind<>("tf-idf", WordWeights.class, WordWeights::write, WordWeights::read),
             new Kind<>("words", WordCounts.class, WordCounts::write, WordCounts::read),
+            new Kind<>("dates", CalendarFeatures.class, CalendarFeatures::write, CalendarFeatures::read),
             new Kind<>("image-features", ImageDescription.class, ImageDescription::write, ImageDescription::read),
             new Kind<>("pca", PrincipalComponents.class, PrincipalComponents::write, PrincipalComponents::read));
 

@@ -23,6 +23,12 @@ final class PartWriter implements ModelWriter {
             Their parameters are in model.json and in the files whose names begin with "step-".
             """;
 
+    private static final String THRESHOLD_NOTICE =
+            """
+            The model in this folder has a decision threshold, which is in model.json and not in the model's own files.
+            Another tool must apply it to the probabilities, or it predicts other classes than Akkord.
+            """;
+
     private final String prefix;
     private final Map<String, byte[]> files;
     private final ObjectNode settings = Description.JSON.createObjectNode();
@@ -40,7 +46,7 @@ final class PartWriter implements ModelWriter {
     }
 
     /** Does the same for the model itself, whose files do not include these steps before it. */
-    static JsonNode writeModel(Kind<?> kind, Model model, List<String> steps, Map<String, byte[]> files)
+    static ObjectNode writeModel(Kind<?> kind, Model model, List<String> steps, Map<String, byte[]> files)
             throws IOException {
         PartWriter out = new PartWriter("", files);
         if (!steps.isEmpty() && model instanceof Exportable exportable) {
@@ -49,9 +55,16 @@ final class PartWriter implements ModelWriter {
             kind.write(model, out);
         }
         if (!steps.isEmpty()) {
-            out.file("README.txt", NOTICE.formatted(String.join(", ", steps)).getBytes(StandardCharsets.UTF_8));
+            out.file("README.txt", notice(steps).getBytes(StandardCharsets.UTF_8));
         }
         return out.settings;
+    }
+
+    private static String notice(List<String> lacking) {
+        List<String> steps =
+                lacking.stream().filter(step -> !step.equals(Extras.THRESHOLD)).toList();
+        return (steps.isEmpty() ? "" : NOTICE.formatted(String.join(", ", steps)))
+                + (lacking.contains(Extras.THRESHOLD) ? THRESHOLD_NOTICE : "");
     }
 
     @Override

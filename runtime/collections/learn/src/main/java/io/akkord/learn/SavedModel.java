@@ -1,6 +1,8 @@
 package io.akkord.learn;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.akkord.learn.convert.ModelParts;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Transform;
@@ -13,15 +15,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** A model as the content of its folder. */
 record SavedModel(Description description, Map<String, byte[]> files) {
 
     static SavedModel of(Model whole) throws IOException {
-        PreparedModel prepared =
-                whole instanceof PreparedModel it ? it : new PreparedModel(whole.layout(), List.of(), whole);
-        if (!prepared.steps().isEmpty() && prepared.model() instanceof Exportable inner) {
-            Optional<Model> inclusive = inner.including(prepared.layout(), prepared.steps());
+        ModelParts prepared = ModelParts.of(whole);
+        Layout layout = whole.layout();
+        // A file that includes the steps would look complete, although it lacks the threshold.
+        if (!prepared.steps().isEmpty()
+                && prepared.threshold().isEmpty()
+                && prepared.core() instanceof Exportable inner) {
+            Optional<Model> inclusive = inner.including(layout, prepared.steps());
             if (inclusive.isPresent()) {
                 return of(inclusive.get());
             }
@@ -33,17 +39,21 @@ record SavedModel(Description description, Map<String, byte[]> files) {
             String prefix = Description.prefixOfStep(steps.size());
             steps.add(new Description.Step(kind.name(), PartWriter.write(kind, step, prefix, files)));
         }
-        Kind<?> kind = Kind.of(prepared.model(), Kinds.MODELS);
-        List<String> lacking = steps.stream().map(Description.Step::kind).toList();
-        JsonNode settings = PartWriter.writeModel(kind, prepared.model(), lacking, files);
+        Kind<?> kind = Kind.of(prepared.core(), Kinds.MODELS);
+        List<String> lacking = Stream.concat(
+                        steps.stream().map(Description.Step::kind),
+                        prepared.threshold().stream().map(any -> Extras.THRESHOLD))
+                .toList();
+        ObjectNode settings = PartWriter.writeModel(kind, prepared.core(), lacking, files);
+        int version = Extras.write(layout, prepared.threshold(), settings);
         Map<String, String> checksums = new TreeMap<>();
         files.forEach((name, content) -> checksums.put(name, Description.checksum(content)));
         return new SavedModel(
                 new Description(
                         Description.FORMAT,
-                        Description.VERSION,
+                        version,
                         kind.name(),
-                        whole.layout(),
+                        new Description.Features(layout.shape(), layout.names(), layout.texts()),
                         whole.target(),
                         settings,
                         steps,
@@ -53,7 +63,8 @@ record SavedModel(Description description, Map<String, byte[]> files) {
 
     /** @param url of its folder, for errors */
     Model toModel(String url) {
-        Layout layout = description.layout();
+        Layout raw = intact(url, () -> Extras.layout(description));
+        Layout layout = raw;
         List<Transform> steps = new ArrayList<>();
         for (Description.Step saved : description.preparation()) {
             PartReader in = reader(layout, saved.settings(), Description.prefixOfStep(steps.size()));
@@ -62,7 +73,8 @@ record SavedModel(Description description, Map<String, byte[]> files) {
             layout = step.layout();
         }
         Model model = read(description.kind(), Kinds.MODELS, reader(layout, description.settings(), ""), url);
-        return steps.isEmpty() ? model : new PreparedModel(description.layout(), steps, model);
+        Model prepared = steps.isEmpty() ? model : new PreparedModel(raw, steps, model);
+        return intact(url, () -> Extras.withThreshold(prepared, description));
     }
 
     private PartReader reader(Layout layout, JsonNode settings, String prefix) {
@@ -73,8 +85,16 @@ record SavedModel(Description description, Map<String, byte[]> files) {
         Kind<? extends T> kind = Kind.named(name, known)
                 .orElseThrow(() -> new LearnException(url + " has the kind \"" + name
                         + "\", and this Akkord knows only " + Kind.names(known) + "; use a newer one"));
+        return intact(url, () -> kind.reading().read(in));
+    }
+
+    private interface Part<T> {
+        T read() throws IOException;
+    }
+
+    private static <T> T intact(String url, Part<T> part) {
         try {
-            return kind.reading().read(in);
+            return part.read();
         } catch (IOException | LearnException | IllegalArgumentException e) {
             throw Description.damaged(url, String.valueOf(e.getMessage()));
         }

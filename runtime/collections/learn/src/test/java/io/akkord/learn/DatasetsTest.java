@@ -81,7 +81,8 @@ class DatasetsTest {
     void columnsThatCannotBeLearntFromAreRefusedByName() throws IOException {
         Table table = csv("day,size,kind\n2026-01-02,1,a\n2026-01-03,2,\n");
 
-        assertThatThrownBy(() -> datasets.of(table).classes("kind")).hasMessageContaining("\"day\" is a DATE");
+        assertThatThrownBy(() -> datasets.of(table.with("day", "[day]")).classes("kind"))
+                .hasMessageContaining("\"day\" is a DATE[]");
         assertThatThrownBy(() -> datasets.of(table).features("size").number("kind"))
                 .hasMessageContaining("give it as classes");
         assertThatThrownBy(() -> datasets.of(table).features("size").number("size"))

@@ -53,7 +53,9 @@ record InputFile(String text, Layout wanted) {
         if (!Compression.withoutEnding(text).matches("(?is).*\\.(csv|tsv|tab)")) {
             return guessed;
         }
-        List<String> numbers = wanted.numbers();
+        List<String> numbers = wanted.numbers().stream()
+                .filter(name -> wanted.timeType(name).isEmpty())
+                .toList();
         Map<String, String> types = new HashMap<>();
         for (Column column : guessed.schema()) {
             boolean isText = column.type().equals("VARCHAR");

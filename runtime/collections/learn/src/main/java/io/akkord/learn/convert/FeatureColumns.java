@@ -11,13 +11,13 @@ import io.akkord.table.value.SqlType;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Which columns of a table are the features of its rows.
@@ -36,12 +36,13 @@ public record FeatureColumns(List<Column> all, List<Integer> numbers, List<Integ
     static FeatureColumns byType(List<Column> all, List<Integer> some) {
         some.stream()
                 .map(all::get)
-                .filter(column -> !isNumber(column) && !isText(column))
+                .filter(column ->
+                        !isNumber(column) && !isText(column) && timeType(column).isEmpty())
                 .findFirst()
                 .ifPresent(column -> {
                     throw new LearnException(
                             "the column " + Sql.name(column.name()) + " is a " + column.type()
-                                    + ", and only numbers, booleans and texts can be learnt from; leave it out, or derive such of it");
+                                    + ", and only numbers, booleans, dates, times and texts can be learnt from; leave it out, or derive such of it");
                 });
         Map<Boolean, List<Integer>> split =
                 some.stream().collect(Collectors.partitioningBy(place -> isText(all.get(place))));
@@ -60,8 +61,10 @@ public record FeatureColumns(List<Column> all, List<Integer> numbers, List<Integ
                 byOrder ? IntStream.range(0, all.size()).boxed().toList() : places(wanted.numbers(), names);
         List<Integer> texts = places(wanted.texts(), names);
         // A column without any value is taken for a text, and one of postal codes for whole numbers.
-        require(all, numbers, column -> isNumber(column) || isText(column), "a number");
-        require(all, texts, column -> isText(column) || isWhole(column), "a text");
+        for (int i = 0; i < numbers.size(); i++) {
+            requireNumber(all.get(numbers.get(i)), wanted.timeType(wanted.name(i)));
+        }
+        texts.stream().map(all::get).forEach(FeatureColumns::requireText);
         return new FeatureColumns(all, numbers, texts);
     }
 
@@ -71,11 +74,33 @@ public record FeatureColumns(List<Column> all, List<Integer> numbers, List<Integ
                 .toList();
     }
 
-    private static void require(List<Column> all, List<Integer> places, Predicate<Column> fits, String what) {
-        places.stream().map(all::get).filter(fits.negate()).findFirst().ifPresent(column -> {
-            throw new LearnException("the column " + Sql.name(column.name()) + " is a " + column.type()
-                    + ", but the model takes it as " + what + "; give it that type");
-        });
+    private static void requireNumber(Column column, Optional<String> wanted) {
+        boolean fits = wanted.isEmpty() ? isNumber(column) : FeatureMatch.haveOneUnit(timeType(column), wanted);
+        if (!fits && !isText(column)) {
+            throw FeatureMatch.wrongType(column.name(), column.type(), wanted);
+        }
+    }
+
+    private static void requireText(Column column) {
+        if (!isText(column) && !isWhole(column)) {
+            throw Spellings.lost(column.name(), "is a " + column.type());
+        }
+    }
+
+    /** Returns the type that the column has among the {@link Layout#times()}, if it holds dates or times. */
+    static Optional<String> timeType(Column column) {
+        return column.type().matches("TIMESTAMP(_[MN]?S| WITH TIME ZONE|TZ)?")
+                ? Optional.of("TIMESTAMP")
+                : Optional.of(column.type()).filter(type -> type.equals("DATE") || type.equals("TIME"));
+    }
+
+    /** Returns the SQL that makes a number of a value of the column. */
+    static String asDouble(String value, Column column) {
+        if (timeType(column).isEmpty()) {
+            return Sql.cast(value, "DOUBLE");
+        }
+        // The engine gives NULL for an infinite date, which must not pass for a missing one.
+        return "if(" + value + " IS NULL, NULL, coalesce(epoch_us(" + value + ")::DOUBLE / 1000000, 'inf'))";
     }
 
     static boolean isText(Column column) {
@@ -92,7 +117,10 @@ public record FeatureColumns(List<Column> all, List<Integer> numbers, List<Integ
     }
 
     Layout layout() {
-        return Layout.of(names(numbers), names(texts));
+        Map<String, String> times = new HashMap<>();
+        numbers.stream().map(all::get).forEach(column -> timeType(column)
+                .ifPresent(type -> times.put(column.name(), type)));
+        return new Layout(List.of(numbers.size()), names(numbers), names(texts), Optional.of(times));
     }
 
     private List<String> names(List<Integer> places) {
@@ -118,8 +146,7 @@ public record FeatureColumns(List<Column> all, List<Integer> numbers, List<Integ
     }
 
     private String asNumber(int place) {
-        String value = "#" + (place + 1);
-        return isText(all.get(place)) ? value : "coalesce(" + Sql.cast(value, "DOUBLE") + ", 'nan')";
+        return "coalesce(" + asDouble("#" + (place + 1), all.get(place)) + ", 'nan')";
     }
 
     private static String asText(int place) {
@@ -132,34 +159,22 @@ public record FeatureColumns(List<Column> all, List<Integer> numbers, List<Integ
         private final List<List<String>> words = Stream.<List<String>>generate(ArrayList::new)
                 .limit(texts.size())
                 .toList();
-        private final boolean[] mustBeNull = new boolean[numbers.size()];
+
         private int at;
 
         Collector(int count) {
             values = Rows.allocate(count, numbers.size());
-            for (int i = 0; i < mustBeNull.length; i++) {
-                mustBeNull[i] = isText(all.get(numbers.get(i)));
-            }
         }
 
         @Override
         public Boolean read(ResultSet row) throws SQLException {
-            for (int i = 0; i < mustBeNull.length; i++) {
-                values[at++] = mustBeNull[i] ? missing(row.getString(i + 1), i) : row.getDouble(i + 1);
+            for (int i = 0; i < numbers.size(); i++) {
+                values[at++] = row.getDouble(i + 1);
             }
             for (int i = 0; i < words.size(); i++) {
-                words.get(i).add(row.getString(mustBeNull.length + i + 1));
+                words.get(i).add(row.getString(numbers.size() + i + 1));
             }
             return true;
-        }
-
-        private double missing(@Nullable String text, int number) {
-            if (text != null) {
-                throw new LearnException(
-                        "the column " + Sql.name(all.get(numbers.get(number)).name()) + " is one of texts, such as "
-                                + Sql.text(text) + ", but the model takes it as a number; give it that type");
-            }
-            return Double.NaN;
         }
     }
 }

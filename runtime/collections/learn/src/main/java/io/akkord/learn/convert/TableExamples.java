@@ -70,6 +70,15 @@ public record TableExamples(FeatureColumns features, Target target, int label, i
 
     /** For workers. Only now is it known how many rows a partition of the table has, and so into how many it is cut. */
     public Task<List<Stored>> cut(int number, Partition kept) {
+        return slices(number, Task.literal(kept), kept, (stored, first, count) -> stored);
+    }
+
+    /** Adds to what is known of a slice of a table's partition. */
+    interface Completion {
+        Task<Stored> apply(Task<Stored> stored, long first, int count);
+    }
+
+    Task<List<Stored>> slices(int number, Task<Partition> whole, Partition kept, Completion completion) {
         var rows = (io.akkord.table.engine.Rows) kept;
         long bytes = (features.numbers().size() + 2L) * Double.BYTES
                 + (features.texts().isEmpty()
@@ -78,13 +87,17 @@ public record TableExamples(FeatureColumns features, Target target, int label, i
         int each = Slices.rowsOfEach(rows.count(), bytes, partitionBytes);
         Task<TableExamples> self = Task.literal(this);
         Task<Layout> layout = self.map(TableExamples::layout);
-        Task<Partition> whole = Task.literal(kept);
+
         return Task.gather(LongStream.iterate(0, first -> first < rows.count(), first -> first + each)
-                .mapToObj(first -> Stored.storing(
-                        layout,
-                        Task.literal(target),
-                        number + "-" + first / each,
-                        Task.combine(TableExamples::read, self, whole, Task.literal(first), Task.literal(each))))
+                .mapToObj(first -> completion.apply(
+                        Stored.storing(
+                                layout,
+                                Task.literal(target),
+                                number + "-" + first / each,
+                                Task.combine(
+                                        TableExamples::read, self, whole, Task.literal(first), Task.literal(each))),
+                        first,
+                        each))
                 .toList());
     }
 

@@ -2,6 +2,7 @@ package io.akkord.learn.data;
 
 import io.akkord.api.Internal;
 import io.akkord.api.StableHash;
+import io.akkord.api.internal.Added;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import java.util.stream.DoubleStream;
  * @param least of the labels, if they are numbers
  * @param gap the first number that is missing
  * @param flaw the first value that nothing can be learnt from
+ * @param ignored how many rows have the weight 0; only the digest includes them
  */
 @Internal
 public record Census(
@@ -27,20 +29,26 @@ public record Census(
         double most,
         boolean isWeighted,
         Optional<Finding> gap,
-        Optional<Finding> flaw) {
+        Optional<Finding> flaw,
+        @Added Optional<Integer> ignored) {
 
     /**
      * Something in a row, counted from 0 in its partition.
      */
     public record Finding(int row, String what, String advice) {
 
-        String describe(long rowsBefore) {
-            return what + " in row " + (rowsBefore + row + 1) + (advice.isEmpty() ? "" : "; " + advice);
+        String describe(String place) {
+            return what + " in " + place + (advice.isEmpty() ? "" : "; " + advice);
+        }
+
+        private Finding among(Examples all) {
+            return new Finding(all.countingRows()[row], what, advice);
         }
     }
 
     /** For workers. */
-    public static Census of(Layout layout, Target target, Examples examples) {
+    public static Census of(Layout layout, Target target, Examples all) {
+        Examples examples = all.withoutZeroWeights();
         Rows rows = examples.rows();
         Optional<Finding> flaw = find(layout, rows, Double::isInfinite, "is infinite", "give finite numbers")
                 .or(() -> flawOf(target, examples));
@@ -54,13 +62,14 @@ public record Census(
         DoubleSummaryStatistics labels = DoubleStream.of(examples.labels()).summaryStatistics();
         return new Census(
                 rows.count(),
-                digestOf(examples),
+                digestOf(all),
                 classes,
                 labels.getMin(),
                 labels.getMax(),
                 examples.weights().length > 0,
-                find(layout, rows, Double::isNaN, "is missing", ""),
-                flaw);
+                find(layout, rows, Double::isNaN, "is missing", "").map(found -> found.among(all)),
+                flaw.map(found -> found.among(all)),
+                Optional.of(all.count() - rows.count()).filter(ignored -> ignored > 0));
     }
 
     static long digestOf(Examples examples) {
@@ -93,7 +102,7 @@ public record Census(
             double weight = examples.weight(row);
             if (!(weight > 0 && Double.isFinite(weight))) {
                 return Optional.of(new Finding(
-                        row, "the weight is " + weight, "give a finite number above 0, or leave the row out"));
+                        row, "the weight is " + weight, "give a finite number of 0 or more, or leave the row out"));
             }
         }
         return Optional.empty();

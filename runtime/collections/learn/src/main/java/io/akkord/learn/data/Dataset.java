@@ -4,6 +4,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.Parts;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.api.internal.Added;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -25,13 +26,24 @@ public record Dataset(
         List<Partition> partitions,
         List<Transform> transforms,
         Optional<String> gap,
-        boolean isWeighted) {
+        boolean isWeighted,
+        @Added Optional<DatasetTraits> traits) {
 
     /** Rows with fewer features are always dense. */
     private static final int FEWEST_SPARSE_FEATURES = 64;
 
     /** Rows are sparse if at most this share of their numbers has to be stored. */
     private static final double MOST_DENSITY = 1 / 3.0;
+
+    public Dataset(
+            Layout stored,
+            Target target,
+            List<Partition> partitions,
+            List<Transform> transforms,
+            Optional<String> gap,
+            boolean isWeighted) {
+        this(stored, target, partitions, transforms, gap, isWeighted, Optional.empty());
+    }
 
     public Dataset {
         partitions = List.copyOf(partitions);
@@ -138,25 +150,38 @@ public record Dataset(
                 .toList();
     }
 
-    /** Sets a share of the rows of each class aside, at random, but leaves one to learn from. */
+    /** Returns the column of times or groups by which it is split, if there is one. */
+    public Optional<SplitKey> splitKey() {
+        return traits.flatMap(DatasetTraits::splitKey);
+    }
+
+    /**
+     * Sets a share of the rows of each class aside, at random, but leaves one to learn from. If the dataset has times, it sets the
+     * latest rows aside instead, and if it has groups, whole groups.
+     */
     public Split split(double testShare, long seed) {
         requireShare(testShare);
+        if (splitKey().isPresent()) {
+            return splitKey().get().split(this, testShare, seed);
+        }
         List<Long> to = counts().stream()
                 .map(rows -> Math.max(0, Math.min(rows - 1, Math.round(rows * testShare))))
                 .toList();
         return around(seed, Collections.nCopies(to.size(), 0L), to);
     }
 
-    /** Splits for cross-validation: each row is in the test of one, and each test has the classes in the proportions of the whole. */
+    /**
+     * Splits for cross-validation: each row is in the test of one, and each test has the classes in the proportions of the whole. If
+     * the dataset has groups, each test has whole groups instead. If it has times, the tests are consecutive periods, and each training
+     * has the rows before its test. A rare class may have no rows in a training.
+     */
     public List<Split> folds(int folds, long seed) {
         if (folds < 2 || folds > count()) {
             throw new LearnException(
                     "there are to be " + folds + " folds of " + count() + " rows; give 2 to " + count());
         }
-        int single = counts().indexOf(1L);
-        if (single >= 0) {
-            throw new LearnException("the class \"" + target.classes().get(single)
-                    + "\" has one row, so one fold would lack it; drop the row, or give more of its class");
+        if (splitKey().isPresent()) {
+            return splitKey().get().folds(this, folds, seed);
         }
         return IntStream.range(0, folds)
                 .mapToObj(fold -> around(seed, rowsBefore(fold, folds), rowsBefore(fold + 1, folds)))
@@ -199,14 +224,20 @@ public record Dataset(
 
     private Dataset cut(long seed, List<Long> from, List<Long> to, boolean inside) {
         List<Ranks> ranks = ranks();
-        List<Partition> left = IntStream.range(0, partitions.size())
-                .mapToObj(i -> partitions.get(i).after(new Cut(ranks.get(i), seed, from, to, inside)))
-                .filter(partition -> partition.count() > 0)
-                .toList();
+        return withPartitions(
+                IntStream.range(0, partitions.size()).mapToObj(i -> partitions
+                        .get(i)
+                        .after(new Cut(ranks.get(i), seed, from, to, inside, Optional.empty()))),
+                isWeighted);
+    }
+
+    Dataset withPartitions(Stream<Partition> changed, boolean hasWeights) {
+        List<Partition> left =
+                changed.filter(partition -> partition.count() > 0).toList();
         if (left.isEmpty()) {
             throw new LearnException("of " + count() + " rows none would be left; give more rows, or a larger share");
         }
-        return new Dataset(stored, target, left, transforms, gap, isWeighted);
+        return new Dataset(stored, target, left, transforms, gap, hasWeights, traits);
     }
 
     private List<Ranks> ranks() {
@@ -238,7 +269,7 @@ public record Dataset(
     public Dataset with(Transform next) {
         List<Transform> all =
                 Stream.concat(transforms.stream(), Stream.of(next)).toList();
-        return new Dataset(stored, target, partitions, all, next.fills() ? Optional.empty() : gap, isWeighted);
+        return new Dataset(stored, target, partitions, all, next.fills() ? Optional.empty() : gap, isWeighted, traits);
     }
 
     /** For workers. */

@@ -110,6 +110,15 @@ public record Examples(Rows rows, List<String> classes, double[] labels, double[
         return pieces.stream().map(column).flatMapToDouble(Arrays::stream).toArray();
     }
 
+    /** Returns the indices of the rows whose weight is not 0. */
+    int[] countingRows() {
+        return IntStream.range(0, count()).filter(row -> weight(row) != 0).toArray();
+    }
+
+    Examples withoutZeroWeights() {
+        return DoubleStream.of(weights).anyMatch(weight -> weight == 0) ? pick(countingRows()) : this;
+    }
+
     /** The same with labels that count among all classes. */
     Examples among(List<String> all) {
         if (classes.equals(all)) {

@@ -1,8 +1,13 @@
 package io.akkord.learn.data;
 
+import io.akkord.api.internal.Added;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -12,13 +17,22 @@ import java.util.stream.Stream;
  * @param shape of the numbers: one axis, or channels, height and width of an image
  * @param names of the numbers; none if they go by their position, as {@code x0}, {@code x1} and so on
  * @param texts the names of the texts
+ * @param times the numbers that came from dates or times, by name, each with its type: {@code DATE} or {@code TIMESTAMP} for seconds
+ *     since 1970, and {@code TIME} for seconds since midnight
  */
-public record Layout(List<Integer> shape, List<String> names, List<String> texts) {
+public record Layout(
+        List<Integer> shape, List<String> names, List<String> texts, @Added Optional<Map<String, String>> times) {
+
+    /** Makes a layout without dates or times. */
+    public Layout(List<Integer> shape, List<String> names, List<String> texts) {
+        this(shape, names, texts, Optional.empty());
+    }
 
     public Layout {
         shape = List.copyOf(shape);
         names = List.copyOf(names);
         texts = List.copyOf(texts);
+        times = times.filter(types -> !types.isEmpty()).map(types -> Collections.unmodifiableMap(new TreeMap<>(types)));
         if (shape.isEmpty() || shape.stream().anyMatch(length -> length < 0)) {
             throw new LearnException("the shape of a row is " + shape + "; give one or more lengths of 0 or more");
         }
@@ -61,6 +75,11 @@ public record Layout(List<Integer> shape, List<String> names, List<String> texts
     /** The names of all numbers, whether given or by position. */
     public List<String> numbers() {
         return IntStream.range(0, width()).mapToObj(this::name).toList();
+    }
+
+    /** Returns the type of a number that is among the {@link #times()}. */
+    public Optional<String> timeType(String name) {
+        return times.flatMap(types -> Optional.ofNullable(types.get(name)));
     }
 
     /** Refuses rows of another layout, and names the first difference. Numbers without names fit any names. */

@@ -34,10 +34,18 @@ public final class Needs {
         return this;
     }
 
-    /** Classes or numbers to learn. */
+    /** Classes or numbers to learn, which must not be the same in all rows. */
     public Needs labels() {
         if (data.target().kind() == Target.Kind.NONE) {
             throw refusal("labels, but the data has none; name its classes or its number");
+        }
+        data.traits().flatMap(DatasetTraits::unlearnable).ifPresent(reason -> {
+            throw new LearnException(reason);
+        });
+        int only = data.counts().indexOf(data.count());
+        if (data.target().hasClasses() && only >= 0) {
+            throw new LearnException(
+                    constant(data.target(), "\"" + data.target().classes().get(only) + "\""));
         }
         return this;
     }
@@ -58,6 +66,11 @@ public final class Needs {
             throw refusal("rows that count alike, but these have weights; leave them out");
         }
         return this;
+    }
+
+    static String constant(Target target, String value) {
+        return "the label \"" + target.name() + "\" is " + value
+                + " in every row of the training, so there is nothing to learn; give rows with other labels too";
     }
 
     private static String words(Target.Kind kind) {

@@ -3,7 +3,11 @@ package io.akkord.learn.data;
 import io.akkord.api.GraphId;
 import io.akkord.api.Internal;
 import io.akkord.api.Task;
+import io.akkord.api.internal.Added;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
 /**
@@ -12,9 +16,22 @@ import java.util.stream.Stream;
  * @param graph that holds the {@link Examples} under the key
  * @param digest of those: a training on other rows under the same name is so other work
  * @param rows how many of each class are left after the cuts
+ * @param segments of the rows that are left, if the dataset has a {@link SplitKey}
+ * @param classWeights for each class the factor of its rows' weights
  */
 @Internal
-public record Partition(String graph, String key, long digest, List<Cut> cuts, List<Integer> rows) {
+public record Partition(
+        String graph,
+        String key,
+        long digest,
+        List<Cut> cuts,
+        List<Integer> rows,
+        @Added Optional<PackedSegments> segments,
+        @Added Optional<List<Double>> classWeights) {
+
+    public Partition(String graph, String key, long digest, List<Cut> cuts, List<Integer> rows) {
+        this(graph, key, digest, cuts, rows, Optional.empty(), Optional.empty());
+    }
 
     public Partition {
         cuts = List.copyOf(cuts);
@@ -26,13 +43,52 @@ public record Partition(String graph, String key, long digest, List<Cut> cuts, L
     }
 
     Partition after(Cut cut) {
+        return after(cut, cut.kept(rows), segments.map(all -> all.with(cut.keptSegments(all.unpacked()))));
+    }
+
+    private Partition after(Cut cut, List<Integer> counts, Optional<PackedSegments> left) {
         return new Partition(
-                graph, key, digest, Stream.concat(cuts.stream(), Stream.of(cut)).toList(), cut.kept(rows));
+                graph, key, digest, Stream.concat(cuts.stream(), Stream.of(cut)).toList(), counts, left, classWeights);
+    }
+
+    /** Keeps the segments with these indices. */
+    Partition only(IntPredicate indices) {
+        List<Segment> left = new ArrayList<>();
+        List<Integer> ranges = new ArrayList<>();
+        int start = 0;
+        for (Segment segment : segments.orElseThrow().unpacked()) {
+            boolean isKept = indices.test(segment.index());
+            if (isKept != (ranges.size() % 2 == 1)) {
+                ranges.add(start);
+            }
+            if (isKept) {
+                left.add(segment);
+            }
+            start += segment.count();
+        }
+        if (ranges.size() % 2 == 1) {
+            ranges.add(start);
+        }
+        List<Integer> counts =
+                left.stream().reduce(Segment::plus).map(Segment::rows).orElse(List.of());
+        return counts.equals(rows) ? this : after(Cut.ofRanges(ranges), counts, segments.map(all -> all.with(left)));
+    }
+
+    Partition withSegments(Optional<PackedSegments> value) {
+        return new Partition(graph, key, digest, cuts, rows, value, classWeights);
+    }
+
+    Partition withClassWeights(Optional<List<Double>> value) {
+        return new Partition(graph, key, digest, cuts, rows, segments, value);
     }
 
     Task<Examples> read(Target target) {
         Task<Examples> stored = Task.of(new GraphId(graph), key, Examples.class);
-        return Task.combine(Partition::select, Task.literal(this), Task.literal(target.classes()), stored);
+        return Task.combine(
+                Partition::select,
+                Task.literal(withSegments(Optional.empty())),
+                Task.literal(target.classes()),
+                stored);
     }
 
     /** For workers. */
@@ -41,10 +97,10 @@ public record Partition(String graph, String key, long digest, List<Cut> cuts, L
             throw new LearnException("the graph " + graph + " holds other rows than when the dataset was made;"
                     + " make the dataset again");
         }
-        Examples left = stored.among(classes);
+        Examples left = stored.withoutZeroWeights().among(classes);
         for (Cut cut : cuts) {
             left = cut.apply(left);
         }
-        return left;
+        return classWeights.isPresent() ? ClassWeighting.apply(classWeights.get(), left) : left;
     }
 }

@@ -2,15 +2,18 @@ package io.akkord.learn.data;
 
 import io.akkord.api.Internal;
 import io.akkord.api.Task;
+import io.akkord.api.internal.Added;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A partition that a graph has made durable under a key.
  *
  * @param leftOut what did not become a row of it, and why
+ * @param segments are present if the rows are sorted by a {@link SplitKey}; they count the partition's own classes, sorted as strings
  */
 @Internal
-public record Stored(String key, Census census, List<String> leftOut) {
+public record Stored(String key, Census census, List<String> leftOut, @Added Optional<List<Segment>> segments) {
 
     public Stored {
         leftOut = List.copyOf(leftOut);
@@ -35,12 +38,17 @@ public record Stored(String key, Census census, List<String> leftOut) {
 
     /** For workers. */
     public static Stored of(String key, Layout layout, Target target, Examples examples) {
-        return new Stored(key, Census.of(layout, target, examples), List.of());
+        return new Stored(key, Census.of(layout, target, examples), List.of(), Optional.empty());
     }
 
     /** For workers. */
     public Stored without(List<String> reasons) {
-        return new Stored(key, census, reasons);
+        return new Stored(key, census, reasons, segments);
+    }
+
+    /** For workers. */
+    public Stored withSegments(List<Segment> found) {
+        return new Stored(key, census, leftOut, Optional.of(found));
     }
 
     /** For workers. */

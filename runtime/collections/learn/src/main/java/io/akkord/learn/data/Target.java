@@ -50,6 +50,16 @@ public record Target(Kind kind, String name, List<String> classes) {
         return kind == Kind.CLASSES;
     }
 
+    /** Returns the index of a class, and refuses a name that no class has. */
+    public int indexOf(String label) {
+        int index = classes.indexOf(label);
+        if (index < 0) {
+            throw new LearnException("there is no class \"" + label + "\"; "
+                    + (hasClasses() ? "there are " + classes : "\"" + name + "\" has no classes"));
+        }
+        return index;
+    }
+
     /** The same with these classes, each once: by their values if all are whole numbers, else as strings are ordered. */
     Target among(Collection<String> names) {
         boolean numeric = names.stream().allMatch(each -> each.matches("-?\\d{1,18}"));

@@ -7,7 +7,7 @@ import io.akkord.learn.data.Split;
 import io.akkord.learn.model.Learner;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
+import java.util.function.ToDoubleFunction;
 
 /** How a learner does on rows that it has not seen: it is fitted once for each fold, to all rows but those of the fold. */
 public record CrossValidation(List<Evaluation> folds) {
@@ -24,8 +24,17 @@ public record CrossValidation(List<Evaluation> folds) {
     }
 
     public static Task<CrossValidation> of(Learner learner, List<Split> splits) {
+        return of(learner, splits, new Scorer[0]);
+    }
+
+    /** Also computes these metrics in each fold, as {@link Evaluation#of(Task, Dataset, Scorer...)} does. */
+    public static Task<CrossValidation> of(Learner learner, Dataset data, int folds, Scorer... further) {
+        return of(learner, data.folds(folds, 0), further);
+    }
+
+    public static Task<CrossValidation> of(Learner learner, List<Split> splits, Scorer... further) {
         return Task.gather(splits.stream()
-                        .map(split -> Evaluation.of(learner.fit(split.training()), split.test()))
+                        .map(split -> Evaluation.of(learner.fit(split.training()), split.test(), further))
                         .toList())
                 .map(CrossValidation::of);
     }
@@ -37,18 +46,38 @@ public record CrossValidation(List<Evaluation> folds) {
 
     /** One for each fold. */
     public List<Double> scores(Metric metric) {
+        return scores((Scorer) metric);
+    }
+
+    public List<Double> scores(Scorer metric) {
         return folds.stream().map(metric::of).toList();
     }
 
     public double mean(Metric metric) {
-        return folds.stream().mapToDouble(metric::of).average().orElseThrow();
+        return meanOf(metric::of);
+    }
+
+    public double mean(Scorer metric) {
+        return meanOf(metric::of);
+    }
+
+    private double meanOf(ToDoubleFunction<Evaluation> score) {
+        return folds.stream().mapToDouble(score).average().orElseThrow();
     }
 
     /** The standard deviation of the scores. */
     public double spread(Metric metric) {
-        double mean = mean(metric);
+        return spreadOf(metric::of);
+    }
+
+    public double spread(Scorer metric) {
+        return spreadOf(metric::of);
+    }
+
+    private double spreadOf(ToDoubleFunction<Evaluation> score) {
+        double mean = meanOf(score);
         return Math.sqrt(folds.stream()
-                .mapToDouble(fold -> metric.of(fold) - mean)
+                .mapToDouble(fold -> score.applyAsDouble(fold) - mean)
                 .map(distance -> distance * distance)
                 .average()
                 .orElseThrow());
@@ -61,13 +90,8 @@ public record CrossValidation(List<Evaluation> folds) {
 
     @Override
     public String toString() {
-        return folds.get(0).metrics().stream()
-                .map(metric -> String.format(
-                        Locale.ROOT,
-                        "%n%-17s  %s +- %s",
-                        metric,
-                        Metric.text(mean(metric)),
-                        Metric.text(spread(metric))))
-                .collect(Collectors.joining("", String.format(Locale.ROOT, "%-17s  %d", "folds", folds.size()), ""));
+        return String.format(Locale.ROOT, "%-17s  %d", "folds", folds.size())
+                + Report.metrics(
+                        folds.get(0), score -> Metric.text(meanOf(score)) + " +- " + Metric.text(spreadOf(score)));
     }
 }

@@ -1,9 +1,11 @@
 package io.akkord.learn.evaluate;
 
 import io.akkord.learn.data.Examples;
+import io.akkord.learn.data.LearnException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToDoubleBiFunction;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
@@ -55,6 +57,46 @@ public record Curve(String label, double loss, Histogram histogram) {
             points.add(new Point(wrong / negatives, right / positives, right / (right + wrong)));
         }
         return points;
+    }
+
+    /** Returns the threshold of each of the {@link #points()}: rows with at least this probability count as the class. The first is infinite. */
+    public List<Double> thresholds() {
+        int bins = histogram.keys().length;
+        return IntStream.rangeClosed(0, bins)
+                .mapToObj(point -> point == 0 ? Double.POSITIVE_INFINITY : histogram.lowerBound(bins - point))
+                .toList();
+    }
+
+    /** Returns the threshold with the best precision among those that give at least this recall. */
+    public double thresholdForRecall(double least) {
+        return best("a recall of " + least, point -> point.recall >= least ? point.precision : 0);
+    }
+
+    /** Returns the threshold with the best recall among those that give at least this precision. */
+    public double thresholdForPrecision(double least) {
+        return best("a precision of " + least, point -> point.precision >= least ? point.recall : 0);
+    }
+
+    /** Returns the threshold that gives the class its best F1. */
+    public double thresholdForBestF1() {
+        return best("an F1 above 0", point -> point.precision * point.recall / (point.precision + point.recall));
+    }
+
+    /** Returns the highest threshold with the greatest merit, which must be above 0. */
+    private double best(String wanted, ToDoubleFunction<Point> merit) {
+        List<Point> points = points();
+        // Rounding may leave the recall of all rows just below 1.
+        double full = points.get(points.size() - 1).recall;
+        double[] merits = points.stream()
+                .map(each -> new Point(each.falsePositiveRate, each.recall / full, each.precision))
+                .mapToDouble(merit)
+                .toArray();
+        return thresholds()
+                .get(IntStream.range(1, merits.length)
+                        .filter(point -> merits[point] > 0)
+                        .reduce((first, next) -> merits[next] > merits[first] ? next : first)
+                        .orElseThrow(() -> new LearnException("no threshold gives \"" + label + "\" " + wanted
+                                + " on these rows; ask for less, or give more rows of the class")));
     }
 
     /** The chance that a row of the class has a higher probability than another row; NaN unless there are both. */

@@ -1,13 +1,17 @@
 package io.akkord.learn.evaluate;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.Added;
+import io.akkord.learn.data.ClassWeighting;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.model.Model;
+import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
-import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -19,29 +23,48 @@ import java.util.stream.Stream;
  * @param confusion without classes if the target is a number
  * @param curves one for each class; none if the model gives no probabilities
  * @param residuals of no weight if the target has classes
+ * @param scores by name, those of the metrics that are computed only if they are named when the evaluation is made
  */
 public record Evaluation(
-        Target target, long count, ConfusionMatrix confusion, List<Curve> curves, Residuals residuals) {
+        Target target,
+        long count,
+        ConfusionMatrix confusion,
+        List<Curve> curves,
+        Residuals residuals,
+        @Added Optional<Map<String, Double>> scores) {
     static final int FAN_IN = 8;
 
     public Evaluation {
         curves = List.copyOf(curves);
+        scores = scores.map(all -> Collections.unmodifiableMap(new TreeMap<>(all)));
     }
 
-    /** Predicts each partition where it lies. Classes are matched by name, so the rows may be of any dataset with the model's features. */
+    public Evaluation(Target target, long count, ConfusionMatrix confusion, List<Curve> curves, Residuals residuals) {
+        this(target, count, confusion, curves, residuals, Optional.empty());
+    }
+
+    /** Predicts each partition where it lies. Features and classes are matched by name, and further features are ignored. */
     public static Task<Evaluation> of(Task<Model> model, Dataset test) {
-        Task<Judge> judge = Task.literal(Judge.of(test));
-        List<Task<Evaluation>> parts = test.tasks().stream()
-                .map(examples -> Task.combine(Judge::evaluate, judge, model, examples))
-                .toList();
-        return Task.reduce(parts, FAN_IN, Evaluation::plus).checkpointed();
+        return of(model, test, new Scorer[0]);
     }
 
     public static Task<Evaluation> of(Model model, Dataset test) {
         return of(Task.literal(model), test);
     }
 
-    /** Of the rows of both. */
+    /** Also computes these metrics. The pinball loss, the Poisson deviance and your own metrics are available only in this way. */
+    public static Task<Evaluation> of(Task<Model> model, Dataset test, Scorer... further) {
+        Task<Judge> judge = Task.literal(Judge.of(test));
+        return Scoring.of(test.target(), further)
+                .evaluate(judge, model, ClassWeighting.removed(test).sparseTasks())
+                .checkpointed();
+    }
+
+    public static Task<Evaluation> of(Model model, Dataset test, Scorer... further) {
+        return of(Task.literal(model), test, further);
+    }
+
+    /** Returns the evaluation of the rows of both, without their {@link #scores()}. */
     public Evaluation plus(Evaluation other) {
         if (!target.equals(other.target) || curves.size() != other.curves.size()) {
             throw new LearnException("one evaluation is of " + target + " with " + curves.size()
@@ -110,6 +133,11 @@ public record Evaluation(
                 : 1 - residuals.squared() / residuals.variation();
     }
 
+    /** Returns the curve of one class against the rest, from which a threshold can be chosen. */
+    public Curve curve(String label) {
+        return curves(Metric.ROC_AUC).get(target.indexOf(label));
+    }
+
     /** The curves that {@link #rocAuc()} is the mean of, as a picture. */
     public String rocSvg() {
         return CurvePicture.roc(telling(Metric.ROC_AUC));
@@ -139,7 +167,7 @@ public record Evaluation(
         return residuals;
     }
 
-    private List<Curve> curves(Metric metric) {
+    List<Curve> curves(Scorer metric) {
         metric.requireFit(target);
         if (curves.isEmpty()) {
             throw new LearnException(
@@ -157,8 +185,6 @@ public record Evaluation(
 
     @Override
     public String toString() {
-        return metrics().stream()
-                .map(metric -> String.format(Locale.ROOT, "%n%-17s  %s", metric, Metric.text(metric.of(this))))
-                .collect(Collectors.joining("", String.format(Locale.ROOT, "%-17s  %,d", "rows", count), ""));
+        return Report.of(this);
     }
 }

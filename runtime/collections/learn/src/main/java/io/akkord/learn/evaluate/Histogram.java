@@ -28,6 +28,13 @@ public record Histogram(int mostBins, int dropped, long[] keys, double[] positiv
                 : 2 * HALF - Double.doubleToLongBits(Math.max(0, 1 - probability));
     }
 
+    /** Returns the least probability that falls into a bin. */
+    double lowerBound(int bin) {
+        long key = keys[bin] << dropped;
+        double bound = key <= HALF ? Double.longBitsToDouble(key) : 1 - Double.longBitsToDouble(2 * HALF - key);
+        return key(bound) < key ? Math.nextUp(bound) : bound;
+    }
+
     Histogram plus(Histogram other) {
         return binned(mostBins, List.of(this, other));
     }

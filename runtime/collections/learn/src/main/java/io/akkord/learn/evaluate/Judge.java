@@ -1,12 +1,17 @@
 package io.akkord.learn.evaluate;
 
 import io.akkord.api.Internal;
+import io.akkord.learn.convert.FeatureMatch;
+import io.akkord.learn.convert.LabelMatch;
+import io.akkord.learn.convert.RefusedRow;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
+import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.model.Model;
+import io.akkord.learn.model.ModelFunction;
 import io.akkord.learn.model.Predictions;
 import java.util.Collections;
 import java.util.List;
@@ -20,51 +25,84 @@ import java.util.stream.Stream;
 @Internal
 public record Judge(Layout layout, Target target) {
     static Judge of(Dataset test) {
-        test.neededBy("an evaluation").labels();
+        if (test.target().kind() == Target.Kind.NONE) {
+            throw new LearnException(
+                    "an evaluation needs labels, but the data has none; name its classes or its number");
+        }
         ConfusionMatrix.requireRoom(test.target().classes());
         return new Judge(test.layout(), test.target());
     }
 
     /** For workers. */
     public Evaluation evaluate(Model model, Examples examples) {
-        requireFit(model);
-        return compare(model.predict(examples.rows()), examples);
+        return compare(predict(model, examples));
     }
 
-    void requireFit(Model model) {
-        model.layout().requireSameAs(layout);
+    Outcome predict(Model model, Examples examples) {
+        FeatureMatch match = match(model);
+        try (ModelFunction function = model.function()) {
+            return predict(match, function, examples);
+        }
+    }
+
+    Outcome predict(FeatureMatch match, ModelFunction function, Examples examples) {
+        Rows rows = match.apply(examples.rows());
+        try {
+            return outcome(function.apply(rows), examples);
+        } catch (LearnException refusal) {
+            int row = RefusedRow.find(refusal, function, rows).orElseThrow(() -> refusal);
+            throw RefusedRow.showing(refusal, layout, examples.rows(), row);
+        }
+    }
+
+    /** Refuses a model whose features or labels the rows do not have. */
+    FeatureMatch match(Model model) {
+        FeatureMatch match = FeatureMatch.of(model, layout);
         Target fitted = model.target();
         if (fitted.kind() != target.kind()
-                || (target.hasClasses() && Collections.disjoint(fitted.classes(), target.classes()))) {
+                || (target.hasClasses()
+                        && Collections.disjoint(fitted.classes(), LabelMatch.of(fitted.classes(), target.classes())))) {
             throw new LearnException("the model predicts " + words(fitted) + ", but the rows have " + words(target)
                     + "; give labels like those that it was fitted to");
         }
+        return match;
     }
 
     private static String words(Target target) {
         return "\"" + target.name() + "\" as " + (target.hasClasses() ? "one of " + target.classes() : "a number");
     }
 
-    Evaluation compare(Predictions said, Examples examples) {
+    private Outcome outcome(Predictions said, Examples examples) {
         requireFinite(said.values());
         requireFinite(said.probabilities());
+        Rows none = Rows.of(examples.count(), 0, new double[0]);
         if (!target.hasClasses()) {
-            return new Evaluation(
-                    target, examples.count(), ConfusionMatrix.NONE, List.of(), Residuals.of(said.values(), examples));
+            return new Outcome(examples.with(none), said);
         }
-        List<String> classes = Stream.concat(said.target().classes().stream(), target.classes().stream())
+        List<String> names = LabelMatch.of(said.target().classes(), target.classes());
+        List<String> classes = Stream.concat(said.target().classes().stream(), names.stream())
                 .distinct()
                 .toList();
-        int[] index = target.classes().stream().mapToInt(classes::indexOf).toArray();
+        int[] index = names.stream().mapToInt(classes::indexOf).toArray();
         double[] labels =
                 DoubleStream.of(examples.labels()).map(own -> index[(int) own]).toArray();
-        Examples truth = new Examples(examples.rows(), classes, labels, examples.weights());
+        return new Outcome(new Examples(none, classes, labels, examples.weights()), said);
+    }
+
+    Evaluation compare(Outcome outcome) {
+        Examples truth = outcome.truth();
+        Predictions said = outcome.predicted();
+        if (!target.hasClasses()) {
+            return new Evaluation(
+                    target, truth.count(), ConfusionMatrix.NONE, List.of(), Residuals.of(said.values(), truth));
+        }
+        List<String> classes = truth.classes();
         List<Curve> curves = IntStream.range(0, said.hasProbabilities() ? classes.size() : 0)
                 .mapToObj(label -> Curve.of(label, probabilities(said, label), truth))
                 .toList();
         return new Evaluation(
                 new Target(target.kind(), target.name(), classes),
-                examples.count(),
+                truth.count(),
                 ConfusionMatrix.of(said.values(), truth),
                 curves,
                 Residuals.NONE);

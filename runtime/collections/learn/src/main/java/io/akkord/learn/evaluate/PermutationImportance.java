@@ -2,20 +2,27 @@ package io.akkord.learn.evaluate;
 
 import io.akkord.api.StableHash;
 import io.akkord.api.Task;
+import io.akkord.api.internal.Added;
+import io.akkord.learn.convert.FeatureMatch;
+import io.akkord.learn.data.ClassWeighting;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
-import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.model.Model;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
-/** What each feature is worth to any model: how much its score suffers when the feature's values are shuffled among the rows. */
-public record PermutationImportance(Metric metric, int repeats, long seed) {
+/**
+ * What each feature is worth to any model: how much its score suffers when the feature's values are shuffled among the rows.
+ *
+ * @param scorer if present, it is used instead of the metric
+ */
+public record PermutationImportance(Metric metric, int repeats, long seed, @Added Optional<Scorer> scorer) {
     /** Values are shuffled within a pile, and in a small one too many would stay where they are. */
     private static final int LEAST_ROWS_A_PILE = 100;
 
@@ -25,59 +32,85 @@ public record PermutationImportance(Metric metric, int repeats, long seed) {
         }
     }
 
+    public PermutationImportance(Metric metric, int repeats, long seed) {
+        this(metric, repeats, seed, Optional.empty());
+    }
+
     /** With five shuffles of each feature. */
     public static PermutationImportance by(Metric metric) {
         return new PermutationImportance(metric, 5, 0);
     }
 
+    public static PermutationImportance by(Scorer scorer) {
+        return scorer instanceof Metric plain
+                ? by(plain)
+                : new PermutationImportance(Metric.ACCURACY, 5, 0, Optional.of(scorer));
+    }
+
     public PermutationImportance withRepeats(int value) {
-        return new PermutationImportance(metric, value, seed);
+        return new PermutationImportance(metric, value, seed, scorer);
     }
 
     public PermutationImportance withSeed(long value) {
-        return new PermutationImportance(metric, repeats, value);
+        return new PermutationImportance(metric, repeats, value, scorer);
     }
 
     /** By how much the score gets worse without each number and text, the greatest first; about 0 for one that does not matter. */
     public Task<Map<String, Double>> of(Task<Model> model, Dataset test) {
         Task<Judge> judge = Task.literal(Judge.of(test));
-        metric.requireFit(test.target());
+        if (scorer.isEmpty()) {
+            metric.requireFit(test.target());
+        }
+        Scoring scoring = Scoring.of(test.target(), scorer.orElse(metric));
         int count = (int) Math.max(1, Math.min(test.partitions().size(), test.count() / LEAST_ROWS_A_PILE));
-        List<Task<Examples>> piles = test.dealt(count, seed);
-        List<Task<Double>> scores = IntStream.range(0, features(test.layout()).size())
-                .mapToObj(feature -> IntStream.range(0, count)
-                        .mapToObj(pile -> Task.combine(
-                                Permutation::evaluate,
-                                Task.literal(new Permutation(feature, repeats, StableHash.draw(seed, pile))),
-                                judge,
-                                model,
-                                piles.get(pile)))
-                        .toList())
-                .map(parts -> Task.reduce(parts, Evaluation.FAN_IN, Permutation::plus))
-                .map(all -> Task.combine(Permutation::mean, Task.literal(metric), all)
-                        .checkpointed())
+        List<Task<Examples>> piles = ClassWeighting.removed(test).sparseShards(count, seed);
+        List<Task<Double>> scores = IntStream.range(
+                        0, FeatureMatch.features(test.layout()).size())
+                .mapToObj(feature ->
+                        shuffledScore(feature, scoring, judge, model, piles).checkpointed())
                 .toList();
         return Task.combine(
                 PermutationImportance::rank,
                 Task.literal(this),
                 judge,
-                Evaluation.of(model, test),
+                Evaluation.of(model, test, scorer.orElse(metric)),
                 Task.gather(scores));
     }
 
-    private static List<String> features(Layout layout) {
-        return Stream.concat(layout.numbers().stream(), layout.texts().stream()).toList();
+    private Task<Double> shuffledScore(
+            int feature, Scoring scoring, Task<Judge> judge, Task<Model> model, List<Task<Examples>> piles) {
+        IntFunction<Task<Permutation>> shuffle =
+                pile -> Task.literal(new Permutation(feature, repeats, StableHash.draw(seed, pile)));
+        if (scorer.isEmpty()) {
+            List<Task<List<Evaluation>>> parts = IntStream.range(0, piles.size())
+                    .mapToObj(pile ->
+                            Task.combine(Permutation::evaluate, shuffle.apply(pile), judge, model, piles.get(pile)))
+                    .toList();
+            return Task.combine(
+                    Permutation::mean, Task.literal(metric), Task.reduce(parts, Evaluation.FAN_IN, Permutation::plus));
+        }
+        Task<Scoring> way = Task.literal(scoring);
+        List<Task<List<Scoring.Tally>>> parts = IntStream.range(0, piles.size())
+                .mapToObj(pile ->
+                        Task.combine(Permutation::tally, shuffle.apply(pile), way, judge, model, piles.get(pile)))
+                .toList();
+        return Task.combine(
+                Permutation::meanScore,
+                Task.literal(scorer.get()),
+                way,
+                Task.reduce(parts, Evaluation.FAN_IN, Permutation::plusTallies));
     }
 
     /** For workers. */
     public Map<String, Double> rank(Judge judge, Evaluation whole, List<Double> shuffled) {
-        List<String> features = features(judge.layout());
-        double merit = metric.merit(metric.of(whole));
+        List<String> features = FeatureMatch.features(judge.layout());
+        Scorer used = scorer.orElse(metric);
+        double merit = used.merit(used.of(whole));
         Map<String, Double> losses = new LinkedHashMap<>();
         IntStream.range(0, features.size())
                 .boxed()
-                .sorted(Comparator.comparingDouble(feature -> metric.merit(shuffled.get(feature))))
-                .forEach(feature -> losses.put(features.get(feature), merit - metric.merit(shuffled.get(feature))));
+                .sorted(Comparator.comparingDouble(feature -> used.merit(shuffled.get(feature))))
+                .forEach(feature -> losses.put(features.get(feature), merit - used.merit(shuffled.get(feature))));
         return losses;
     }
 }

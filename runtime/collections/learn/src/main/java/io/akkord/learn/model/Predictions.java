@@ -64,10 +64,7 @@ public record Predictions(Target target, double[] values, double[] probabilities
     }
 
     public double probability(int row, String label) {
-        int index = target.classes().indexOf(label);
-        if (index < 0) {
-            throw new LearnException("there is no class \"" + label + "\"; there are " + target.classes());
-        }
+        int index = target.indexOf(label);
         if (!hasProbabilities()) {
             throw new LearnException("this kind of model gives no probabilities; ask for label(row)");
         }

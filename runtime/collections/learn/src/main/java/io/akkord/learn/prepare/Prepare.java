@@ -64,4 +64,9 @@ public final class Prepare {
     public static Steps steps(Preparation... steps) {
         return new Steps(List.of(steps));
     }
+
+    /** Replaces each of these dates, timestamps or times by calendar features, such as its month and its day of the week. */
+    public static Dates dates(String... columns) {
+        return new Dates(List.of(columns), "UTC");
+    }
 }

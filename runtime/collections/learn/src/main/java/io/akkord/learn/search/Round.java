@@ -5,9 +5,12 @@ import io.akkord.api.Parts;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
+import io.akkord.api.internal.Added;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
+import io.akkord.learn.evaluate.Evaluation;
 import io.akkord.learn.evaluate.Metric;
+import io.akkord.learn.evaluate.Scorer;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,13 +24,14 @@ import java.util.stream.Stream;
  * @param number from 1 to {@code last}
  */
 @Internal
-public record Round(int number, int last, Metric metric, int folds, int factor, long seed) {
+public record Round(
+        int number, int last, Metric metric, int folds, int factor, long seed, @Added Optional<Scorer> scorer) {
     static int survivors(int entrants, int factor) {
         return (entrants - 1) / factor + 1;
     }
 
     Round next() {
-        return new Round(number + 1, last, metric, folds, factor, seed);
+        return new Round(number + 1, last, metric, folds, factor, seed, scorer);
     }
 
     /** The share of each fold's training rows that candidates are fitted to. */
@@ -46,7 +50,7 @@ public record Round(int number, int last, Metric metric, int folds, int factor, 
         try {
             scores = Session.current().compute(scores(candidate, data));
             if (!scores.stream().allMatch(Double::isFinite)) {
-                failure = Optional.of("its " + metric + " in the folds is " + scores);
+                failure = Optional.of("its " + scorer.orElse(metric) + " in the folds is " + scores);
             }
         } catch (TaskFailedException failed) {
             if (!(failed.getCause() instanceof LearnException refusal)) {
@@ -54,7 +58,8 @@ public record Round(int number, int last, Metric metric, int folds, int factor, 
             }
             failure = Optional.of(String.valueOf(refusal.getMessage()));
         }
-        return new Trial(index, candidate.title(), number, metric, failure.isEmpty() ? scores : List.of(), failure);
+        return new Trial(
+                index, candidate.title(), number, metric, failure.isEmpty() ? scores : List.of(), failure, scorer);
     }
 
     /** Each fold is a growth of its own, with its datasets as arguments, which leaves all of its room to the learner. */
@@ -62,10 +67,35 @@ public record Round(int number, int last, Metric metric, int folds, int factor, 
         Task<Parts<Dataset>> datasets = Task.call(Round::datasets, this, data);
         Task<Candidate> learner = Task.literal(candidate);
         return IntStream.range(0, folds)
-                .mapToObj(fold -> Task.flatMap(
-                        Candidate::evaluate, learner, Task.part(datasets, 2 * fold), Task.part(datasets, 2 * fold + 1)))
-                .map(evaluation -> Task.combine(Metric::of, Task.literal(metric), evaluation))
+                .mapToObj(fold -> score(learner, Task.part(datasets, 2 * fold), Task.part(datasets, 2 * fold + 1)))
                 .toList();
+    }
+
+    private Task<Double> score(Task<Candidate> candidate, Task<Dataset> training, Task<Dataset> test) {
+        return scorer.isPresent()
+                ? Task.flatMap(
+                        Scored::evaluate,
+                        Task.combine(Scored::of, candidate, Task.literal(scorer.get())),
+                        training,
+                        test)
+                : Task.combine(
+                        Metric::of, Task.literal(metric), Task.flatMap(Candidate::evaluate, candidate, training, test));
+    }
+
+    /** A candidate with the scorer that judges it. */
+    record Scored(Candidate candidate, Scorer scorer) {
+
+        static Scored of(Candidate candidate, Scorer scorer) {
+            return new Scored(candidate, scorer);
+        }
+
+        Task<Double> evaluate(Dataset training, Dataset test) {
+            return Task.combine(Scored::read, Task.literal(this), Evaluation.of(candidate.fit(training), test, scorer));
+        }
+
+        double read(Evaluation evaluation) {
+            return scorer.of(evaluation);
+        }
     }
 
     /** Of each fold the training, then the test. */

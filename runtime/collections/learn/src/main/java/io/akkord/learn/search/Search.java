@@ -1,9 +1,11 @@
 package io.akkord.learn.search;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.Added;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.evaluate.Metric;
+import io.akkord.learn.evaluate.Scorer;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;
 import java.util.ArrayList;
@@ -18,8 +20,15 @@ import java.util.stream.IntStream;
  * @param metric empty for {@link Metric#usualFor}
  * @param factor see {@link #withHalving}; 1 if all candidates get all rows
  * @param seed of the folds and of the samples
+ * @param scorer if present, it is used instead of the metric
  */
-public record Search(List<Candidate> candidates, Optional<Metric> metric, int folds, int factor, long seed)
+public record Search(
+        List<Candidate> candidates,
+        Optional<Metric> metric,
+        int folds,
+        int factor,
+        long seed,
+        @Added Optional<Scorer> scorer)
         implements Learner {
     private static final int MOST_CANDIDATES = 10_000;
 
@@ -37,6 +46,10 @@ public record Search(List<Candidate> candidates, Optional<Metric> metric, int fo
         if (factor < 1) {
             throw new LearnException("the factor of halving is " + factor + "; give 2 or more, or 1 for none");
         }
+    }
+
+    public Search(List<Candidate> candidates, Optional<Metric> metric, int folds, int factor, long seed) {
+        this(candidates, metric, folds, factor, seed, Optional.empty());
     }
 
     static void requireRoom(long candidates) {
@@ -70,8 +83,15 @@ public record Search(List<Candidate> candidates, Optional<Metric> metric, int fo
         return new Search(candidates, Optional.of(value), folds, factor, seed);
     }
 
+    public Search withMetric(Scorer value) {
+        return value instanceof Metric plain
+                ? withMetric(plain)
+                : new Search(candidates, Optional.empty(), folds, factor, seed, Optional.of(value));
+    }
+
+    /** Sets the number of {@linkplain Dataset#folds folds}, which go by time or by group if the dataset has either. */
     public Search withFolds(int value) {
-        return new Search(candidates, metric, value, factor, seed);
+        return new Search(candidates, metric, value, factor, seed, scorer);
     }
 
     /**
@@ -79,11 +99,11 @@ public record Search(List<Candidate> candidates, Optional<Metric> metric, int fo
      * many one goes on to a round with so many times the rows. The last round has all rows. 3 is usual.
      */
     public Search withHalving(int value) {
-        return new Search(candidates, metric, folds, value, seed);
+        return new Search(candidates, metric, folds, value, seed, scorer);
     }
 
     public Search withSeed(long value) {
-        return new Search(candidates, metric, folds, factor, value);
+        return new Search(candidates, metric, folds, factor, value, scorer);
     }
 
     /**
@@ -102,7 +122,7 @@ public record Search(List<Candidate> candidates, Optional<Metric> metric, int fo
 
     private Task<SearchResult> start(Dataset data, boolean isShown) {
         data.neededBy("a search").labels();
-        metricFor(data).requireFit(data.target());
+        scorer.orElse(metricFor(data)).requireFit(data.target());
         // Here it is an error of the caller; later it would be one of each candidate.
         data.folds(folds, seed);
         Task<Search> self = Task.literal(this);
@@ -113,7 +133,7 @@ public record Search(List<Candidate> candidates, Optional<Metric> metric, int fo
 
     /** For workers. */
     public SearchState begin(Dataset data, boolean isShown) {
-        Round first = new Round(1, entrants(data).size(), metricFor(data), folds, factor, seed);
+        Round first = new Round(1, entrants(data).size(), metricFor(data), folds, factor, seed, scorer);
         return new SearchState(
                 first, IntStream.range(0, candidates.size()).boxed().toList(), List.of(), isShown);
     }
@@ -126,7 +146,12 @@ public record Search(List<Candidate> candidates, Optional<Metric> metric, int fo
     public List<Integer> entrants(Dataset data) {
         long least = Math.max(
                 LEAST_ROWS, LEAST_ROWS_A_CLASS * data.target().classes().size());
-        long rows = data.count() - data.count() / folds;
+        long rows = data.splitKey().isEmpty()
+                ? data.count() - data.count() / folds
+                : data.folds(folds, seed).stream()
+                        .mapToLong(fold -> fold.training().count())
+                        .min()
+                        .orElseThrow();
         List<Integer> entrants = new ArrayList<>(List.of(candidates.size()));
         for (int left = candidates.size(); factor > 1 && left > factor && rows / factor >= least; rows /= factor) {
             left = Round.survivors(left, factor);

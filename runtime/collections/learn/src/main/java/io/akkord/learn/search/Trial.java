@@ -1,7 +1,9 @@
 package io.akkord.learn.search;
 
 import io.akkord.api.Standing;
+import io.akkord.api.internal.Added;
 import io.akkord.learn.evaluate.Metric;
+import io.akkord.learn.evaluate.Scorer;
 import java.util.List;
 import java.util.Optional;
 
@@ -12,9 +14,21 @@ import java.util.Optional;
  * @param round from 1
  * @param scores of each fold; none if it has failed
  * @param failure why it was refused, or that it diverged
+ * @param scorer if present, the scores are its own and not those of the metric
  */
 public record Trial(
-        int candidate, String title, int round, Metric metric, List<Double> scores, Optional<String> failure) {
+        int candidate,
+        String title,
+        int round,
+        Metric metric,
+        List<Double> scores,
+        Optional<String> failure,
+        @Added Optional<Scorer> scorer) {
+
+    public Trial(int candidate, String title, int round, Metric metric, List<Double> scores, Optional<String> failure) {
+        this(candidate, title, round, metric, scores, failure, Optional.empty());
+    }
+
     public Trial {
         scores = List.copyOf(scores);
     }
@@ -30,7 +44,7 @@ public record Trial(
     }
 
     double merit() {
-        return failure.isPresent() ? 0 : metric.merit(score());
+        return failure.isPresent() ? 0 : scorer.orElse(metric).merit(score());
     }
 
     /** For workers. */
@@ -42,6 +56,6 @@ public record Trial(
     public String toString() {
         return "round " + round + "  "
                 + failure.map(reason -> title + "  failed: " + reason)
-                        .orElseGet(() -> metric + " " + Metric.text(score()) + "  " + title);
+                        .orElseGet(() -> scorer.orElse(metric) + " " + Metric.text(score()) + "  " + title);
     }
 }

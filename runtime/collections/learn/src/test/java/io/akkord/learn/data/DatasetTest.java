@@ -124,10 +124,10 @@ class DatasetTest {
     }
 
     @Test
-    void labelsThatTeachNothingAreRefusedAndTheNameIsFreeForMendedOnes() {
+    void missingLabelsAreRefusedAndTheNameIsFreeForMendedOnes() {
         assertThatThrownBy(() -> computed(1, 2, 3, Double.NaN))
                 .hasMessage("the label \"price\" is missing in row 4; leave such rows out");
-        assertThatThrownBy(() -> computed(5, 5, 5, 5)).hasMessageContaining("is 5.0 in every row");
+
         assertThat(session.compute(computed(1, 2, 3, 4).whole()).labels()).containsExactly(1, 2, 3, 4);
     }
 

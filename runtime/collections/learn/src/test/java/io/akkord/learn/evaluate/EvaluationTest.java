@@ -27,6 +27,7 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -59,10 +60,10 @@ class EvaluationTest {
                 Rows.of(rows), classes, labels, random.doubles(count, 0.1, 3).toArray());
     }
 
-    private Evaluation evaluate(Examples examples, int partitions) {
+    private Evaluation evaluate(Examples examples, int partitions, Scorer... further) {
         Target target = examples.classes().isEmpty() ? Target.number("amount") : Target.classes("kind");
         Dataset data = Made.of(session, target, examples, partitions);
-        return session.compute(Evaluation.of(Echo.of(data), data));
+        return session.compute(Evaluation.of(Echo.of(data), data, further));
     }
 
     @Test
@@ -71,6 +72,12 @@ class EvaluationTest {
                 500, 1, new SplittableRandom(1).doubles(500, 1e9, 1e9 + 1).toArray());
         List<Examples> cases = List.of(
                 guesses(700, List.of("a", "b"), 6),
+                Examples.ofNumbers(
+                        Rows.of(
+                                101,
+                                1,
+                                new SplittableRandom(3).doubles(101, 0.1, 5).toArray()),
+                        IntStream.range(0, 101).mapToDouble(i -> i % 4).toArray()),
                 guesses(900, List.of("a", "b", "c", "d"), 1000),
                 Examples.ofNumbers(
                                 far,
@@ -79,16 +86,40 @@ class EvaluationTest {
         List<Double> ours = new ArrayList<>();
         List<Path> files = new ArrayList<>();
         for (Examples examples : cases) {
-            Evaluation evaluation = evaluate(examples, 11);
+            Scorer[] further = examples.classes().isEmpty()
+                    ? new Scorer[] {
+                        Metric.pinballLoss(0.9),
+                        Metric.poissonDeviance(),
+                        Metric.loss("median error", EvaluationTest::medianError)
+                    }
+                    : new Scorer[] {
+                        Metric.averagePrecision("b"),
+                        Metric.macroAveragePrecision(),
+                        Metric.precision("b"),
+                        Metric.recall("b"),
+                        Metric.f1("b")
+                    };
+            Evaluation evaluation = evaluate(examples, 11, further);
             evaluation.metrics().forEach(metric -> ours.add(metric.of(evaluation)));
-            evaluation.curves().stream().skip(1).limit(1).forEach(curve -> ours.add(curve.averagePrecision()));
+            Stream.of(further).forEach(metric -> ours.add(metric.of(evaluation)));
+            if (evaluation.target().hasClasses()) {
+                ours.add(evaluation.curve("b").thresholdForBestF1());
+            }
             files.add(Files.write(folder.resolve(files.size() + ".csv"), lines(examples, evaluation.target())));
         }
 
         List<String> theirs = Python.run("metrics.py", files.toArray());
 
-        assertThat(ours).hasSize(19).zipSatisfy(theirs, (our, their) -> assertThat(our)
+        assertThat(ours).hasSize(38).zipSatisfy(theirs, (our, their) -> assertThat(our)
                 .isCloseTo(Double.parseDouble(their), within(1e-7)));
+    }
+
+    static double medianError(Examples truth, Predictions predicted) {
+        double[] errors = IntStream.range(0, truth.count())
+                .mapToDouble(row -> Math.abs(truth.labels()[row] - predicted.values()[row]))
+                .sorted()
+                .toArray();
+        return (errors[errors.length / 2] + errors[(errors.length - 1) / 2]) / 2;
     }
 
     private static List<String> lines(Examples examples, Target target) {
@@ -150,8 +181,10 @@ class EvaluationTest {
                 .contains(
                         "accuracy           0.5000",
                         "balanced accuracy  0.3333",
-                        "F1                 0.2667",
-                        "ROC AUC            0.7500");
+                        "F1                 0.2667  (macro average)",
+                        "class    support  precision     recall         F1  average precision",
+                        "dog            3     1.0000     0.6667     0.8000             1.0000",
+                        "ROC AUC            0.7500  (macro average)");
         assertThatThrownBy(evaluation::rmse).hasMessageStartingWith("RMSE is not for \"kind\", which has classes");
     }
 

@@ -1,0 +1,53 @@
+package io.akkord.learn;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.akkord.learn.data.Layout;
+import io.akkord.learn.model.Model;
+import io.akkord.learn.model.ThresholdModel;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Optional;
+
+/** The settings in {@code model.json} that any kind of model may have: which features are dates or times, and a decision threshold. */
+final class Extras {
+
+    static final String THRESHOLD = "decision-threshold";
+
+    private static final String TIMES = "time-features";
+
+    record Threshold(String label, double probability) {}
+
+    record Times(Map<String, String> types) {}
+
+    private Extras() {}
+
+    /** Adds them to the model's own settings, and returns the version of the format that a reader needs. */
+    static int write(Layout layout, Optional<ThresholdModel> threshold, ObjectNode settings) {
+        layout.times().ifPresent(types -> settings.set(TIMES, Description.JSON.valueToTree(new Times(types))));
+        threshold.ifPresent(
+                it -> settings.set(THRESHOLD, Description.JSON.valueToTree(new Threshold(it.label(), it.threshold()))));
+        return layout.times().isPresent() || threshold.isPresent() ? Description.VERSION : Description.FIRST_VERSION;
+    }
+
+    static Layout layout(Description description) throws IOException {
+        Description.Features saved = description.layout();
+        return new Layout(
+                saved.shape(),
+                saved.names(),
+                saved.texts(),
+                read(description, TIMES, Times.class).map(Times::types));
+    }
+
+    static Model withThreshold(Model model, Description description) throws IOException {
+        return read(description, THRESHOLD, Threshold.class)
+                .<Model>map(it -> ThresholdModel.of(model, it.label(), it.probability()))
+                .orElse(model);
+    }
+
+    private static <T> Optional<T> read(Description description, String name, Class<T> type) throws IOException {
+        return description.settings().hasNonNull(name)
+                ? Optional.of(
+                        Description.JSON.treeToValue(description.settings().get(name), type))
+                : Optional.empty();
+    }
+}
