@@ -140,7 +140,7 @@ public final class Inference {
                 predictions(byRows(array)).map(each -> Task.combine(PredictionColumns::alone, columns, each)));
     }
 
-    /** A table of {@code file} and prediction, for one image or all below a folder. They are stretched as in the training. */
+    /** A table of {@code file} and prediction, for one image or all below a folder. They are stretched or cropped as the model asks. */
     public Table predictImages(String url) {
         List<StoredFile> images = ImageFiles.below(url);
         List<Column> file = TypeInference.columns(ImageFile.class, List.of());
@@ -148,7 +148,7 @@ public final class Inference {
         return table(
                 file,
                 images.size(),
-                ImageFiles.batches(images, Pixels.of(layout), Slices.USUAL_BYTES).stream()
+                ImageFiles.batches(images, Pixels.of(layout).layout(), Slices.USUAL_BYTES).stream()
                         .map(batch -> {
                             List<ImageFile> names = batch.stream()
                                     .map(image -> new ImageFile(image.url()))

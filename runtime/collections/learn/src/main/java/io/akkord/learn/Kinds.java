@@ -6,6 +6,7 @@ import io.akkord.learn.linear.LinearModel;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.neighbours.Neighbourhood;
 import io.akkord.learn.onnx.OnnxModel;
+import io.akkord.learn.onnx.internal.LayerFeatures;
 import io.akkord.learn.prepare.PrincipalComponents;
 import io.akkord.learn.prepare.fitted.CategoryCodes;
 import io.akkord.learn.prepare.fitted.CalendarFeatures;
@@ -40,6 +41,7 @@ final class Kinds {
             new Kind<>("words", WordCounts.class, WordCounts::write, WordCounts::read),
             new Kind<>("dates", CalendarFeatures.class, CalendarFeatures::write, CalendarFeatures::read),
             new Kind<>("image-features", ImageDescription.class, ImageDescription::write, ImageDescription::read),
+            new Kind<>("embedding", LayerFeatures.class, LayerFeatures::write, LayerFeatures::read),
             new Kind<>("pca", PrincipalComponents.class, PrincipalComponents::write, PrincipalComponents::read));
 
     private Kinds() {}

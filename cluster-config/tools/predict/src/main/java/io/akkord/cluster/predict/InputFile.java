@@ -34,7 +34,7 @@ record InputFile(String text, Layout wanted) {
         return isOfImages() ? inference.predictImages(text) : inference.predict(table(tables));
     }
 
-    private boolean isOfImages() throws IOException {
+    boolean isOfImages() throws IOException {
         boolean takesImages = wanted.shape().size() == 3 && wanted.names().isEmpty();
         return Images.isImage(text) || (takesImages && isFolder());
     }

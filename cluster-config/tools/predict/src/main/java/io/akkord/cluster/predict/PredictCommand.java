@@ -41,6 +41,9 @@ final class PredictCommand implements Callable<Integer> {
     @Mixin
     private final ResultOptions results = new ResultOptions();
 
+    @Mixin
+    private final OnnxOptions onnx = new OnnxOptions();
+
     @Parameters(
             index = "0",
             paramLabel = "MODEL",
@@ -72,7 +75,10 @@ final class PredictCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         ResultWriter writer = results.writer(context.terminal(), cluster.json());
         try {
-            Model model = Models.load(place);
+            Model loaded = Models.load(place);
+            boolean guessesImages =
+                    place.matches("(?s).*\\.onnx(\\?.*)?") && new InputFile(file, loaded.layout()).isOfImages();
+            Model model = onnx.applyTo(loaded, guessesImages, context.terminal()::say);
             return CommandSession.run(
                     cluster, context.connector(), session -> give(predicted(session, model, writer), writer));
         } catch (LearnException

@@ -7,11 +7,17 @@ import io.akkord.image.kernel.Picture;
 import io.akkord.image.raster.ImageException;
 import io.akkord.image.raster.ImageStep;
 import io.akkord.learn.data.Examples;
+import io.akkord.learn.data.ImagePreprocessing;
+import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Pixels;
 import io.akkord.learn.data.Rows;
+import io.akkord.learn.data.Transform;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.Predictions;
+import io.akkord.learn.onnx.OnnxModel;
+import io.akkord.learn.onnx.internal.LayerFeatures;
+import io.akkord.learn.prepare.PreparedModel;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import java.io.IOException;
@@ -20,7 +26,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Images as rows: each is stretched to one size. */
+/** Images as rows: each is stretched or cropped to one size. */
 public final class ImageFiles {
 
     private static final System.Logger LOG = System.getLogger(ImageFiles.class.getName());
@@ -35,6 +41,10 @@ public final class ImageFiles {
 
     /** @param damage what is wrong with the images that are left out */
     public record Decoded(Examples examples, List<String> damage) {}
+
+    private interface RowReader {
+        double[] read(StoredFile file) throws IOException;
+    }
 
     private ImageFiles() {}
 
@@ -75,19 +85,32 @@ public final class ImageFiles {
     }
 
     /** What one task takes. */
-    public static <T> List<List<T>> batches(List<T> images, Pixels pixels, long mostBytes) {
-        return Slices.of(
-                images, Math.min(MOST_OF_A_TASK, Slices.rowsOfEach(images.size(), pixels.layout(), mostBytes)));
+    public static <T> List<List<T>> batches(List<T> images, Layout layout, long mostBytes) {
+        return Slices.of(images, Math.min(MOST_OF_A_TASK, Slices.rowsOfEach(images.size(), layout, mostBytes)));
     }
 
     /** For workers. A file that cannot be fetched says nothing of its image, and is never left out. */
     public static Decoded decode(Pixels pixels, List<Labelled> images, boolean skipsDamaged) throws IOException {
+        return examples(file -> row(pixels, 0, file), images, skipsDamaged);
+    }
+
+    /** For workers. Does the same as {@link #decode}, but keeps only what a network makes of each image. */
+    public static Decoded embed(Transform embedding, List<Labelled> images, boolean skipsDamaged) throws IOException {
+        LayerFeatures layer = (LayerFeatures) embedding;
+        return examples(
+                file -> layer.apply(Rows.of(row(layer.pixels(), layer.images().shorterSide(), file)))
+                        .row(0),
+                images,
+                skipsDamaged);
+    }
+
+    private static Decoded examples(RowReader reader, List<Labelled> images, boolean skipsDamaged) throws IOException {
         List<double[]> rows = new ArrayList<>();
         List<String> labels = new ArrayList<>();
         List<String> damage = new ArrayList<>();
         for (Labelled image : images) {
             try {
-                rows.add(row(pixels, image.file()));
+                rows.add(reader.read(image.file()));
                 labels.add(image.label());
             } catch (ImageException e) {
                 if (!skipsDamaged) {
@@ -104,23 +127,38 @@ public final class ImageFiles {
         Pixels pixels = Pixels.of(model.layout());
         double[][] rows = new double[images.size()][];
         for (int i = 0; i < rows.length; i++) {
-            rows[i] = row(pixels, images.get(i));
+            rows[i] = row(pixels, shorterSide(model), images.get(i));
         }
         return model.predict(Rows.of(rows));
     }
 
-    private static double[] row(Pixels pixels, StoredFile file) throws IOException {
+    /** Returns the length to which the model wants the shorter side resized before a crop, or 0 if it takes stretched images. */
+    private static int shorterSide(Model model) {
+        if (model instanceof PreparedModel prepared) {
+            return !prepared.steps().isEmpty() && prepared.steps().get(0) instanceof LayerFeatures layer
+                    ? layer.images().shorterSide()
+                    : shorterSide(prepared.model());
+        }
+        return model instanceof OnnxModel network
+                ? network.images().map(ImagePreprocessing::shorterSide).orElse(0)
+                : 0;
+    }
+
+    private static double[] row(Pixels pixels, int shorterSide, StoredFile file) throws IOException {
         if (file.size() > MOST_BYTES) {
             throw new ImageException("the image " + file.url() + " has more than 1 GiB");
         }
         byte[] encoded = Storage.guarded().read(file, 0, (int) file.size());
         Picture picture = Kernel.best().decode(file.url(), encoded, ImageBag.MOST_PIXELS);
         try {
-            picture = picture.apply(new ImageStep.Resize(pixels.width(), pixels.height(), ImageStep.Filter.AREA));
+            if (shorterSide == 0) {
+                picture = picture.apply(new ImageStep.Resize(pixels.width(), pixels.height(), ImageStep.Filter.AREA));
+            }
             if (pixels.channels() == 1) {
                 picture = picture.apply(new ImageStep.Grey());
             }
-            return pixels.row(picture.raster());
+            return pixels.row(
+                    shorterSide == 0 ? picture.raster() : CentreCrop.of(picture.raster(), shorterSide, pixels));
         } finally {
             picture.close();
         }

@@ -27,6 +27,10 @@ public record Pixels(int channels, int height, int width) {
             throw new LearnException("the pixels are columns such as \"" + layout.name(0)
                     + "\", in a range that is not known; give them so");
         }
+        if (shape.get(0) > 3 && (shape.get(2) == 1 || shape.get(2) == 3)) {
+            throw new LearnException("rows of the shape " + shape
+                    + " have their channels last; put the channels first, or call withImages(...) of an ONNX model");
+        }
         return new Pixels(shape.get(0), shape.get(1), shape.get(2));
     }
 

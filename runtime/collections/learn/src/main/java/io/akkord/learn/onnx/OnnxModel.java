@@ -1,31 +1,54 @@
 package io.akkord.learn.onnx;
 
+import io.akkord.api.internal.Added;
+import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Target;
+import io.akkord.learn.data.Transform;
+import io.akkord.learn.fitting.Exportable;
+import io.akkord.learn.model.LearningCurve;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.ModelReader;
 import io.akkord.learn.model.ModelWriter;
 import io.akkord.learn.model.Predictor;
 import io.akkord.learn.onnx.format.OnnxCheck;
+import io.akkord.learn.onnx.format.OnnxEdits;
+import io.akkord.learn.onnx.format.OnnxFile;
+import io.akkord.learn.onnx.internal.Digests;
+import io.akkord.learn.onnx.internal.OnnxPredictor;
+import io.akkord.learn.onnx.internal.OnnxSignature;
+import io.akkord.learn.onnx.internal.StepExport;
 import java.io.IOException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.stream.IntStream;
 
 /**
- * A model as one ONNX file: a trained network, or what another tool has exported. It has one input, of rows. Its first output of
- * floating-point numbers has for each row a number, or one for each class.
+ * A model as one ONNX file: a trained network, or what another tool has exported. Its output of labels gives the class,
+ * if it has one. Its first output of floating-point numbers has a number for each row, or one for each class.
  *
  * @param bytes of the file; they are shared, not copied: leave them alone
  * @param givesScores whether the outputs for classes are logits, which a softmax has yet to turn into probabilities
+ * @param images is present if rows are the pixels of images, which are preprocessed in this way
  */
-public record OnnxModel(Layout layout, Target target, byte[] bytes, boolean givesScores) implements Model {
+public record OnnxModel(
+        Layout layout,
+        Target target,
+        byte[] bytes,
+        boolean givesScores,
+        @Added Optional<ImagePreprocessing> images,
+        @Added Optional<LearningCurve> learningCurve)
+        implements Model, Exportable {
     private static final String FILE = "model.onnx";
     private static final String SOFTMAX = "softmax";
+    private static final String IMAGES = "images";
+    private static final String CURVE = "learningCurve";
+
+    public OnnxModel(Layout layout, Target target, byte[] bytes, boolean givesScores) {
+        this(layout, target, bytes, givesScores, Optional.empty(), Optional.empty());
+    }
 
     public OnnxModel {
         OnnxCheck.requireSelfContained(bytes);
@@ -37,35 +60,62 @@ public record OnnxModel(Layout layout, Target target, byte[] bytes, boolean give
     }
 
     /**
-     * Of the file that another tool has written. Features go by their position. If it gives one number a row, that is its target;
-     * several are the probabilities of the classes {@code 0}, {@code 1} and so on.
+     * Reads the file of another tool. The numbers of a single input go by position, and several inputs go by their names. The classes
+     * are those that the file lists. If it lists none, one number for a row is the prediction, and several are the probabilities of
+     * the classes {@code 0}, {@code 1} and so on.
      */
     public static OnnxModel of(byte[] file) {
-        Target number = Target.number("value");
-        Signature signature;
-        try (OnnxPredictor opened = new OnnxPredictor(new OnnxModel(Layout.ofShape(0), number, file, false))) {
-            signature = opened.signature();
-        }
-        List<String> classes = IntStream.range(0, signature.width())
-                .mapToObj(Integer::toString)
-                .toList();
-        Target target = classes.size() == 1 ? number : new Target(Target.Kind.CLASSES, "class", classes);
-        return new OnnxModel(signature.layout(), target, file, false);
+        OnnxCheck.requireSelfContained(file);
+        OnnxFile parsed = new OnnxFile(file);
+        parsed.metadata(OnnxEdits.MISSING_STEPS).ifPresent(steps -> {
+            throw new LearnException("the ONNX file takes prepared features, and does not include these steps: " + steps
+                    + "; load the folder that it was saved in");
+        });
+        OnnxSignature signature = OnnxSignature.of(parsed, Optional.empty());
+        return new OnnxModel(signature.layout(), signature.target(), file, false);
     }
 
-    /** The same with names for its classes, in the order of its outputs. */
+    /** Renames the classes, in the order in which {@link #target()} has them. */
     public OnnxModel withClasses(List<String> names) {
         int count = target.classes().size();
-        if (names.size() != count || Set.copyOf(names).size() != count) {
+        if (names.size() != count) {
             throw new LearnException(
-                    "the model has " + count + " classes, and the names are " + names + "; give another one for each");
+                    "the model has " + count + " classes, and there are " + names.size() + " names; give one for each");
         }
-        return new OnnxModel(layout, new Target(target.kind(), target.name(), names), bytes, givesScores);
+        Set<String> seen = new HashSet<>();
+        for (String name : names) {
+            if (!seen.add(name)) {
+                throw new LearnException("two classes are called \"" + name + "\"; rename one");
+            }
+        }
+        return new OnnxModel(
+                layout, new Target(target.kind(), target.name(), names), bytes, givesScores, images, learningCurve);
     }
 
-    /** The same with names for its features, by which the columns of tables are found. */
+    /** Names the features, by which the columns of tables are found: first the numbers of {@link #layout()}, then its texts. */
     public OnnxModel withFeatures(List<String> names) {
-        return new OnnxModel(new Layout(layout.shape(), names, List.of()), target, bytes, givesScores);
+        int numbers = names.size() - layout.texts().size();
+        if (!layout.texts().isEmpty() && numbers != layout.width()) {
+            throw new LearnException("the model takes the numbers " + layout.numbers() + " and the texts "
+                    + layout.texts() + "; give a name for each, in this order");
+        }
+        Layout named = new Layout(layout.shape(), names.subList(0, numbers), names.subList(numbers, names.size()));
+        return new OnnxModel(named, target, bytes, givesScores, images, learningCurve);
+    }
+
+    /**
+     * Makes a pretrained network take images. Its rows are then {@link io.akkord.learn.data.Pixels}, even if the file has its channels
+     * last. The size of the preprocessing must be that of the file, unless the file leaves its sides open.
+     */
+    public OnnxModel withImages(ImagePreprocessing preprocessing) {
+        Optional<ImagePreprocessing> given = Optional.of(preprocessing);
+        return new OnnxModel(
+                OnnxSignature.of(new OnnxFile(bytes), given).layout(),
+                target,
+                bytes,
+                givesScores,
+                given,
+                learningCurve);
     }
 
     /** The same for a file that gives logits, as classifiers of PyTorch do. */
@@ -74,37 +124,55 @@ public record OnnxModel(Layout layout, Target target, byte[] bytes, boolean give
             throw new LearnException(
                     "\"" + target.name() + "\" is a number, and a softmax is for classes; leave it out");
         }
-        return new OnnxModel(layout, target, bytes, true);
+        return new OnnxModel(layout, target, bytes, true, images, learningCurve);
     }
 
     /** The SHA-256 of the file, in hexadecimal: equal for equal layers and weights. */
     public String digest() {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(bytes));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
+        return Digests.of(bytes);
     }
 
     @Override
     public Predictor predictor() {
-        OnnxPredictor opened = new OnnxPredictor(this);
-        try {
-            opened.signature().requireFit(layout, target);
-            return opened;
-        } catch (LearnException misfit) {
-            opened.close();
-            throw misfit;
-        }
+        return new OnnxPredictor(this, new OnnxFile(bytes), givesScores, images);
+    }
+
+    @Override
+    public Optional<Model> including(Layout raw, List<Transform> steps) {
+        return images.isPresent()
+                ? Optional.empty()
+                : StepExport.before(new OnnxFile(bytes), raw, steps)
+                        .map(file -> new OnnxModel(raw, target, file, givesScores, images, learningCurve));
+    }
+
+    @Override
+    public void writeLacking(List<String> steps, ModelWriter out) throws IOException {
+        writeWith(OnnxEdits.markedAsLacking(new OnnxFile(bytes), steps), out);
     }
 
     @Override
     public void write(ModelWriter out) throws IOException {
+        writeWith(bytes, out);
+    }
+
+    private void writeWith(byte[] file, ModelWriter out) throws IOException {
         out.setting(SOFTMAX, givesScores);
-        out.file(FILE, bytes);
+        images.ifPresent(value -> out.setting(IMAGES, value));
+        learningCurve.ifPresent(value -> out.setting(CURVE, value));
+        out.file(FILE, file);
     }
 
     public static OnnxModel read(ModelReader in) throws IOException {
-        return new OnnxModel(in.layout(), in.target(), in.file(FILE), in.setting(SOFTMAX, Boolean.class));
+        return new OnnxModel(
+                in.layout(),
+                in.target(),
+                OnnxEdits.unmarked(new OnnxFile(in.file(FILE))),
+                in.setting(SOFTMAX, Boolean.class),
+                optional(in, IMAGES, ImagePreprocessing.class),
+                optional(in, CURVE, LearningCurve.class));
+    }
+
+    private static <T> Optional<T> optional(ModelReader in, String name, Class<T> type) {
+        return in.has(name) ? Optional.of(in.setting(name, type)) : Optional.empty();
     }
 }

@@ -13,9 +13,14 @@ import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Made;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
+import io.akkord.learn.data.Transform;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.Predictions;
 import io.akkord.learn.onnx.format.OnnxWriter;
+import io.akkord.learn.prepare.PreparedModel;
+import io.akkord.learn.prepare.PrincipalComponents;
+import io.akkord.learn.prepare.fitted.Filling;
+import io.akkord.learn.prepare.fitted.Scaling;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -51,9 +56,20 @@ class OnnxModelTest {
     }
 
     @Test
-    void theToolsOfOnnxAcceptASavedNetworkAndPredictTheSame() throws Exception {
-        Model model = ((OnnxModel) Models.load(NETWORK)).withClasses(List.of("c", "a", "b"));
-        Rows rows = Made.rows(500, 144, 1);
+    void theToolsOfOnnxAcceptASavedNetworkWithItsStepsAndPredictTheSameFromRawFeatures() throws Exception {
+        Model network = ((OnnxModel) Models.load(NETWORK)).withClasses(List.of("c", "a", "b"));
+        Layout raw = Layout.ofShape(3);
+        double[] some = {0.5, 2, 3};
+        Model model = new PreparedModel(
+                raw,
+                List.of(
+                        new Filling(raw, some),
+                        new Scaling(raw, some, some),
+                        new PrincipalComponents(
+                                raw, new double[] {0, -1, -0.5}, Made.rows(144, 3, 2), new double[144], 1)),
+                network);
+        Rows rows = Made.rows(500, 3, 1);
+        rows.numbers()[4] = Double.NaN;
         Path saved = Path.of(Models.save(model, folder.resolve("model").toString()));
         Predictions ours = load("model").predict(rows);
         assertThat(ours.target().classes()).containsExactly("c", "a", "b");
@@ -64,7 +80,9 @@ class OnnxModelTest {
         double[] theirs = Python.run("onnx_predicts.py", saved.resolve("model.onnx"), numbers).stream()
                 .mapToDouble(Double::parseDouble)
                 .toArray();
-        assertThat(ours.probabilities()).containsExactly(theirs, within(1e-6));
+        assertThat(ours.probabilities())
+                .containsExactly(theirs, within(1e-5))
+                .containsExactly(model.predict(rows).probabilities(), within(1e-5));
     }
 
     @Test
@@ -73,14 +91,13 @@ class OnnxModelTest {
         Rows rows = Rows.of(new double[] {1, 0}, new double[] {0, -2});
 
         for (String name : List.of("one-row.onnx", "doubles.onnx")) {
-            assertThatThrownBy(() -> load(name).predict(rows))
-                    .hasMessage(
-                            "the ONNX model gives [1.0, 2.0], which are no probabilities; if they are logits, call withSoftmax()");
+            assertThat(load(name).predict(rows).values()).containsExactly(1, 0);
+            assertThat(load(name).predict(rows).hasProbabilities()).isFalse();
             Predictions predicted = load(name).withSoftmax().predict(rows);
             assertThat(predicted.values()).containsExactly(1, 0);
             assertThat(predicted.probability(1, "1")).isCloseTo(1 / (1 + Math.exp(2)), within(1e-9));
         }
-        assertThatThrownBy(() -> load("two-inputs.onnx")).hasMessageContaining("has the inputs [x, mask]");
+        assertThat(load("two-inputs.onnx").layout().names()).containsExactly("x_0", "x_1", "mask_0", "mask_1");
         assertThatThrownBy(() -> load("external.onnx")).hasMessageContaining("keeps weights in other files");
     }
 
@@ -117,5 +134,20 @@ class OnnxModelTest {
         Object[] name = {"ORT_DISABLE_TELEMETRY"};
         assertThat(NativeLibrary.getProcess().getFunction("getenv").invokeString(name, false))
                 .isEqualTo("1");
+    }
+
+    @Test
+    void anExportedPreparationKeepsLargeFeaturesExactAndFillsOnlyItsOwnColumns() {
+        Layout raw = Layout.of(List.of("time", "size"), List.of());
+        List<Transform> steps = List.of(
+                new Scaling(raw, new double[] {1.7e9, 0}, new double[] {2, 1}),
+                new Filling(raw, new double[] {Double.NaN, 10}));
+        Models.save(new PreparedModel(raw, steps, OnnxModel.of(sum())), folder.toString());
+
+        Rows row = Rows.of(new double[] {1.7e9 + 3, Double.NaN});
+        assertThat(load("").predict(row).values()).containsExactly(13);
+        assertThat(load("model.onnx").predict(row).values()).containsExactly(13);
+        assertThatThrownBy(() -> load("").predict(Rows.of(new double[] {Double.NaN, 1})))
+                .hasMessageContaining("\"time\" is missing");
     }
 }

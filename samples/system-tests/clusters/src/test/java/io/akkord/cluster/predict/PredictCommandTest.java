@@ -20,6 +20,7 @@ import io.akkord.learn.Inference;
 import io.akkord.learn.Models;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.model.Model;
+import io.akkord.learn.onnx.format.OnnxWriter;
 import io.akkord.learn.prepare.Prepare;
 import io.akkord.learn.tree.Boosting;
 import io.akkord.table.Tables;
@@ -209,5 +210,22 @@ class PredictCommandTest {
                 "--json");
 
         assertThat(terminal.data()).containsExactly("{\"prediction\":\"9\"}", "{\"prediction\":\"5\"}");
+    }
+
+    @Test
+    void aPretrainedNetworkLabelsPhotographsWithTheAssumedOrTheGivenPreprocessing() throws IOException {
+        // Its logits are the normalised channels of one pixel, so the preprocessing decides the class.
+        OnnxWriter out = new OnnxWriter(List.of(3, 1, 1));
+        out.add("Flatten");
+        out.add("Add", out.constant(0));
+        String network = Files.write(allowed.resolve("colours.onnx"), out.finish("logits", 3))
+                .toString();
+        String white = photographs(allowed.resolve("pretrained")) + "/white";
+        String names = "--classes-file=" + file("classes.txt", "crane\ngreen\ncrane\n");
+
+        assertThat(predict(network, white, names, "--csv")).endsWith(white + "/3.png,crane (2)");
+        assertThat(predict(network, white, "--classes=r,g,b", "--mean=1,0,1", "--std=1,1,1", "--resize=4", "--csv"))
+                .endsWith(white + "/3.png,g");
+        assertThatThrownBy(() -> predict(model, white, "--softmax")).hasMessageContaining("are for ONNX files");
     }
 }

@@ -33,11 +33,24 @@ final class Message {
         return bytes(field, value.toBytes());
     }
 
-    Message bytes(int field, byte[] value) {
+    Message message(int field, EncodedMessage value) {
         varint(field << TYPE_BITS | DELIMITED);
-        varint(value.length);
-        out.writeBytes(value);
+        varint((long) value.to() - value.from());
+        return append(value);
+    }
+
+    Message bytes(int field, byte[] value) {
+        return message(field, EncodedMessage.of(value));
+    }
+
+    /** Adds the fields of another message. */
+    Message append(EncodedMessage fields) {
+        out.write(fields.bytes(), fields.from(), fields.to() - fields.from());
         return this;
+    }
+
+    EncodedMessage encoded() {
+        return EncodedMessage.of(toBytes());
     }
 
     byte[] toBytes() {

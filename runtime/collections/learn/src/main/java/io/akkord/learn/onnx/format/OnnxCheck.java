@@ -1,8 +1,6 @@
 package io.akkord.learn.onnx.format;
 
 import io.akkord.learn.data.LearnException;
-import java.nio.BufferUnderflowException;
-import java.nio.ByteBuffer;
 import java.util.Map;
 
 /** Looks through a file before ONNX Runtime sees it, which would read whatever other files its tensors name. */
@@ -48,34 +46,22 @@ public final class OnnxCheck {
 
     /** Refuses what is no ONNX, and a model with weights in other files. */
     public static void requireSelfContained(byte[] file) {
-        try {
-            walk(Part.MODEL, ByteBuffer.wrap(file), 0);
-        } catch (BufferUnderflowException cut) {
-            throw damaged();
-        }
+        walk(Part.MODEL, EncodedMessage.of(file), 0);
     }
 
-    private static void walk(Part part, ByteBuffer in, int depth) {
+    private static void walk(Part part, EncodedMessage message, int depth) {
         if (depth > DEEPEST) {
-            throw damaged();
+            throw EncodedMessage.damaged();
         }
-        while (in.hasRemaining()) {
-            int tag = (int) varint(in);
-            int field = tag >>> Message.TYPE_BITS;
-            switch (tag & ((1 << Message.TYPE_BITS) - 1)) {
-                case Message.VARINT -> requireInside(varint(in) == 0 || part != Part.TENSOR || field != DATA_LOCATION);
-                case Message.FIXED_64 -> take(in, Long.BYTES);
-                case Message.FIXED_32 -> take(in, Integer.BYTES);
-                case Message.DELIMITED -> {
-                    ByteBuffer content = take(in, varint(in));
-                    Part inner = FIELDS.getOrDefault(part, Map.of()).get(field);
-                    if (inner != null) {
-                        walk(inner, content, depth + 1);
-                    }
-                }
-                default -> throw damaged();
+        Map<Integer, Part> parts = FIELDS.getOrDefault(part, Map.of());
+        message.fields().forEach(field -> {
+            Part inner = parts.get(field.number());
+            if (inner != null && field.type() == Message.DELIMITED) {
+                walk(inner, field.content(), depth + 1);
+            } else if (part == Part.TENSOR && field.number() == DATA_LOCATION) {
+                requireInside(field.content().varints().allMatch(location -> location == 0));
             }
-        }
+        });
     }
 
     private static void requireInside(boolean isInside) {
@@ -84,30 +70,5 @@ public final class OnnxCheck {
                     "the ONNX model keeps weights in other files, which are not read; save it as one file,"
                             + " as by onnx.save(onnx.load(path), other)");
         }
-    }
-
-    private static ByteBuffer take(ByteBuffer in, long length) {
-        if (length < 0 || length > in.remaining()) {
-            throw damaged();
-        }
-        ByteBuffer taken = in.slice(in.position(), (int) length);
-        in.position(in.position() + (int) length);
-        return taken;
-    }
-
-    private static long varint(ByteBuffer in) {
-        long value = 0;
-        for (int shift = 0; shift < Long.SIZE; shift += 7) {
-            byte next = in.get();
-            value |= (next & 0x7FL) << shift;
-            if (next >= 0) {
-                return value;
-            }
-        }
-        throw damaged();
-    }
-
-    private static LearnException damaged() {
-        return new LearnException("the model is no ONNX, or is cut off; export or copy it again");
     }
 }

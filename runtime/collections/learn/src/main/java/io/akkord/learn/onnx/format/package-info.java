@@ -1,4 +1,4 @@
-/** The bytes of ONNX files: written for networks, and looked through before they are run. For the learning library only. */
+/** Reads, checks, edits and writes the bytes of ONNX files. For the learning library only. */
 @NullMarked
 package io.akkord.learn.onnx.format;
 

@@ -1,4 +1,4 @@
-package io.akkord.learn.onnx;
+package io.akkord.learn.onnx.internal;
 
 import ai.onnxruntime.OrtEnvironment;
 import ai.onnxruntime.OrtException;

@@ -1,0 +1,111 @@
+package io.akkord.cluster.predict;
+
+import io.akkord.learn.data.LearnException;
+import io.akkord.learn.model.Model;
+import io.akkord.learn.onnx.OnnxModel;
+import io.akkord.learn.onnx.format.OnnxFile;
+import io.akkord.learn.onnx.internal.OnnxSignature;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** The flags that say what an ONNX file does not say about itself. */
+final class OnnxOptions {
+
+    @Mixin
+    private final ImageOptions images = new ImageOptions();
+
+    @Option(names = "--softmax", description = "The ONNX model gives logits: turn them into probabilities.")
+    private boolean softmax;
+
+    @Option(
+            names = "--classes",
+            split = ",",
+            paramLabel = "NAME",
+            description = "Names for the classes of an ONNX model, in their order.")
+    private List<String> classes = new ArrayList<>();
+
+    @Option(
+            names = "--classes-file",
+            paramLabel = "FILE",
+            description = "A local file with these names, one on each line.")
+    private @Nullable Path classesFile;
+
+    @Option(
+            names = "--features",
+            split = ",",
+            paramLabel = "COLUMN",
+            description = "The columns that an ONNX model takes, in its order: first numbers, then texts.")
+    private List<String> features = new ArrayList<>();
+
+    /**
+     * Returns the model as the flags describe it.
+     *
+     * @param guessesImages whether a bare file is applied to images, so that what the flags leave open has to be assumed
+     * @param remarks is told how images are preprocessed
+     */
+    Model applyTo(Model loaded, boolean guessesImages, Consumer<String> remarks) {
+        boolean namesClasses = !classes.isEmpty() || classesFile != null;
+        if (!(loaded instanceof OnnxModel onnx)) {
+            if (softmax || namesClasses || !features.isEmpty() || images.isGiven()) {
+                throw new LearnException(
+                        "the flags for the softmax, classes, features and images are for ONNX files, and this model is not one; leave them out");
+            }
+            return loaded;
+        }
+        OnnxModel model = softmax ? onnx.withSoftmax() : onnx;
+        if (guessesImages
+                && !softmax
+                && OnnxSignature.of(new OnnxFile(onnx.bytes()), Optional.empty())
+                        .givesLogits()) {
+            remarks.accept("assumed: the network gives logits, so a softmax is applied");
+            model = model.withSoftmax();
+        }
+        if (guessesImages || images.isGiven()) {
+            model = images.applyTo(model, guessesImages && model.givesScores(), remarks);
+        }
+        if (namesClasses) {
+            model = model.withClasses(classNames());
+        }
+        return features.isEmpty() ? model : model.withFeatures(features);
+    }
+
+    private List<String> classNames() {
+        if (classesFile == null) {
+            return classes;
+        }
+        if (!classes.isEmpty()) {
+            throw new LearnException("both --classes and --classes-file are given; leave one out");
+        }
+        try {
+            return distinct(Files.readString(classesFile)
+                    .replace("\uFEFF", "")
+                    .strip()
+                    .lines()
+                    .map(String::strip)
+                    .toList());
+        } catch (IOException e) {
+            throw new LearnException(
+                    "cannot read the classes from " + classesFile + "; give a local text file in UTF-8", e);
+        }
+    }
+
+    /** ImageNet has two classes called "crane", and two that differ only in case, which the names of columns ignore. */
+    private static List<String> distinct(List<String> names) {
+        Set<String> seen = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        List<String> all = new ArrayList<>();
+        for (String name : names) {
+            all.add(seen.add(name) ? name : name + " (" + all.size() + ")");
+        }
+        return all;
+    }
+}

@@ -1,0 +1,65 @@
+package io.akkord.learn.onnx.internal;
+
+import io.akkord.learn.data.Layout;
+import io.akkord.learn.data.LearnException;
+import io.akkord.learn.data.Rows;
+import io.akkord.learn.onnx.format.OnnxFile;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * ONNX Runtime's Java binding passes strings in the modified UTF-8 of JNI, which garbles NUL and the characters beyond 16 bits, such
+ * as emoji. Such a character is replaced by another unknown one if the model does not know it, and is refused otherwise.
+ */
+final class TextFilter {
+    private static final int REPLACEMENT = 0xFFFD;
+    private static final List<String> VOCABULARIES =
+            List.of("cats_strings", "classes_strings", "keys_strings", "pool_strings");
+
+    private final Set<Integer> known;
+
+    TextFilter(OnnxFile file) {
+        known = file.nodes().stream()
+                .flatMap(node -> Stream.concat(
+                        VOCABULARIES.stream().map(node::texts),
+                        node.operator().equals("Equal") ? node.inputs().stream().map(file::texts) : Stream.empty()))
+                .flatMap(List::stream)
+                .flatMapToInt(String::codePoints)
+                .filter(TextFilter::isGarbled)
+                .boxed()
+                .collect(Collectors.toSet());
+    }
+
+    Rows apply(Rows rows, Layout layout) {
+        List<List<String>> texts = IntStream.range(0, rows.texts().size())
+                .mapToObj(column -> rows.texts().get(column).stream()
+                        .map(text -> filtered(text, layout.texts().get(column)))
+                        .toList())
+                .toList();
+        return new Rows(rows.count(), rows.width(), rows.numbers(), texts);
+    }
+
+    private String filtered(String text, String feature) {
+        StringBuilder out = new StringBuilder(text.length());
+        text.codePoints().forEach(character -> {
+            if (known.contains(character)) {
+                throw new LearnException(String.format(
+                        Locale.ROOT,
+                        "\"%s\" has the character U+%04X in a row, which the model uses, but which ONNX Runtime for Java"
+                                + " cannot take; fit and export the model without such characters",
+                        feature,
+                        character));
+            }
+            out.appendCodePoint(isGarbled(character) ? REPLACEMENT : character);
+        });
+        return out.toString();
+    }
+
+    private static boolean isGarbled(int character) {
+        return character == 0 || !Character.isBmpCodePoint(character);
+    }
+}
