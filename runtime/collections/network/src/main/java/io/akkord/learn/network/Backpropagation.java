@@ -50,12 +50,28 @@ final class Backpropagation implements AutoCloseable {
         }
     }
 
-    Gradient gradient(float[] weights, Batch batch) {
+    private void load(float[] weights) {
         for (int i = 0; i < memory.length; i++) {
             memory[i].put(weights, parameters.get(i).offset(), parameters.get(i).count());
         }
+    }
+
+    /** Returns the loss of the network as it predicts, which is without dropout. */
+    double loss(float[] weights, Batch batch) {
+        load(weights);
         try (PointerScope call = new PointerScope()) {
-            Tensor loss = losses(forward(batch), batch).dot(tensor(batch.shares(), batch.count()));
+            return total(batch, false).item_double();
+        }
+    }
+
+    private Tensor total(Batch batch, boolean drops) {
+        return losses(forward(batch, drops), batch).dot(tensor(batch.shares(), batch.count()));
+    }
+
+    Gradient gradient(float[] weights, Batch batch) {
+        load(weights);
+        try (PointerScope call = new PointerScope()) {
+            Tensor loss = total(batch, true);
             TensorVector slopes = torch.grad(new TensorVector(loss), new TensorVector(leaves));
             float[] gradient = new float[weightCount];
             for (int i = 0; i < leaves.length; i++) {
@@ -66,12 +82,12 @@ final class Backpropagation implements AutoCloseable {
         }
     }
 
-    private Tensor forward(Batch batch) {
+    private Tensor forward(Batch batch, boolean drops) {
         Tensor numbers = tensor(batch.features(), Architecture.ofRows(batch.count(), plan.shape()));
         Iterator<Tensor> unused = Stream.of(leaves).map(this::onDevice).iterator();
         for (int depth = 0; depth < architecture.layers().size(); depth++) {
             Placed placed = architecture.layers().get(depth);
-            if (placed.layer() instanceof Layer.Dropout dropout) {
+            if (drops && placed.layer() instanceof Layer.Dropout dropout) {
                 float[] mask = mask(dropout, depth, batch, (int) Architecture.size(placed.input()));
                 numbers = numbers.mul(tensor(mask, Architecture.ofRows(batch.count(), placed.input())));
             } else if (placed.parameters().isEmpty()) {

@@ -1,11 +1,17 @@
 package io.akkord.learn.network;
 
 import io.akkord.learn.network.Architecture.Placed;
+import io.akkord.learn.onnx.format.OnnxFile;
 import io.akkord.learn.onnx.format.OnnxWriter;
 import java.util.Map;
 
 /** Writes a network as ONNX: from features to probabilities, or to the number in its own unit. */
 final class Export {
+    /** The output has doubles if floats near the mean label are further apart than this share of the deviation. */
+    private static final double COARSEST_FLOATS = 1e-4;
+
+    private static final double LARGEST_FOR_FLOATS = 1e30;
+
     private final OnnxWriter out;
     private final float[] weights;
 
@@ -62,8 +68,16 @@ final class Export {
             out.add("Softmax");
             return out.finish("probabilities", plan.outputs());
         }
-        out.add("Mul", out.constant((float) plan.totals().deviation()));
-        out.add("Add", out.constant((float) plan.totals().mean()));
+        double mean = plan.totals().mean();
+        double deviation = plan.totals().deviation();
+        if (Math.ulp((float) mean) <= COARSEST_FLOATS * deviation && deviation <= LARGEST_FOR_FLOATS) {
+            out.add("Mul", out.constant((float) deviation));
+            out.add("Add", out.constant((float) mean));
+        } else {
+            out.cast(OnnxFile.DOUBLE);
+            out.add("Mul", out.doubles(new double[] {deviation}));
+            out.add("Add", out.doubles(new double[] {mean}));
+        }
         return out.finish("value", 1);
     }
 }

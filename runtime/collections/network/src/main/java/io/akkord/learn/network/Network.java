@@ -1,6 +1,7 @@
 package io.akkord.learn.network;
 
 import io.akkord.api.Task;
+import io.akkord.api.internal.Added;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.fitting.Require;
 import io.akkord.learn.model.Learner;
@@ -17,7 +18,8 @@ import java.util.stream.Stream;
  * @param loss none for that which fits the target: cross-entropy, or squared
  * @param batch the rows of one step, at most
  * @param shards into how many tasks each step is cut. The weights depend on it in their last bits, and never on the number of workers
- * @param seed of the first weights, the order of rows, dropout and augmentation
+ * @param seed of the first weights, the order of rows, dropout, augmentation and the choice of validation rows
+ * @param validation is present if rows are set aside to measure the loss after each epoch
  */
 public record Network(
         List<Layer> layers,
@@ -28,10 +30,37 @@ public record Network(
         int shards,
         Optional<Augmentation> augmentation,
         Device device,
-        long seed)
+        long seed,
+        @Added Optional<Validation> validation)
         implements Learner {
 
     private static final int MOST_SHARDS = 256;
+    private static final double VALIDATION_SHARE = 0.1;
+
+    /**
+     * How a training uses validation rows.
+     *
+     * @param patience after how many epochs without a lower validation loss the training stops; 0 if it does not stop early
+     */
+    public record Validation(double share, int patience) {
+        public Validation {
+            Require.that(share > 0 && share < 1, "the validation share", share, "a number between 0 and 1");
+            Require.atLeast("the patience", patience, 0);
+        }
+    }
+
+    public Network(
+            List<Layer> layers,
+            Optimiser optimiser,
+            Optional<Loss> loss,
+            int epochs,
+            int batch,
+            int shards,
+            Optional<Augmentation> augmentation,
+            Device device,
+            long seed) {
+        this(layers, optimiser, loss, epochs, batch, shards, augmentation, device, seed, Optional.empty());
+    }
 
     public Network {
         layers = List.copyOf(layers);
@@ -53,35 +82,53 @@ public record Network(
     }
 
     public Network withOptimiser(Optimiser value) {
-        return new Network(layers, value, loss, epochs, batch, shards, augmentation, device, seed);
+        return new Network(layers, value, loss, epochs, batch, shards, augmentation, device, seed, validation);
     }
 
     public Network withLoss(Loss value) {
-        return new Network(layers, optimiser, Optional.of(value), epochs, batch, shards, augmentation, device, seed);
+        return new Network(
+                layers, optimiser, Optional.of(value), epochs, batch, shards, augmentation, device, seed, validation);
     }
 
     public Network withEpochs(int value) {
-        return new Network(layers, optimiser, loss, value, batch, shards, augmentation, device, seed);
+        return new Network(layers, optimiser, loss, value, batch, shards, augmentation, device, seed, validation);
     }
 
     public Network withBatch(int rows) {
-        return new Network(layers, optimiser, loss, epochs, rows, shards, augmentation, device, seed);
+        return new Network(layers, optimiser, loss, epochs, rows, shards, augmentation, device, seed, validation);
     }
 
     public Network withShards(int value) {
-        return new Network(layers, optimiser, loss, epochs, batch, value, augmentation, device, seed);
+        return new Network(layers, optimiser, loss, epochs, batch, value, augmentation, device, seed, validation);
     }
 
     public Network withAugmentation(Augmentation value) {
-        return new Network(layers, optimiser, loss, epochs, batch, shards, Optional.of(value), device, seed);
+        return new Network(
+                layers, optimiser, loss, epochs, batch, shards, Optional.of(value), device, seed, validation);
     }
 
     public Network withDevice(Device value) {
-        return new Network(layers, optimiser, loss, epochs, batch, shards, augmentation, value, seed);
+        return new Network(layers, optimiser, loss, epochs, batch, shards, augmentation, value, seed, validation);
     }
 
     public Network withSeed(long value) {
-        return new Network(layers, optimiser, loss, epochs, batch, shards, augmentation, device, value);
+        return new Network(layers, optimiser, loss, epochs, batch, shards, augmentation, device, value, validation);
+    }
+
+    /** Stops when so many epochs in a row have not lowered the loss on validation rows, and keeps the weights of the best epoch. */
+    public Network withEarlyStopping(int patience) {
+        Require.atLeast("the patience", patience, 1);
+        return with(new Validation(validation.map(Validation::share).orElse(VALIDATION_SHARE), patience));
+    }
+
+    /** Sets this share of the rows aside for validation, and records the {@link Model#learningCurve()}. Early stopping takes 0.1 by default. */
+    public Network withValidationShare(double share) {
+        return with(new Validation(share, validation.map(Validation::patience).orElse(0)));
+    }
+
+    private Network with(Validation value) {
+        return new Network(
+                layers, optimiser, loss, epochs, batch, shards, augmentation, device, seed, Optional.of(value));
     }
 
     @Override
@@ -90,6 +137,6 @@ public record Network(
         loss.ifPresent(given -> data.neededBy("the loss " + given.kind()).labels(given.labels()));
         augmentation.ifPresent(given -> Augmentation.requireImages(data.layout()));
         Architecture.of(layers, data.layout().shape(), Plan.outputs(data.target()));
-        return Training.of(this, data);
+        return validation.isPresent() ? ValidatedTraining.of(this, data) : Training.of(this, data);
     }
 }

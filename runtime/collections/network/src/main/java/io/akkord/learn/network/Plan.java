@@ -42,6 +42,15 @@ public record Plan(Network network, List<Integer> shape, int outputs, Totals tot
         return network.loss().orElse(hasClasses() ? Loss.crossEntropy() : Loss.squared());
     }
 
+    /** Returns the factor that takes a loss of standardised labels back to the unit of the labels. */
+    double lossUnit() {
+        return switch (loss().kind()) {
+            case CROSS_ENTROPY -> 1;
+            case ABSOLUTE -> totals.deviation();
+            case SQUARED, HUBER -> totals.deviation() * totals.deviation();
+        };
+    }
+
     /** How many rows all steps take together. */
     long rows() {
         return totals.rows() * network.epochs();

@@ -3,6 +3,7 @@ package io.akkord.learn.network;
 import io.akkord.api.Internal;
 import io.akkord.api.StableHash;
 import io.akkord.learn.data.Examples;
+import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Shuffle;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -33,8 +34,16 @@ public record Shard(long seed, int from, int to, int batch) {
     }
 
     Batch read(Plan plan, Examples pile) {
+        Batch read = unaugmented(plan, pile);
+        plan.network().augmentation().ifPresent(each -> each.apply(read, plan.shape()));
+        return read;
+    }
+
+    /** Returns the rows as dense ones, whether or not they are stored as such. */
+    Batch unaugmented(Plan plan, Examples pile) {
         int count = to - from;
-        int width = pile.rows().width();
+        Rows rows = pile.rows();
+        int width = rows.width();
         Batch read = new Batch(new float[count * width], new float[count], new float[count], new long[count]);
         Shuffle order = new Shuffle(pile.count(), seed);
         Totals totals = plan.totals();
@@ -42,17 +51,18 @@ public record Shard(long seed, int from, int to, int batch) {
         double unit = plan.hasClasses() ? 1 : totals.deviation();
         // Not by the weights of this batch: the lighter rows of a light batch would count as much as heavy ones.
         double share = totals.rows() / totals.weight() / batch;
-        double[] numbers = pile.rows().numbers();
+        double[] numbers = rows.values();
         for (int i = 0; i < count; i++) {
             int row = (int) order.place((long) from + i);
-            for (int column = 0; column < width; column++) {
-                read.features()[i * width + column] = (float) numbers[row * width + column];
+            int start = rows.start(row);
+            int end = rows.start(row + 1);
+            for (int at = start; at < end; at++) {
+                read.features()[i * width + (rows.isSparse() ? rows.column(at) : at - start)] = (float) numbers[at];
             }
             read.labels()[i] = (float) ((pile.labels()[row] - center) / unit);
             read.shares()[i] = (float) (pile.weight(row) * share);
             read.seeds()[i] = StableHash.draw(seed, row);
         }
-        plan.network().augmentation().ifPresent(augmentation -> augmentation.apply(read, plan.shape()));
         return read;
     }
 }

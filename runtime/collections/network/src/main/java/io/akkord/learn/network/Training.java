@@ -5,86 +5,82 @@ import io.akkord.api.StableHash;
 import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
-import io.akkord.learn.data.Partition;
 import io.akkord.learn.data.Shuffle;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.onnx.OnnxModel;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /**
- * The graph of a training. Rows are dealt at random into piles that fit into a task, and an epoch is a {@link Visit} to each pile.
- * Data of many partitions is dealt window by window, each of which has partitions from all over it. The graph grows by rounds: some
- * epochs over all data, or one window's part of an epoch. For workers.
+ * The graph of a training. An epoch is a {@link Visit} to each of the {@link RowGroups}. The graph grows by rounds: some epochs over
+ * all data, or one window's part of an epoch. For workers.
  */
 @Internal
 public final class Training {
-    private static final long PILE_BYTES = 32L << 20;
-
-    // These keep a round within what one task may return.
-    private static final int WINDOW_PARTITIONS = 32;
-    private static final int MOST_PILES = 64;
+    /** Keeps a round within what one task may return. */
     private static final int VISITS_A_ROUND = 128;
 
     private Training() {}
 
     static Task<Model> of(Network network, Dataset data) {
+        return data.isSparse()
+                ? graph(network, data, true).superseding(() -> graph(network, data, false))
+                : graph(network, data, false);
+    }
+
+    private static Task<Model> graph(Network network, Dataset data, boolean sparse) {
         Task<Dataset> given = Task.literal(data);
-        Task<TrainingState> start = Task.combine(TrainingState::start, Task.literal(network), given, Totals.task(data));
-        return Task.combine(Training::model, given, Task.flatMap(Training::round, given, start))
+        Task<Totals> totals = Totals.task(sparse ? RowGroups.untransformed(data) : data);
+        Task<TrainingState> start = Task.combine(TrainingState::start, Task.literal(network), given, totals);
+        return Task.combine(Training::model, given, continued(given, start, sparse))
                 .checkpointed();
     }
 
-    /** The rest of the training. */
+    private static Task<TrainingState> continued(Task<Dataset> data, Task<TrainingState> state, boolean sparse) {
+        return sparse ? Task.flatMap(Training::sparseRound, data, state) : Task.flatMap(Training::round, data, state);
+    }
+
+    /** Returns the rest of a training on dense rows. */
     public static Task<TrainingState> round(Dataset data, TrainingState progress) {
-        Network network = progress.plan().network();
-        // The first weights have the draws from 0 up.
-        long seed = StableHash.draw(network.seed(), -1 - progress.rows());
-        Task<Dataset> given = Task.literal(data);
-        Dataset window = window(data, progress.rows() % data.count());
-        List<Task<Examples>> piles = piles(given, data, window, seed);
-        int left = network.epochs() - progress.epochs();
+        return rest(data, progress, false);
+    }
+
+    static Task<TrainingState> sparseRound(Dataset data, TrainingState progress) {
+        return rest(data, progress, true);
+    }
+
+    private static Task<TrainingState> rest(Dataset data, TrainingState progress, boolean sparse) {
+        long seed = seedOfRound(progress);
+        RowGroups dealer = new RowGroups(data, sparse);
+        Dataset window = RowGroups.windowAfter(data, progress.rows());
+        List<Task<Examples>> groups = dealer.of(window, seed);
+        int left = progress.plan().network().epochs() - progress.epochs();
         boolean isAll = window.count() == data.count();
-        if (isAll && piles.size() == 1) {
-            return new Visit(seed, left, 0).task(piles.get(0), Task.literal(progress));
+        if (isAll && groups.size() == 1) {
+            return new Visit(seed, left, 0).task(groups.get(0), Task.literal(progress));
         }
-        int epochs = isAll ? Math.min(left, VISITS_A_ROUND / piles.size()) : 1;
+        int epochs = isAll ? Math.min(left, VISITS_A_ROUND / groups.size()) : 1;
         Task<TrainingState> last = Task.literal(progress);
         for (int epoch = 0; epoch < epochs; epoch++) {
-            long drawn = StableHash.draw(seed, epoch);
-            Shuffle order = new Shuffle(piles.size(), drawn);
-            for (int turn = 0; turn < piles.size(); turn++) {
-                last = new Visit(StableHash.draw(drawn, turn), 1, 0).task(piles.get((int) order.place(turn)), last);
-            }
+            last = pass(groups, StableHash.draw(seed, epoch), last);
         }
         boolean isLast =
                 progress.rows() + epochs * window.count() == progress.plan().rows();
-        return isLast ? last : Task.flatMap(Training::round, given, last);
+        return isLast ? last : continued(dealer.given(), last, sparse);
     }
 
-    /** The partitions that come after so many rows of an epoch. Without the transforms, which may be too large to be returned. */
-    private static Dataset window(Dataset data, long rows) {
-        List<Partition> all = data.partitions();
-        int windows = (all.size() - 1) / WINDOW_PARTITIONS + 1;
-        long before = 0;
-        for (int first = 0; ; first++) {
-            List<Partition> some = IntStream.iterate(first, i -> i < all.size(), i -> i + windows)
-                    .mapToObj(all::get)
-                    .toList();
-            Dataset window = new Dataset(data.stored(), data.target(), some, List.of(), data.gap(), data.isWeighted());
-            if (before == rows) {
-                return window;
-            }
-            before += window.count();
+    static long seedOfRound(TrainingState progress) {
+        // The first weights have the draws from 0 up.
+        return StableHash.draw(progress.plan().network().seed(), -1 - progress.rows());
+    }
+
+    /** Visits each group once, in a random order. */
+    static Task<TrainingState> pass(List<Task<Examples>> groups, long seed, Task<TrainingState> before) {
+        Shuffle order = new Shuffle(groups.size(), seed);
+        Task<TrainingState> last = before;
+        for (int turn = 0; turn < groups.size(); turn++) {
+            last = new Visit(StableHash.draw(seed, turn), 1, 0).task(groups.get((int) order.place(turn)), last);
         }
-    }
-
-    private static List<Task<Examples>> piles(Task<Dataset> given, Dataset data, Dataset window, long seed) {
-        double bytes = Math.max((double) window.bytes(), (double) data.bytes() / data.count() * window.count());
-        int count = (int) Math.min(Math.ceil(bytes / PILE_BYTES), (double) Math.min(MOST_PILES, window.count()));
-        return window.dealt(count, seed).stream()
-                .map(pile -> data.transforms().isEmpty() ? pile : Task.combine(Dataset::transformed, given, pile))
-                .toList();
+        return last;
     }
 
     public static Model model(Dataset data, TrainingState end) {

@@ -1,18 +1,25 @@
 package io.akkord.learn.network;
 
 import io.akkord.api.Internal;
+import io.akkord.api.internal.Added;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
  * The state of a training between two steps. All that follows depends only on this state and the data. For workers.
  *
  * @param rows that the steps so far have taken
+ * @param lossSum of the rows of this epoch so far, if the training records it
  */
 @Internal
-public record TrainingState(Weights weights, Moments moments, long rows) {
+public record TrainingState(Weights weights, Moments moments, long rows, @Added Optional<Double> lossSum) {
+
+    public TrainingState(Weights weights, Moments moments, long rows) {
+        this(weights, moments, rows, Optional.empty());
+    }
 
     public static TrainingState start(Network network, Dataset data, Totals totals) {
         Plan plan = new Plan(network, data.layout().shape(), Plan.outputs(data.target()), totals);
@@ -26,7 +33,12 @@ public record TrainingState(Weights weights, Moments moments, long rows) {
     }
 
     TrainingState copy() {
-        return new TrainingState(new Weights(plan(), weights.values().clone()), moments.copy(), rows);
+        return new TrainingState(new Weights(plan(), weights.values().clone()), moments.copy(), rows, lossSum);
+    }
+
+    /** Returns the same state with a new sum of losses. */
+    TrainingState beginningEpoch() {
+        return new TrainingState(weights, moments, rows, Optional.of(0.0));
     }
 
     /** As {@link #after}, but in its own arrays: this one is used up. */
@@ -36,7 +48,8 @@ public record TrainingState(Weights weights, Moments moments, long rows) {
         }
         double done = (double) rows / plan().rows();
         Moments next = plan().network().optimiser().step(weights.values(), moments, gradient.values(), done);
-        return new TrainingState(weights, next, rows + gradient.rows());
+        return new TrainingState(
+                weights, next, rows + gradient.rows(), lossSum.map(sum -> sum + gradient.loss() * gradient.rows()));
     }
 
     /** A square that has overflown stops its weight for good, and no loss shows it. */
@@ -48,7 +61,7 @@ public record TrainingState(Weights weights, Moments moments, long rows) {
         }
     }
 
-    private LearnException diverged(String what) {
+    LearnException diverged(String what) {
         return new LearnException("the training diverges: " + what + "; give a lower rate than "
                 + plan().network().optimiser().rate()
                 + ", or features near 1, as by Prepare.scale() or Layer.scale(factor)");

@@ -7,22 +7,34 @@ import static org.assertj.core.api.Assertions.within;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.execution.inline.InlineSession;
+import io.akkord.learn.Models;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Split;
 import io.akkord.learn.evaluate.Evaluation;
+import io.akkord.learn.model.LearningCurve;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.Predictions;
 import io.akkord.learn.onnx.OnnxModel;
+import io.akkord.learn.prepare.Prepare;
+import io.akkord.learn.prepare.PreparedModel;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class NetworkTest {
     private static final Network SMALL =
@@ -178,5 +190,96 @@ class NetworkTest {
         assertThat(update.inputs().get(1).inputs())
                 .hasSize(2)
                 .allSatisfy(shard -> assertThat(shard.options().resources()).isEqualTo(Map.of("gpu", 1)));
+    }
+
+    @Test
+    void anOffsetOfTheLabelsThatFloatsCannotResolveChangesNoPrediction() {
+        Rows rows = Drawn.rows(100, 1);
+        double[] plain = fit(SMALL, Drawn.numbers(rows, row -> 200 * row[0]), 1)
+                .predict(rows)
+                .values();
+        double[] times = fit(SMALL, Drawn.numbers(rows, row -> 1.7e9 + 200 * row[0]), 1)
+                .predict(rows)
+                .values();
+        assertThat(DoubleStream.of(times).map(time -> time - 1.7e9).toArray()).containsExactly(plain, within(0.01));
+    }
+
+    @Test
+    void earlyStoppingKeepsTheBestEpochAndItsCurveIsSaved(@TempDir Path folder) {
+        Random noise = new Random(1);
+        Examples noisy = Drawn.numbers(Drawn.rows(100, 8), row -> 50 * row[0] + 10 * noise.nextGaussian())
+                .weighted(noise.doubles(100, 1, 5).toArray());
+        Dataset data = Drawn.dataset(session, noisy, 2, 8);
+        Network network = Network.of(Layer.dense(32), Layer.relu(), Layer.dropout(0.2))
+                .withEarlyStopping(3)
+                .withValidationShare(0.3)
+                .withBatch(20)
+                .withOptimiser(Optimiser.adam(0.02));
+        Model model = Models.load(Models.save(session.compute(network.fit(data)), folder.toString()));
+
+        LearningCurve curve = model.learningCurve().orElseThrow();
+        assertThat(curve.validation()).hasSize(curve.kept() + 3).hasSameSizeAs(curve.training());
+        double error =
+                session.compute(Evaluation.of(model, data.split(0.3, 0).test())).rmse();
+        assertThat(curve.validation().get(curve.kept() - 1))
+                .isEqualTo(Collections.min(curve.validation()))
+                .isCloseTo(error * error, within(0.01));
+    }
+
+    @Test
+    void aValidationShareAloneRecordsEveryEpochOverAllWindows() {
+        Dataset data = Drawn.dataset(session, Drawn.numbers(Drawn.rows(400, 2), row -> 9 * row[0]), 40, 2);
+        Network frozen = SMALL.withOptimiser(Optimiser.sgd(1e-12))
+                .withLoss(Loss.absolute())
+                .withShards(2);
+        Model model =
+                session.compute(frozen.withEpochs(2).withValidationShare(0.5).fit(data));
+
+        Split split = data.split(0.5, 0);
+        LearningCurve curve = model.learningCurve().orElseThrow();
+        assertThat(curve.kept()).isEqualTo(2);
+        assertThat(curve.training().get(1))
+                .isCloseTo(
+                        session.compute(Evaluation.of(model, split.training())).mae(), within(1e-4));
+        assertThat(curve.validation().get(1))
+                .isCloseTo(session.compute(Evaluation.of(model, split.test())).mae(), within(1e-4));
+    }
+
+    private Dataset shops(int rows, int shops) {
+        Rows codes = Rows.of(
+                rows,
+                1,
+                IntStream.range(0, rows).mapToDouble(row -> row % shops).toArray());
+        return Drawn.dataset(session, Drawn.classes(codes, row -> row[0] % 3 == 0), 2, 1);
+    }
+
+    private Dataset encoded(Dataset raw) {
+        return raw.with(session.compute(Prepare.oneHot("x0").fit(raw)));
+    }
+
+    @Test
+    void sparseRowsGiveTheWeightsOfDenseOnesAndNeedFewerGroups() {
+        Dataset sparse = encoded(shops(400, 100));
+        assertThat(sparse.isSparse()).isTrue();
+        assertThat(((OnnxModel) session.compute(SMALL.fit(sparse))).digest())
+                .isEqualTo(fit(SMALL, session.compute(sparse.whole()), 100).digest());
+
+        Dataset large = encoded(shops(10_000, 1000));
+        Dataset window = RowGroups.window(large, 0);
+        assertThat(new RowGroups(large, true).of(window, 0)).hasSize(1);
+        assertThat(new RowGroups(large, false).of(window, 0)).hasSize(3);
+    }
+
+    @Test
+    void aFileWithoutItsStepsSaysSoAndItsFolderGivesTheSameNetworkBack(@TempDir Path folder) throws IOException {
+        PreparedModel model = (PreparedModel)
+                session.compute(Prepare.steps(Prepare.oneHot("x0")).then(SMALL).fit(shops(40, 4)));
+        PreparedModel loaded = (PreparedModel) Models.load(Models.save(model, folder.toString()));
+
+        assertThat(((OnnxModel) loaded.model()).digest()).isEqualTo(((OnnxModel) model.model()).digest());
+        Path file = folder.resolve("model.onnx");
+        assertThat(Files.readString(file, StandardCharsets.ISO_8859_1)).contains("prepared_features");
+        assertThatThrownBy(() -> Models.load(file.toString()))
+                .hasMessageContaining("does not include these steps: one-hot");
     }
 }
