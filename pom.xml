@@ -996,6 +996,11 @@
                 <exclude>io/akkord/learn/data/Ranks.java</exclude>
                 <exclude>io/akkord/learn/data/Shuffle.java</exclude>
                 <exclude>io/akkord/learn/data/SparseRowsBuilder.java</exclude>
+                <exclude>io/akkord/learn/data/Segment.java</exclude>
+                <exclude>io/akkord/learn/data/PackedSegments.java</exclude>
+                <exclude>io/akkord/learn/data/SplitKey.java</exclude>
+                <exclude>io/akkord/learn/data/DatasetTraits.java</exclude>
+                <exclude>io/akkord/learn/data/ClassWeighting.java</exclude>
                 <exclude>io/akkord/learn/data/Stored.java</exclude>
                 <exclude>io/akkord/learn/evaluate/Judge.java</exclude>
                 <exclude>io/akkord/learn/evaluate/Permutation.java</exclude>

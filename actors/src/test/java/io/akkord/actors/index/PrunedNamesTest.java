@@ -120,6 +120,20 @@ class PrunedNamesTest {
     }
 
     @Test
+    void aNameKeepsTheTaskThatALibraryHasSupersededSince() {
+        Task<Long> former = Task.call(Ops::square, 2L);
+        Task<Long> present = Task.call(Ops::square, 3L).superseding(() -> former);
+        session().compute("begun before", former.withKey("model"));
+
+        assertThat(session().compute("begun before", present.withKey("model"))).isEqualTo(4);
+        prune("begun before");
+        assertThat(session().compute("begun before", present.withKey("model"))).isEqualTo(4);
+        assertThat(session().compute("begun now", present)).isEqualTo(9);
+        assertThatThrownBy(() -> session().compute("begun before", present.map(Ops::square)))
+                .hasMessageContaining("taken");
+    }
+
+    @Test
     void aPaymentIsMadeOnceHoweverManyGraphsGoByAndAlsoAfterACrash() {
         int paid = session().compute("pay:7", payment("invoice 7"));
         for (int i = 0; i < 6; i++) {

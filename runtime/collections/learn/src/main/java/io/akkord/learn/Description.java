@@ -12,9 +12,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Target;
 import java.io.IOException;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 
@@ -37,7 +34,7 @@ record Description(
     static final String FILE = "model.json";
     static final String FORMAT = "akkord-model";
 
-    /** The newest version. A model has it only if it has {@link Extras}, which readers of the first version would ignore. */
+    /** The newest version. A model has it only if it has {@link Extras} or preprocesses images, which readers of the first version would ignore. */
     static final int VERSION = 2;
 
     static final int FIRST_VERSION = 1;
@@ -89,14 +86,6 @@ record Description(
     /** What the files of a step begin with. */
     static String prefixOfStep(int index) {
         return "step-" + (index + 1) + "-";
-    }
-
-    static String checksum(byte[] content) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every JDK has SHA-256", e);
-        }
     }
 
     static LearnException damaged(String url, String why) {

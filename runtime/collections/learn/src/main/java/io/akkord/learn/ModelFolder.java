@@ -1,6 +1,7 @@
 package io.akkord.learn;
 
 import io.akkord.learn.data.LearnException;
+import io.akkord.learn.fitting.Digests;
 import io.akkord.storage.OutputFolder;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
@@ -39,7 +40,7 @@ final class ModelFolder {
             }
             byte[] content =
                     bytesOf(storage, find(name).orElseThrow(() -> Description.damaged(url, name + " is missing")));
-            if (!Description.checksum(content).equals(listed.getValue())) {
+            if (!Digests.of(content).equals(listed.getValue())) {
                 throw Description.damaged(url, name + " is not as it was saved");
             }
             files.put(name, content);

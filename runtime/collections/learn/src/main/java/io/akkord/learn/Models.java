@@ -3,10 +3,14 @@ package io.akkord.learn;
 import io.akkord.api.Task;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.model.Model;
+import io.akkord.learn.onnx.OnnxModel;
+import io.akkord.learn.prepare.PreparedModel;
+import io.akkord.learn.tree.TreeModel;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -55,6 +59,26 @@ public final class Models {
         } catch (IOException e) {
             throw new LearnException("cannot load a model: " + e.getMessage(), e);
         }
+    }
+
+    /** Names the classes of trees or of an ONNX model, in their order. LightGBM's text numbers them in the sorted order of the labels. */
+    public static Model withClasses(Model model, List<String> names) {
+        if (model instanceof PreparedModel prepared) {
+            return new PreparedModel(prepared.layout(), prepared.steps(), withClasses(prepared.model(), names));
+        }
+        if (model instanceof TreeModel trees) {
+            return new TreeModel(
+                    trees.layout(),
+                    trees.target().withClasses(names),
+                    trees.isForest(),
+                    trees.trees(),
+                    trees.details());
+        }
+        if (model instanceof OnnxModel network) {
+            return network.withClasses(names);
+        }
+        throw new LearnException(
+                "only the classes of trees and of ONNX models can be renamed; this model has those of its training");
     }
 
     /** The task of {@link #load}, on a worker. Its result is stored, so a graph has one model even if the folder is replaced. */

@@ -6,8 +6,10 @@ import io.akkord.learn.convert.ModelParts;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Transform;
+import io.akkord.learn.fitting.Digests;
 import io.akkord.learn.fitting.Exportable;
 import io.akkord.learn.model.Model;
+import io.akkord.learn.onnx.OnnxModel;
 import io.akkord.learn.prepare.PreparedModel;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -46,8 +48,11 @@ record SavedModel(Description description, Map<String, byte[]> files) {
                 .toList();
         ObjectNode settings = PartWriter.writeModel(kind, prepared.core(), lacking, files);
         int version = Extras.write(layout, prepared.threshold(), settings);
+        if (prepared.core() instanceof OnnxModel network && network.images().isPresent()) {
+            version = Description.VERSION;
+        }
         Map<String, String> checksums = new TreeMap<>();
-        files.forEach((name, content) -> checksums.put(name, Description.checksum(content)));
+        files.forEach((name, content) -> checksums.put(name, Digests.of(content)));
         return new SavedModel(
                 new Description(
                         Description.FORMAT,

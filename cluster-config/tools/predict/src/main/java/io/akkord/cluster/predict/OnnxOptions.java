@@ -1,5 +1,6 @@
 package io.akkord.cluster.predict;
 
+import io.akkord.learn.Models;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.onnx.OnnxModel;
@@ -31,7 +32,7 @@ final class OnnxOptions {
             names = "--classes",
             split = ",",
             paramLabel = "NAME",
-            description = "Names for the classes of an ONNX model, in their order.")
+            description = "Names for the classes of an ONNX or LightGBM model, in their order.")
     private List<String> classes = new ArrayList<>();
 
     @Option(
@@ -56,11 +57,11 @@ final class OnnxOptions {
     Model applyTo(Model loaded, boolean guessesImages, Consumer<String> remarks) {
         boolean namesClasses = !classes.isEmpty() || classesFile != null;
         if (!(loaded instanceof OnnxModel onnx)) {
-            if (softmax || namesClasses || !features.isEmpty() || images.isGiven()) {
+            if (softmax || !features.isEmpty() || images.isGiven()) {
                 throw new LearnException(
-                        "the flags for the softmax, classes, features and images are for ONNX files, and this model is not one; leave them out");
+                        "the flags for the softmax, features and images are for ONNX files, and this model is not one; leave them out");
             }
-            return loaded;
+            return namesClasses ? Models.withClasses(loaded, classNames()) : loaded;
         }
         OnnxModel model = softmax ? onnx.withSoftmax() : onnx;
         if (guessesImages

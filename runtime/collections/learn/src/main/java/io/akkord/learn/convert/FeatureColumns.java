@@ -70,7 +70,7 @@ public record FeatureColumns(List<Column> all, List<Integer> numbers, List<Integ
 
     private static List<Integer> places(List<String> features, List<String> names) {
         return features.stream()
-                .map(name -> Names.require(name, names, "the model takes a feature that is missing: the table"))
+                .map(name -> FeatureMatch.find(name, names, "table"))
                 .toList();
     }
 

@@ -9,6 +9,7 @@ import io.akkord.table.engine.Sql;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.value.Names;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,14 +66,23 @@ public final class FeatureMatch {
         names.forEach(name -> exact.put(name, exact.size()));
         try {
             return features(wanted).stream()
-                    .mapToInt(name -> exact.computeIfAbsent(
-                            name,
-                            other -> Names.require(
-                                    other, names, "the model takes a feature that is missing: the dataset")))
+                    .mapToInt(name -> exact.computeIfAbsent(name, other -> find(other, names, "dataset")))
                     .toArray();
         } catch (TableException missing) {
             throw new LearnException(String.valueOf(missing.getMessage()), missing);
         }
+    }
+
+    /** LightGBM and skl2onnx write the blanks of a name as underscores, so a column with blanks there is found too. */
+    static int find(String feature, List<String> columns, String owner) {
+        if (Names.indexOf(feature, columns) < 0) {
+            List<String> written =
+                    columns.stream().map(name -> name.replace(' ', '_')).toList();
+            if (Collections.frequency(written, feature) == 1) {
+                return written.indexOf(feature);
+            }
+        }
+        return Names.require(feature, columns, "the model takes a feature that is missing: the " + owner);
     }
 
     private static boolean isUnnamed(Layout layout) {

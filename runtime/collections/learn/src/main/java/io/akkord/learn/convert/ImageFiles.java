@@ -17,7 +17,6 @@ import io.akkord.learn.model.Model;
 import io.akkord.learn.model.Predictions;
 import io.akkord.learn.onnx.OnnxModel;
 import io.akkord.learn.onnx.internal.LayerFeatures;
-import io.akkord.learn.prepare.PreparedModel;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import java.io.IOException;
@@ -134,12 +133,11 @@ public final class ImageFiles {
 
     /** Returns the length to which the model wants the shorter side resized before a crop, or 0 if it takes stretched images. */
     private static int shorterSide(Model model) {
-        if (model instanceof PreparedModel prepared) {
-            return !prepared.steps().isEmpty() && prepared.steps().get(0) instanceof LayerFeatures layer
-                    ? layer.images().shorterSide()
-                    : shorterSide(prepared.model());
+        ModelParts parts = ModelParts.of(model);
+        if (!parts.steps().isEmpty() && parts.steps().get(0) instanceof LayerFeatures layer) {
+            return layer.images().shorterSide();
         }
-        return model instanceof OnnxModel network
+        return parts.core() instanceof OnnxModel network
                 ? network.images().map(ImagePreprocessing::shorterSide).orElse(0)
                 : 0;
     }

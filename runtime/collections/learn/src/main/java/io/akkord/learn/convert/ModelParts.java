@@ -4,9 +4,11 @@ import io.akkord.learn.data.Transform;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.ThresholdModel;
 import io.akkord.learn.prepare.PreparedModel;
+import io.akkord.learn.prepare.fitted.CategoryCodes;
 import io.akkord.learn.prepare.fitted.Feature;
 import io.akkord.learn.prepare.fitted.Indicators;
 import io.akkord.learn.prepare.fitted.WordCounts;
+import io.akkord.learn.prepare.fitted.WordWeights;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +41,10 @@ public record ModelParts(List<Transform> steps, Model core, Optional<ThresholdMo
         for (Transform step : steps) {
             if (step instanceof Indicators oneHot) {
                 put(oneHot.features(), oneHot.categories(), all);
+            } else if (step instanceof CategoryCodes codes) {
+                put(codes.features(), codes.indicators().categories(), all);
+            } else if (step instanceof WordWeights words) {
+                all.putIfAbsent(words.counts().text().name(), List.of());
             } else if (step instanceof WordCounts words) {
                 all.putIfAbsent(words.text().name(), List.of());
             }

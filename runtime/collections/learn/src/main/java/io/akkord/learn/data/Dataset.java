@@ -278,7 +278,8 @@ public record Dataset(
         return sparse.with(sparse.rows().dense());
     }
 
-    Examples transformedSparsely(Examples examples) {
+    /** For workers. */
+    public Examples transformedSparsely(Examples examples) {
         Rows rows = examples.rows();
         for (Transform transform : transforms) {
             rows = transform.applySparse(rows);

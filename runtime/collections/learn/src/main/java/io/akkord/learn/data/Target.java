@@ -4,7 +4,9 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * What is to be predicted.
@@ -48,6 +50,22 @@ public record Target(Kind kind, String name, List<String> classes) {
 
     public boolean hasClasses() {
         return kind == Kind.CLASSES;
+    }
+
+    /** Returns the same target with other names for its classes, in their order. */
+    public Target withClasses(List<String> names) {
+        int count = classes.size();
+        if (names.size() != count) {
+            throw new LearnException(
+                    "the model has " + count + " classes, and there are " + names.size() + " names; give one for each");
+        }
+        Set<String> seen = new HashSet<>();
+        for (String label : names) {
+            if (!seen.add(label)) {
+                throw new LearnException("two classes are called \"" + label + "\"; rename one");
+            }
+        }
+        return new Target(kind, name, names);
     }
 
     /** Returns the index of a class, and refuses a name that no class has. */

@@ -6,6 +6,7 @@ import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.data.Transform;
+import io.akkord.learn.fitting.Digests;
 import io.akkord.learn.fitting.Exportable;
 import io.akkord.learn.model.LearningCurve;
 import io.akkord.learn.model.Model;
@@ -15,15 +16,12 @@ import io.akkord.learn.model.Predictor;
 import io.akkord.learn.onnx.format.OnnxCheck;
 import io.akkord.learn.onnx.format.OnnxEdits;
 import io.akkord.learn.onnx.format.OnnxFile;
-import io.akkord.learn.onnx.internal.Digests;
 import io.akkord.learn.onnx.internal.OnnxPredictor;
 import io.akkord.learn.onnx.internal.OnnxSignature;
 import io.akkord.learn.onnx.internal.StepExport;
 import java.io.IOException;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * A model as one ONNX file: a trained network, or what another tool has exported. Its output of labels gives the class,
@@ -77,19 +75,7 @@ public record OnnxModel(
 
     /** Renames the classes, in the order in which {@link #target()} has them. */
     public OnnxModel withClasses(List<String> names) {
-        int count = target.classes().size();
-        if (names.size() != count) {
-            throw new LearnException(
-                    "the model has " + count + " classes, and there are " + names.size() + " names; give one for each");
-        }
-        Set<String> seen = new HashSet<>();
-        for (String name : names) {
-            if (!seen.add(name)) {
-                throw new LearnException("two classes are called \"" + name + "\"; rename one");
-            }
-        }
-        return new OnnxModel(
-                layout, new Target(target.kind(), target.name(), names), bytes, givesScores, images, learningCurve);
+        return new OnnxModel(layout, target.withClasses(names), bytes, givesScores, images, learningCurve);
     }
 
     /** Names the features, by which the columns of tables are found: first the numbers of {@link #layout()}, then its texts. */

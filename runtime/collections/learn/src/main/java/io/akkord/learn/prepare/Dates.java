@@ -10,6 +10,7 @@ import io.akkord.learn.prepare.fitted.Feature;
 import io.akkord.learn.prepare.fitted.Filling;
 import io.akkord.learn.prepare.fitted.Indicators;
 import io.akkord.learn.prepare.fitted.WordCounts;
+import io.akkord.learn.prepare.fitted.WordWeights;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Set;
@@ -62,6 +63,7 @@ public record Dates(List<String> columns, String zone) implements Preparation {
         return step instanceof CalendarFeatures
                 || step instanceof Indicators
                 || step instanceof WordCounts
+                || step instanceof WordWeights
                 || step instanceof Filling;
     }
 }

@@ -16,11 +16,18 @@ import java.util.Optional;
 @Internal
 public final class LightGbmFile {
 
+    private static final System.Logger LOG = System.getLogger(LightGbmFile.class.getName());
+
     private LightGbmFile() {}
 
     public static Model read(String text) {
         ModelText form = ModelText.ofHeader(text);
         List<Tree> trees = form.read(text);
+        if (form.target().hasClasses()) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "LightGBM's text does not name its classes, so they count from 0 in the sorted order of the labels; Models.withClasses or --classes names them");
+        }
         Optional<TreeDetails> details = Optional.of(new TreeDetails(form.objective(), 1, Optional.empty()));
         Optional<CategoryCodes> step = PandasCategories.step(text, form.layout());
         if (step.isEmpty()) {

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.akkord.api.Session;
+import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.inline.InlineSession;
+import io.akkord.execution.value.ValueCodec;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Intake;
@@ -117,5 +119,14 @@ class SparseStepsTest {
 
         assertThatThrownBy(() -> new Rows(1, 2, new double[2], List.of(), index))
                 .hasMessageContaining("ascending columns");
+    }
+
+    @Test
+    void denseAndSparseRowsTravelInOneValue() {
+        Rows sparse = sparse(prepared(Prepare.oneHot("zip"))).pick(new int[] {1, 2});
+        List<Rows> both = List.of(sparse.dense(), sparse, sparse.dense(), sparse);
+        ValueCodec codec = new ValueCodec(AllowList.everything(), getClass().getClassLoader());
+
+        assertThat(codec.decode(codec.encode(both))).usingRecursiveComparison().isEqualTo(both);
     }
 }

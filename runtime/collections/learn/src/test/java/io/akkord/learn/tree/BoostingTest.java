@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.akkord.api.Session;
 import io.akkord.execution.inline.InlineSession;
+import io.akkord.learn.Datasets;
+import io.akkord.learn.Inference;
 import io.akkord.learn.Models;
 import io.akkord.learn.Python;
 import io.akkord.learn.data.Dataset;
@@ -22,6 +24,8 @@ import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.LearningCurve;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.prepare.Prepare;
+import io.akkord.table.Table;
+import io.akkord.table.Tables;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
@@ -166,5 +170,22 @@ class BoostingTest {
                 .hasMessageContaining("needs labels of 0 or more");
         assertThatThrownBy(() -> counts.fit(Made.classes(session, ROWS, 1, Trials::disc)))
                 .hasMessageContaining("needs a number");
+    }
+
+    @Test
+    void aBareTextFindsColumnsWithBlanksAndTakesNamesForItsClasses() {
+        Table flats = Tables.in(session)
+                .sql("select i as \"living area\", if(i < 50, 'small', 'large') as size from range(100) t(i)");
+        TreeModel own = (TreeModel) session.compute(Boosting.ofRounds(2)
+                .withLeafRows(1)
+                .fit(Datasets.in(session).of(flats).classes("size")));
+        Model named = Models.withClasses(TreeModel.ofText(own.text()), List.of("large", "small"));
+
+        assertThat(named.layout().names()).containsExactly("living_area");
+        assertThat(Inference.of(session, named)
+                        .predict(flats)
+                        .where("prediction = size")
+                        .count())
+                .isEqualTo(100);
     }
 }

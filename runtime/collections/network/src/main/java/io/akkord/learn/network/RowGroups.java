@@ -4,8 +4,6 @@ import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Partition;
-import io.akkord.learn.data.Rows;
-import io.akkord.learn.data.Transform;
 import io.akkord.learn.fitting.DatasetShards;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -78,16 +76,8 @@ final class RowGroups {
 
     private Task<Examples> transformed(Task<Examples> group) {
         if (isSparse) {
-            return Task.combine(RowGroups::transformedSparsely, given, group);
+            return Task.combine(Dataset::transformedSparsely, given, group);
         }
         return data.transforms().isEmpty() ? group : Task.combine(Dataset::transformed, given, group);
-    }
-
-    static Examples transformedSparsely(Dataset data, Examples group) {
-        Rows rows = group.rows();
-        for (Transform step : data.transforms()) {
-            rows = step.applySparse(rows);
-        }
-        return group.with(rows);
     }
 }

@@ -7,6 +7,7 @@ import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Pixels;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Transform;
+import io.akkord.learn.fitting.Digests;
 import io.akkord.learn.model.ModelReader;
 import io.akkord.learn.model.ModelWriter;
 import io.akkord.learn.onnx.format.OnnxCheck;

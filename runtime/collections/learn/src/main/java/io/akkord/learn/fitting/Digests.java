@@ -1,11 +1,11 @@
-package io.akkord.learn.onnx.internal;
+package io.akkord.learn.fitting;
 
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** Identifies networks and images by their content. */
+/** Identifies files and images by their content. */
 public final class Digests {
     private Digests() {}
 
@@ -18,7 +18,7 @@ public final class Digests {
         }
     }
 
-    static String of(double[] numbers) {
+    public static String of(double[] numbers) {
         byte[] bytes = new byte[numbers.length * Double.BYTES];
         ByteBuffer.wrap(bytes).asDoubleBuffer().put(numbers);
         return of(bytes);
