@@ -5,6 +5,7 @@ import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.fitting.Logits;
+import io.akkord.learn.fitting.SparsePredictor;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.ModelReader;
 import io.akkord.learn.model.ModelWriter;
@@ -49,7 +50,7 @@ public record LinearModel(Layout layout, Target target, double[] coefficients, d
 
     @Override
     public Predictor predictor() {
-        return this::predictions;
+        return new SparsePredictor(this::predictions);
     }
 
     private Predictions predictions(Rows rows) {
@@ -68,11 +69,13 @@ public record LinearModel(Layout layout, Target target, double[] coefficients, d
         int outputs = intercepts.length;
         double[] scores = Rows.allocate(rows.count(), outputs);
         for (int at = 0; at < scores.length; at++) {
-            int row = at / outputs * width;
+            int start = rows.start(at / outputs);
+            int end = rows.start(at / outputs + 1);
             int own = at % outputs * width;
             double sum = intercepts[at % outputs];
-            for (int column = 0; column < width; column++) {
-                sum += coefficients[own + column] * rows.numbers()[row + column];
+            for (int stored = start; stored < end; stored++) {
+                sum += coefficients[own + (rows.isSparse() ? rows.column(stored) : stored - start)]
+                        * rows.values()[stored];
             }
             scores[at] = sum;
         }

@@ -4,6 +4,10 @@ import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.fitting.Require;
+import io.akkord.learn.internal.matrix.Decompositions;
+import io.akkord.learn.linear.internal.LinearFit;
+import io.akkord.learn.linear.internal.LinearTraining;
+import io.akkord.learn.linear.internal.SquaredError;
 import io.akkord.learn.linear.solve.Triangle;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;
@@ -11,7 +15,8 @@ import java.util.List;
 
 /**
  * Least squares with an intercept, in one pass over the partitions. Rows may have weights. Features may differ in scale by any factor,
- * and depend on each other: then they share their coefficient.
+ * and depend on each other: then they share their coefficient. Sparse rows, unless they are few, are fitted by conjugate gradients
+ * in several passes.
  *
  * @param penalty times the sum of the squared coefficients, which is added to that of the squared errors
  */
@@ -19,6 +24,9 @@ public record LinearRegression(double penalty) implements Learner {
 
     /** A task holds a few squares of this side. */
     private static final int MOST_FEATURES = 4096;
+
+    private static final double TOLERANCE = 1e-11;
+    private static final int MOST_PASSES = 50_000;
 
     public LinearRegression {
         Require.notNegative("the penalty", penalty);
@@ -37,6 +45,27 @@ public record LinearRegression(double penalty) implements Learner {
     @Override
     public Task<Model> fit(Dataset data) {
         data.neededBy("linear regression").numbers().everyValue().labels(Target.Kind.NUMBER);
+        if (!Decompositions.shouldIterate(data)) {
+            return decomposed(data);
+        }
+        LinearTraining training = new LinearTraining(
+                "linear regression",
+                "some features nearly depend on each other, so take LinearRegression.ridge with a higher penalty",
+                2 * penalty,
+                TOLERANCE,
+                MOST_PASSES);
+        Task<LinearFit> fit =
+                training.fit(data, List.of(SquaredError.of(data, 0)), LinearTraining.usualShardBytes(data));
+        return Task.combine(LinearRegression::modelOf, Task.literal(data), fit)
+                .checkpointed()
+                .superseding(() -> decomposed(data));
+    }
+
+    static Model modelOf(Dataset data, LinearFit fit) {
+        return new LinearModel(data.layout(), data.target(), fit.coefficients(), fit.intercepts(), false);
+    }
+
+    private Task<Model> decomposed(Dataset data) {
         int width = data.layout().width();
         Require.that(
                 width <= MOST_FEATURES,
@@ -44,7 +73,7 @@ public record LinearRegression(double penalty) implements Learner {
                 width,
                 "at most " + MOST_FEATURES + ", or take LinearSvm");
         List<Task<Triangle>> pieces =
-                data.tasks().stream().map(each -> each.map(Triangle::of)).toList();
+                data.sparseTasks().stream().map(each -> each.map(Triangle::of)).toList();
         return Task.combine(
                         LinearRegression::solve,
                         Task.literal(this),

@@ -1,0 +1,5 @@
+/** Fits linear models to dense or sparse rows by preconditioned L-BFGS. */
+@NullMarked
+package io.akkord.learn.linear.internal;
+
+import org.jspecify.annotations.NullMarked;
