@@ -6,22 +6,31 @@ import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Needs;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.fitting.DatasetShards;
+import io.akkord.learn.fitting.FormerLearners;
 import io.akkord.learn.fitting.Require;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.prepare.fitted.Moments;
 import io.akkord.learn.svm.solve.Calibration;
 import io.akkord.learn.svm.solve.Cascade;
+import io.akkord.learn.svm.solve.SmoTraining;
 import io.akkord.learn.svm.solve.Solver;
 import java.util.List;
+import java.util.function.Function;
 
 /**
- * A support vector machine with a kernel, for classes or a number. It needs every value, takes no weights, and wants features of like
- * scale. Data beyond one shard is fitted as a cascade: the support vectors of the shards are fitted again, together.
+ * A support vector machine with a kernel, for classes or a number. It needs every value, and wants features of like scale. The weight
+ * of a row multiplies its cost. Data beyond one shard is fitted as a cascade: the support vectors of the shards are fitted again, together.
  */
 public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long seed) implements Learner {
 
+    private static final System.Logger LOG = System.getLogger(Svm.class.getName());
+    private static final String NAME = "a vector machine";
+
+    /** This value stands for the default, which depends on the data. Only former trainings take it literally. */
     private static final int USUAL_PILE_ROWS = 5000;
+
+    private static final int CASCADE_SHARD_ROWS = 20_000;
     private static final int FEWEST_PILE_ROWS = 10;
     private static final int FOLDS = 5;
 
@@ -72,8 +81,8 @@ public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long se
     }
 
     /**
-     * Sets the size of a shard, which is the most rows that a task in the first layer of the cascade holds. The default is 5,000.
-     * Up to this many rows, the optimum is exact.
+     * Sets the size of a shard, which is the most rows that a task in the first layer of the cascade holds. Up to this many rows,
+     * the optimum is exact. By default, for which exactly 5,000 stands, data of up to 250,000 rows and 128 MiB is one shard.
      */
     public Svm withShardRows(int rows) {
         return new Svm(solver, hasProbabilities, rows, seed);
@@ -94,34 +103,59 @@ public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long se
 
     @Override
     public Task<Model> fit(Dataset data) {
-        Needs needs = data.neededBy("a vector machine")
-                .numbers()
-                .everyValue()
-                .labels()
-                .noWeights();
+        Needs needs = data.neededBy(NAME).numbers().everyValue().labels();
         if (hasProbabilities) {
             needs.labels(Target.Kind.CLASSES);
         }
         Task<Solver> scaled = solver.gamma().isPresent()
                 ? Task.literal(solver)
                 : Task.combine(Solver::scaledTo, Task.literal(solver), Moments.ofAll(data));
-        Task<String> text = cascade(scaled, data);
-        return Task.combine(SvmModel::of, Task.literal(data), hasProbabilities ? calibrated(text, scaled, data) : text);
+        if (isTooLargeForOneTask(data)) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    data.count() + " rows of " + (data.bytes() >> 20)
+                            + " MiB are too much for one task, so the vector machine is fitted as a cascade of "
+                            + shards(data) + " shards, which approximates the optimum");
+        }
+        Task<Model> model = model(data, rows -> Cascade.SMO.of(scaled, rows.sparseShards(shards(rows), seed)));
+        return data.isWeighted()
+                ? model
+                : FormerLearners.superseded(NAME, model, () -> model(data, rows -> formerCascade(scaled, rows)));
     }
 
-    private Task<String> cascade(Task<Solver> scaled, Dataset data) {
+    private static boolean isTooLargeForOneTask(Dataset data) {
+        return data.count() > SmoTraining.MOST_ROWS || data.bytes() > SmoTraining.MOST_BYTES;
+    }
+
+    private int shards(Dataset data) {
+        boolean isDefault = pileRows == USUAL_PILE_ROWS;
+        long byRows = DatasetShards.needed(data.count(), isDefault ? CASCADE_SHARD_ROWS : pileRows);
+        if (isTooLargeForOneTask(data)) {
+            long byBytes = DatasetShards.needed(data.bytes(), DatasetShards.USUAL_BYTES);
+            return Math.toIntExact(Math.min(data.count(), Math.max(byRows, byBytes)));
+        }
+        return isDefault ? 1 : (int) byRows;
+    }
+
+    private Task<String> formerCascade(Task<Solver> scaled, Dataset data) {
         int piles = Math.max(DatasetShards.count(data, DatasetShards.USUAL_BYTES), (int)
                 DatasetShards.needed(data.count(), pileRows));
-        return Cascade.of(scaled, data.dealt(piles, seed));
+        return Cascade.LIBSVM.of(scaled, data.dealt(piles, seed));
     }
 
-    private Task<String> calibrated(Task<String> text, Task<Solver> scaled, Dataset data) {
+    private Task<Model> model(Dataset data, Function<Dataset, Task<String>> training) {
+        Task<String> text = training.apply(data);
+        return Task.combine(
+                SvmModel::of, Task.literal(data), hasProbabilities ? calibrated(text, training, data) : text);
+    }
+
+    private Task<String> calibrated(Task<String> text, Function<Dataset, Task<String>> training, Dataset data) {
         double share = Math.min(1, ROWS_TO_CALIBRATE / data.count());
         List<Task<Examples>> margins = data.folds((int) Math.min(FOLDS, data.count()), seed).stream()
                 .map(fold -> Task.combine(
                         Calibration::margins,
-                        cascade(scaled, fold.training()),
-                        fold.test().sample(share, seed).whole()))
+                        training.apply(fold.training()),
+                        fold.test().sample(share, seed).sparseShards(1, seed).get(0)))
                 .toList();
         return Task.combine(Calibration::apply, text, Task.gather(margins)).checkpointed();
     }

@@ -3,6 +3,7 @@ package io.akkord.learn.svm;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.Target;
+import io.akkord.learn.fitting.SparsePredictor;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.ModelReader;
 import io.akkord.learn.model.ModelWriter;
@@ -39,10 +40,10 @@ public record SvmModel(Layout layout, Target target, String text) implements Mod
 
     @Override
     public Predictor predictor() {
-        LibsvmModel machine = new LibsvmModel(text);
-        return rows -> {
+        LibsvmModel machine = new LibsvmModel(text, layout.width());
+        return new SparsePredictor(rows -> {
             rows.requireComplete(layout);
             return machine.predict(rows, target);
-        };
+        });
     }
 }

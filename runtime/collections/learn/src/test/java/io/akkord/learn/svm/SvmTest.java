@@ -14,13 +14,16 @@ import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Made;
 import io.akkord.learn.data.Rows;
-import io.akkord.learn.data.Target;
 import io.akkord.learn.fitting.Trials;
+import io.akkord.learn.linear.LinearModel;
+import io.akkord.learn.linear.LogisticRegression;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.Predictions;
+import io.akkord.learn.neighbours.NearestNeighbours;
 import io.akkord.learn.svm.solve.MachineText;
 import io.akkord.learn.svm.solve.Planes;
+import io.akkord.learn.svm.solve.SmoTraining;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Iterator;
@@ -144,43 +147,108 @@ class SvmTest {
     }
 
     @Test
-    void theMeanOfLinearMachinesOnPilesPredictsNearlyAsOneDoes() {
-        Function<double[], String> truth =
-                row -> row[0] > Math.max(0, row[1]) ? "first" : row[1] > 0 ? "second" : "none";
-        Dataset data = Made.classes(session, ROWS, 2, truth);
+    void aLinearMachineHasTheSameOptimumInOneTaskInManyAndByTheFormerSolver() {
+        Dataset data = Made.classes(session, ROWS, 2, Trials::thirds);
+        LinearSvm learner = LinearSvm.ofCost(1);
+        double[] inOneTask = ((LinearModel) fit(learner, data)).coefficients();
 
-        Predictions averaged =
-                fit(LinearSvm.ofCost(1).withPileBytes(data.bytes() / 3), data).predict(OTHERS);
-
-        assertThat(averaged.hasProbabilities()).isFalse();
-        assertThat(agreement(
-                        averaged.values(),
-                        fit(LinearSvm.ofCost(1), data).predict(OTHERS).values(),
-                        0))
-                .isGreaterThan(0.98);
+        assertThat(((LinearModel) fit(learner.withShardBytes(1024), data)).coefficients())
+                .containsExactly(inOneTask, within(1e-4));
+        assertThat(((LinearModel) formerFit(learner, data)).coefficients()).containsExactly(inOneTask, within(1e-3));
     }
 
     @Test
-    void weightsAreRefused() {
-        double[] weights = DoubleStream.generate(() -> 2).limit(ROWS.count()).toArray();
-        Dataset data = Made.of(
-                session,
-                Target.number("amount"),
-                Examples.ofNumbers(ROWS, Made.rows(600, 1, 3).numbers()).weighted(weights),
-                1);
+    void aLinearMachineWithAHighCostFindsTheWidestMargin() {
+        Rows rows = Rows.of(IntStream.range(0, 600)
+                .mapToObj(i ->
+                        new double[] {i < 4 ? i % 2 * 2 - 1 : 3 + ROWS.at(i, 0), i < 4 ? i - 1.5 : 5 + ROWS.at(i, 1)})
+                .toArray(double[][]::new));
 
-        assertThatThrownBy(() -> Svm.rbf().fit(data)).hasMessageContaining("these have weights");
-        assertThatThrownBy(() -> LinearSvm.ofCost(1).fit(data)).hasMessageContaining("these have weights");
+        LinearModel model = (LinearModel)
+                fit(LinearSvm.ofCost(1e5), Made.classes(session, rows, 1, x -> x[0] > 0 ? "right" : "left"));
+
+        assertThat(model.coefficients()).containsExactly(new double[] {1, 0}, within(1e-3));
+    }
+
+    private Model formerFit(Learner learner, Dataset data) {
+        return (Model) session.compute(
+                learner.fit(data).former().orElseThrow().builder().get());
     }
 
     @Test
-    void anInterruptEndsBothSolvers() {
+    void formerTrainingsGiveTheModelOfLibsvm() {
+        Dataset data = Made.classes(session, ROWS, 2, Trials::thirds);
+        Svm learner = Svm.rbf().withGamma(1);
+
+        assertThat(((SvmModel) formerFit(learner, data)).text())
+                .isEqualTo(learner.solver().machine(List.of(session.compute(data.whole()))));
+    }
+
+    @Test
+    void aWeightCountsAsSoManyEqualRows() {
+        int[] twice = IntStream.range(0, 900).map(row -> row % 600).toArray();
+        double[] weights =
+                IntStream.range(0, 600).mapToDouble(row -> row < 300 ? 2 : 1).toArray();
+        for (Dataset data :
+                List.of(Made.numbers(session, ROWS, 1, Trials::wave), Made.classes(session, ROWS, 1, Trials::thirds))) {
+            Examples all = session.compute(data.whole());
+            Dataset weighted = Made.of(session, data.target(), all.weighted(weights), 2);
+            Dataset repeated = Made.of(session, data.target(), all.pick(twice), 2);
+            for (Learner learner : List.of(Svm.rbf().withCost(0.05), LinearSvm.ofCost(0.01))) {
+                assertThat(agreement(
+                                fit(learner, weighted).predict(OTHERS).values(),
+                                fit(learner, repeated).predict(OTHERS).values(),
+                                0.003))
+                        .isGreaterThan(0.997);
+            }
+        }
+    }
+
+    @Test
+    void probabilitiesFollowTheWeightsOfTheClasses() {
+        Dataset even = Made.classes(session, ROWS, 1, row -> StableHash.spread(StableHash.of(row), 2) == 0 ? "a" : "b");
+        Examples all = session.compute(even.whole());
+        double[] weights =
+                DoubleStream.of(all.labels()).map(label -> 1 + 3 * label).toArray();
+
+        Model model = fit(Svm.rbf().withProbabilities(), Made.of(session, even.target(), all.weighted(weights), 1));
+
+        assertThat(model.predict(OTHERS).probability(0, "b")).isCloseTo(0.8, within(0.06));
+    }
+
+    @Test
+    void aClassWithoutRowsIsNeverPredictedEvenIfOnlyOneIsLeft(@TempDir Path folder) {
+        List<Function<double[], String>> truths = List.of(Trials::thirds, row -> "all", row -> "usual");
+        int saved = 0;
+        for (Function<double[], String> truth : truths) {
+            Dataset data = Made.classes(session, ROWS, 1, row -> row[0] == ROWS.at(0, 0) ? "single" : truth.apply(row))
+                    .split(0.3, 1)
+                    .test();
+            for (Learner learner : List.of(
+                    Svm.rbf(),
+                    Svm.rbf().withProbabilities(),
+                    LinearSvm.ofCost(1),
+                    LogisticRegression.ofCost(1),
+                    NearestNeighbours.of(3))) {
+                Model model = Models.load(Models.save(
+                        fit(learner, data), folder.resolve("model" + saved++).toString()));
+
+                assertThat(Trials.accuracy(model, OTHERS, row -> "single")).isZero();
+                assertThat(Trials.accuracy(model, OTHERS, truth)).isGreaterThan(0.8);
+            }
+        }
+    }
+
+    @Test
+    void anInterruptEndsEverySolver() {
         Examples pile =
                 session.compute(Made.classes(session, ROWS, 1, Trials::disc).whole());
 
         Thread.currentThread().interrupt();
         try {
             assertThatThrownBy(() -> Svm.rbf().withGamma(1).solver().machine(List.of(pile)))
+                    .isInstanceOf(CancellationException.class);
+            assertThatThrownBy(() -> SmoTraining.machine(Svm.rbf().withGamma(1).solver(), List.of(pile)))
                     .isInstanceOf(CancellationException.class);
             assertThatThrownBy(() -> new Planes(1, 0).fit(pile)).isInstanceOf(CancellationException.class);
         } finally {

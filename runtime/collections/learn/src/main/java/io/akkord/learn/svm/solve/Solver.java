@@ -17,7 +17,7 @@ import libsvm.svm_parameter;
 import libsvm.svm_problem;
 
 /**
- * libsvm with its settings. Without its own probabilities it draws no random numbers.
+ * The settings of a machine. Its own operations fit it by libsvm, for former trainings; others use {@link SmoTraining}.
  *
  * @param gamma empty until it is {@linkplain #scaledTo scaled to} the data
  */
@@ -28,7 +28,7 @@ public record Solver(Kernel kernel, int degree, OptionalDouble gamma, double off
 
     private static final long MOST_NUMBERS = 16 << 20;
     private static final double USUAL_EPSILON = 0.1;
-    private static final double TOLERANCE = 1e-3;
+    static final double TOLERANCE = 1e-3;
     private static final long MOST_CACHE_MEGABYTES = 200;
 
     /** libsvm gives up after ten million steps. */
@@ -120,8 +120,7 @@ public record Solver(Kernel kernel, int degree, OptionalDouble gamma, double off
         svm.svm_set_print_string_function(Solver::watch);
         svm_model model = svm.svm_train(problem, parameter(examples.classes().isEmpty()));
         if (!DoubleStream.of(model.rho).allMatch(Double::isFinite)) {
-            throw new LearnException(
-                    "the kernel of the vector machine overflows; give a lower gamma, or fit it after Prepare.scale()");
+            throw overflow();
         }
         return model;
     }
@@ -130,12 +129,21 @@ public record Solver(Kernel kernel, int degree, OptionalDouble gamma, double off
     private static void watch(String printed) {
         Interrupts.check();
         if (printed.matches(GAVE_UP)) {
-            throw new LearnException(
-                    "the vector machine has not converged; give a lower cost, or fit it after Prepare.scale()");
+            throw notConverged();
         }
     }
 
-    private svm_parameter parameter(boolean isRegression) {
+    static LearnException overflow() {
+        return new LearnException(
+                "the kernel of the vector machine overflows; give a lower gamma, or fit it after Prepare.scale()");
+    }
+
+    static LearnException notConverged() {
+        return new LearnException(
+                "the vector machine has not converged; give a lower cost, or fit it after Prepare.scale()");
+    }
+
+    svm_parameter parameter(boolean isRegression) {
         svm_parameter parameter = new svm_parameter();
         parameter.svm_type = isRegression ? svm_parameter.EPSILON_SVR : svm_parameter.C_SVC;
         parameter.kernel_type = kernel == Kernel.RBF ? svm_parameter.RBF : svm_parameter.POLY;
@@ -146,11 +154,13 @@ public record Solver(Kernel kernel, int degree, OptionalDouble gamma, double off
         parameter.p = epsilon;
         parameter.eps = TOLERANCE;
         parameter.shrinking = 1;
-        // It changes the time, and not the result. Each processor may be training, and most of the heap is for other
-        // things.
-        Runtime runtime = Runtime.getRuntime();
-        parameter.cache_size = (double)
-                Math.min(MOST_CACHE_MEGABYTES, (runtime.maxMemory() >> 20) / (4L * runtime.availableProcessors()));
+        parameter.cache_size = (double) cacheMegabytes();
         return parameter;
+    }
+
+    /** Each processor may be training, and most of the heap is for other things. */
+    static long cacheMegabytes() {
+        Runtime runtime = Runtime.getRuntime();
+        return Math.min(MOST_CACHE_MEGABYTES, (runtime.maxMemory() >> 20) / (4L * runtime.availableProcessors()));
     }
 }

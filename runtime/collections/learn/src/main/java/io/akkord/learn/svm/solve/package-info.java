@@ -1,4 +1,4 @@
-/** The work of libsvm and liblinear. For {@code io.akkord.learn.svm} only; for any thread. */
+/** The solvers and the file format of vector machines. For {@code io.akkord.learn.svm} only; for any thread. */
 @NullMarked
 package io.akkord.learn.svm.solve;
 
