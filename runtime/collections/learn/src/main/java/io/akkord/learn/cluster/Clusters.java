@@ -4,6 +4,7 @@ import io.akkord.learn.cluster.lloyd.Nearest;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
+import io.akkord.learn.fitting.SparsePredictor;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.ModelReader;
 import io.akkord.learn.model.ModelWriter;
@@ -32,14 +33,15 @@ public record Clusters(Layout layout, Rows centres, double inertia, boolean hasC
     @Override
     public Predictor predictor() {
         Target target = target();
-        return rows -> {
+        return new SparsePredictor(rows -> {
             rows.requireComplete(layout);
             return Predictions.of(
                     target,
                     IntStream.range(0, rows.count())
-                            .mapToDouble(row -> Nearest.of(rows, row, centres).centre())
+                            .mapToObj(Nearest.finder(rows, centres))
+                            .mapToDouble(Nearest::centre)
                             .toArray());
-        };
+        });
     }
 
     @Override

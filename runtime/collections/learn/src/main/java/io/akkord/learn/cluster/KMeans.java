@@ -16,6 +16,9 @@ import io.akkord.learn.model.Model;
  *     within the clusters
  */
 public record KMeans(int clusters, int iterations, double tolerance, long seed) implements Learner {
+    /** Centres are dense even if the rows are sparse, and a task holds several copies of them. */
+    private static final long MOST_CENTRE_NUMBERS = 1 << 25;
+
     public KMeans {
         if (clusters < 1) {
             throw new LearnException("there are to be " + clusters + " clusters; give 1 or more");
@@ -50,6 +53,12 @@ public record KMeans(int clusters, int iterations, double tolerance, long seed) 
         if (clusters > data.count()) {
             throw new LearnException(
                     data.count() + " rows make no " + clusters + " clusters; ask for at most " + data.count());
+        }
+        int width = data.layout().width();
+        if ((long) clusters * width > MOST_CENTRE_NUMBERS) {
+            throw new LearnException(
+                    clusters + " centres of " + width + " features have more than the " + MOST_CENTRE_NUMBERS
+                            + " numbers that k-means takes; ask for fewer clusters, or fit it after Prepare.pca(...)");
         }
         Task<Lloyd> first = Task.combine(
                 Lloyd::from,

@@ -44,7 +44,11 @@ public record NearestNeighbours(int neighbours, boolean isByDistance) implements
                     "the rows take " + ((data.bytes() >> 20) + 1) + " MiB, and nearest neighbours keep at most "
                             + (MOST_BYTES >> 20) + "; fit them to data.sample(...), or after Prepare.pca(...)");
         }
-        return Task.combine(NearestNeighbours::keep, Task.literal(this), Task.literal(data), data.whole());
+        return Task.combine(
+                NearestNeighbours::keep,
+                Task.literal(this),
+                Task.literal(data),
+                data.sparseShards(1, 0).get(0));
     }
 
     void requireEnough(long rows) {

@@ -6,6 +6,8 @@ import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.fitting.Interrupts;
+import io.akkord.learn.fitting.SparsePredictor;
+import io.akkord.learn.internal.matrix.ColumnIndex;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.ModelReader;
 import io.akkord.learn.model.ModelWriter;
@@ -15,6 +17,7 @@ import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
@@ -27,21 +30,36 @@ public record Neighbourhood(Layout layout, Target target, NearestNeighbours sett
 
     @Override
     public Predictor predictor() {
-        return rows -> {
-            rows.requireComplete(layout);
-            double[] all = IntStream.range(0, rows.count())
-                    .mapToObj(row -> verdict(nearest(rows, row)))
-                    .flatMapToDouble(DoubleStream::of)
-                    .toArray();
-            return target.hasClasses() ? Predictions.mostProbable(target, all) : Predictions.of(target, all);
-        };
+        if (known.rows().isSparse()) {
+            ColumnIndex index = new ColumnIndex(known.rows());
+            return new SparsePredictor(
+                    rows -> predictions(rows, (squares, row) -> index.squaredDistances(rows, row, squares)));
+        }
+        return rows -> predictions(rows, (squares, row) -> {
+            for (int other = 0; other < squares.length; other++) {
+                squares[other] = rows.squaredDistance(row, known.rows(), other);
+            }
+        });
     }
 
-    private List<Neighbour> nearest(Rows rows, int row) {
+    /** @param distances writes the squared distances of a row from all known ones */
+    private Predictions predictions(Rows rows, ObjIntConsumer<double[]> distances) {
+        rows.requireComplete(layout);
+        double[] squares = new double[known.count()];
+        int outputs = Math.max(1, target.classes().size());
+        double[] all = Rows.allocate(rows.count(), outputs);
+        for (int row = 0; row < rows.count(); row++) {
+            distances.accept(squares, row);
+            System.arraycopy(verdict(nearest(squares)), 0, all, row * outputs, outputs);
+        }
+        return target.hasClasses() ? Predictions.mostProbable(target, all) : Predictions.of(target, all);
+    }
+
+    private List<Neighbour> nearest(double[] squares) {
         Interrupts.check();
         PriorityQueue<Neighbour> nearest = new PriorityQueue<>(NEAREST_FIRST.reversed());
         for (int other = 0; other < known.count(); other++) {
-            double square = rows.squaredDistance(row, known.rows(), other);
+            double square = squares[other];
             if (nearest.size() < settings.neighbours()) {
                 nearest.add(new Neighbour(other, square));
             } else if (square < nearest.element().square) {
@@ -75,7 +93,7 @@ public record Neighbourhood(Layout layout, Target target, NearestNeighbours sett
     public void write(ModelWriter out) throws IOException {
         out.setting("neighbours", settings.neighbours());
         out.setting("byDistance", settings.isByDistance());
-        out.array("rows", known.rows().numbers(), known.count(), layout.width());
+        SavedRows.write(out, known.rows());
         out.array("labels", known.labels(), known.count());
         out.array(
                 "weights",
@@ -94,8 +112,7 @@ public record Neighbourhood(Layout layout, Target target, NearestNeighbours sett
                         .allMatch(label -> label == (int) label && label >= 0 && label < classes.size())) {
             throw new LearnException("labels.npy has a label that is no index of the " + classes.size() + " classes");
         }
-        int width = in.layout().width();
-        Rows rows = Rows.of(labels.length, width, in.array("rows", labels.length, width));
+        Rows rows = SavedRows.read(in, labels.length);
         return new Neighbourhood(
                 in.layout(),
                 in.target(),

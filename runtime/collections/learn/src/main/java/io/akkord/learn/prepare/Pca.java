@@ -13,14 +13,27 @@ import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Partition;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Transform;
+import io.akkord.learn.internal.matrix.Covariance;
+import io.akkord.learn.internal.matrix.Decompositions;
+import io.akkord.learn.internal.matrix.Lanczos;
+import io.akkord.learn.internal.matrix.VectorMath;
 import io.akkord.learn.prepare.fitted.Moments;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
-/** See {@link Prepare#pca}. It is the exact SVD of the centred rows, by partition; rows count by their weights. */
+/**
+ * See {@link Prepare#pca}. It is the exact SVD of the centred rows, by partition; rows count by their weights. Sparse rows, unless they
+ * are few, stay sparse, and one task finds the same components by Lanczos' iteration.
+ */
 public record Pca(int count) implements Preparation {
+    /** For sparse rows, a task holds at most so many bytes of rows, and as many of vectors. */
+    private static final long MOST_BYTES = 512L << 20;
+
+    /** The iteration is not the first choice beyond so many bytes of rows, as it is one task. */
+    private static final long USUAL_BYTES = 128L << 20;
+
     public Pca {
         if (count < 1) {
             throw new LearnException("there are to be " + count + " principal components; give 1 or more");
@@ -37,6 +50,49 @@ public record Pca(int count) implements Preparation {
             throw new LearnException(data.count() + " rows of " + width + " numbers have no " + count
                     + " principal components; ask for at most " + most);
         }
+        if (!Decompositions.shouldIterate(data)) {
+            return decomposed(data);
+        }
+        long rowBytes = (long) width * Double.BYTES;
+        long vectorBytes = rowBytes * Lanczos.mostVectors(width, count);
+        int longest =
+                data.partitions().stream().mapToInt(Partition::count).max().orElseThrow();
+        if (data.bytes() > USUAL_BYTES && rowBytes * Math.max(width, longest) <= MOST_BYTES) {
+            return decomposed(data);
+        }
+        if (Math.max(data.bytes(), vectorBytes) > MOST_BYTES) {
+            throw new LearnException("PCA of these sparse rows needs " + (data.bytes() >> 20) + " MiB for the rows and "
+                    + (vectorBytes >> 20) + " MiB to find " + count + " components of " + width
+                    + " features, and takes at most " + (MOST_BYTES >> 20)
+                    + " MiB for each; fit it to data.sample(...), or give fewer features or components");
+        }
+        return Task.combine(Pca::iterated, Task.literal(this), Task.literal(data), Task.gather(data.sparseTasks()))
+                .superseding(() -> decomposed(data));
+    }
+
+    Transform iterated(Dataset data, List<Examples> partitions) {
+        Moments moments =
+                partitions.stream().map(Moments::of).reduce(Moments::plus).orElseThrow();
+        double unbiased = data.count() / (data.count() - 1.0);
+        double total = DoubleStream.of(moments.squares()).sum() / moments.weights()[0] * unbiased;
+        requireVariance(total);
+        Covariance covariance = new Covariance(partitions, moments);
+        // As shares of the total, the eigenvalues can be squared whatever the units are.
+        List<Lanczos.Eigenpair> pairs = new Lanczos(
+                        vector -> VectorMath.times(unbiased / total, covariance.times(vector)),
+                        moments.means().length,
+                        count)
+                .largest();
+        return new PrincipalComponents(
+                data.layout(),
+                moments.means(),
+                Rows.of(pairs.stream().map(pair -> signed(pair.vector())).toArray(double[][]::new)),
+                pairs.stream().mapToDouble(pair -> pair.value() * total).toArray(),
+                total);
+    }
+
+    private Task<Transform> decomposed(Dataset data) {
+        int width = data.layout().width();
         Task<Moments> moments = Moments.ofAll(data).checkpointed();
         List<Task<Block>> centred = data.tasks().stream()
                 .map(examples -> Task.combine(Pca::centre, moments, examples))
@@ -72,10 +128,7 @@ public record Pca(int count) implements Preparation {
                 .map(value -> value * value * unbiased)
                 .toArray();
         double total = DoubleStream.of(variances).sum();
-        if (!(total > 0 && Double.isFinite(total))) {
-            throw new LearnException("the variance of the rows is " + total
-                    + ", so they have no principal components; give rows that differ, with numbers below 1e150");
-        }
+        requireVariance(total);
         Rows axes = Rows.of(directions.shape()[0], directions.shape()[1], directions.doubles());
         double[][] signed = IntStream.range(0, axes.count())
                 .mapToObj(axes::row)
@@ -83,6 +136,13 @@ public record Pca(int count) implements Preparation {
                 .toArray(double[][]::new);
         return new PrincipalComponents(
                 data.layout(), moments.means(), Rows.of(signed), Arrays.copyOf(variances, axes.count()), total);
+    }
+
+    private static void requireVariance(double total) {
+        if (!(total > 0 && Double.isFinite(total))) {
+            throw new LearnException("the variance of the rows is " + total
+                    + ", so they have no principal components; give rows that differ, with numbers below 1e150");
+        }
     }
 
     /** An SVD may give either sign: here the greatest entry is positive. */

@@ -3,6 +3,7 @@ package io.akkord.learn.prepare;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Transform;
+import io.akkord.learn.internal.matrix.VectorMath;
 import io.akkord.learn.model.ModelReader;
 import io.akkord.learn.model.ModelWriter;
 import java.io.IOException;
@@ -22,6 +23,9 @@ import java.util.stream.IntStream;
 public record PrincipalComponents(Layout taken, double[] means, Rows axes, double[] variances, double totalVariance)
         implements Transform {
 
+    /** Rows that are no wider are cheap to centre, so they get the same bits whether they are sparse or dense. */
+    private static final int MOST_DENSE_FEATURES = 64;
+
     /** The share of the variance that each component explains. */
     public List<Double> explainedVariance() {
         return DoubleStream.of(variances)
@@ -36,7 +40,31 @@ public record PrincipalComponents(Layout taken, double[] means, Rows axes, doubl
     }
 
     @Override
+    public Rows applySparse(Rows rows) {
+        if (!rows.isSparse() || means.length <= MOST_DENSE_FEATURES) {
+            return Transform.super.applySparse(rows);
+        }
+        rows.requireComplete(taken);
+        double[] coordinates = Rows.allocate(rows.count(), axes.count());
+        for (int axis = 0; axis < axes.count(); axis++) {
+            double[] direction = axes.row(axis);
+            double ofMean = VectorMath.dot(means, direction);
+            for (int row = 0; row < rows.count(); row++) {
+                double sum = -ofMean;
+                for (int at = rows.start(row), end = rows.start(row + 1); at < end; at++) {
+                    sum += rows.values()[at] * direction[rows.column(at)];
+                }
+                coordinates[row * axes.count() + axis] = sum;
+            }
+        }
+        return new Rows(rows.count(), axes.count(), coordinates, rows.texts());
+    }
+
+    @Override
     public Rows apply(Rows rows) {
+        if (rows.isSparse()) {
+            return applySparse(rows);
+        }
         rows.requireComplete(taken);
         int width = means.length;
         double[] coordinates = Rows.allocate(rows.count(), axes.count());

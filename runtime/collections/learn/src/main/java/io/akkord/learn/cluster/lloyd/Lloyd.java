@@ -37,7 +37,7 @@ public record Lloyd(Rows centres, int movesLeft, double tolerance, boolean isSet
         if (hasEnded()) {
             return state;
         }
-        List<Task<Examples>> partitions = data.tasks();
+        List<Task<Examples>> partitions = data.sparseTasks();
         int passes = Math.max(1, Math.min(MOST_PASSES, TASKS_A_GROWTH / partitions.size()));
         for (int pass = 0; pass < passes; pass++) {
             Task<Lloyd> before = state;

@@ -2,13 +2,15 @@ package io.akkord.learn.cluster.lloyd;
 
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Rows;
-import java.util.stream.IntStream;
+import io.akkord.learn.internal.matrix.VectorMath;
+import java.util.function.IntFunction;
 
 /**
  * What some rows do to the centres that they are nearest to.
  *
  * @param weights of the rows of each centre
- * @param offsets for each centre the weighted sum of its rows less itself, so that equal rows leave it exactly on them
+ * @param offsets for each centre the weighted sum of its rows less itself, so that equal rows leave it exactly on them; none for sparse
+ *     centres, which are the candidates of the {@link Seeding} and never move
  * @param farthest the row that is farthest from its centre
  * @param farthestSquare the square of that distance
  */
@@ -18,41 +20,56 @@ public record Pull(double[] weights, double[] offsets, double inertia, double[] 
 
     public static Pull of(Rows centres, Examples examples) {
         Rows rows = examples.rows();
-        int width = rows.width();
+        IntFunction<Nearest> finder = Nearest.finder(rows, centres);
         double[] weights = new double[centres.count()];
-        double[] offsets = new double[centres.numbers().length];
+        int[] assigned = new int[rows.count()];
         double inertia = 0;
         int farthest = 0;
         double farthestSquare = 0;
         for (int row = 0; row < rows.count(); row++) {
-            Nearest nearest = Nearest.of(rows, row, centres);
+            Nearest nearest = finder.apply(row);
             double weight = examples.weight(row);
             weights[nearest.centre()] += weight;
             inertia += weight * nearest.square();
-            for (int column = 0, at = nearest.centre() * width; column < width; column++, at++) {
-                offsets[at] += weight * (rows.numbers()[row * width + column] - centres.numbers()[at]);
-            }
+            assigned[row] = nearest.centre();
             if (nearest.square() > farthestSquare) {
                 farthest = row;
                 farthestSquare = nearest.square();
             }
         }
+        double[] offsets = centres.isSparse() ? new double[0] : offsets(centres, examples, assigned, weights);
         return new Pull(weights, offsets, inertia, rows.row(farthest), farthestSquare);
+    }
+
+    /** The zeros of sparse rows are added last, all at once. */
+    private static double[] offsets(Rows centres, Examples examples, int[] assigned, double[] weights) {
+        Rows rows = examples.rows();
+        double[] offsets = new double[centres.values().length];
+        double[] storedWeights = new double[rows.isSparse() ? offsets.length : 0];
+        for (int row = 0; row < assigned.length; row++) {
+            double weight = examples.weight(row);
+            int start = rows.start(row);
+            for (int stored = start, end = rows.start(row + 1); stored < end; stored++) {
+                int at = assigned[row] * rows.width() + (rows.isSparse() ? rows.column(stored) : stored - start);
+                offsets[at] += weight * (rows.values()[stored] - centres.values()[at]);
+                if (rows.isSparse()) {
+                    storedWeights[at] += weight;
+                }
+            }
+        }
+        for (int at = 0; at < storedWeights.length; at++) {
+            offsets[at] -= (weights[at / rows.width()] - storedWeights[at]) * centres.values()[at];
+        }
+        return offsets;
     }
 
     public Pull plus(Pull other) {
         Pull far = other.farthestSquare > farthestSquare ? other : this;
         return new Pull(
-                sum(weights, other.weights),
-                sum(offsets, other.offsets),
+                VectorMath.sum(weights, other.weights),
+                VectorMath.sum(offsets, other.offsets),
                 inertia + other.inertia,
                 far.farthest,
                 far.farthestSquare);
-    }
-
-    private static double[] sum(double[] some, double[] others) {
-        return IntStream.range(0, some.length)
-                .mapToDouble(i -> some[i] + others[i])
-                .toArray();
     }
 }

@@ -22,7 +22,7 @@ public record Seeding(int clusters, long seed) {
     private static final int PASSES = 5;
 
     public Task<Rows> centres(Dataset data) {
-        List<Task<Examples>> partitions = data.tasks();
+        List<Task<Examples>> partitions = data.sparseTasks();
         Task<Rows> drawn = Task.literal(Rows.of(0, data.layout().width(), new double[0]));
         for (int pass = 0; pass < PASSES; pass++) {
             List<Task<WeightedSample>> lotteries = new ArrayList<>();
@@ -64,7 +64,7 @@ public record Seeding(int clusters, long seed) {
                 }
             }
         }
-        return drawn.pick(picked);
+        return drawn.pick(picked).dense();
     }
 
     private static double[] costs(Rows drawn, Pull pull, int centre) {

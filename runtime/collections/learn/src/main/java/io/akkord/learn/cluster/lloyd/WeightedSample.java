@@ -4,6 +4,7 @@ import io.akkord.api.StableHash;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Rows;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
@@ -19,10 +20,9 @@ public record WeightedSample(int winners, Rows rows, double[] tickets) {
     /** @param drawn rows near these have a smaller chance */
     public static WeightedSample of(Rules rules, Rows drawn, Examples examples) {
         double[] tickets = new double[examples.count()];
+        IntFunction<Nearest> finder = Nearest.finder(examples.rows(), drawn);
         for (int row = 0; row < tickets.length; row++) {
-            double square = drawn.count() == 0
-                    ? 1
-                    : Nearest.of(examples.rows(), row, drawn).square();
+            double square = drawn.count() == 0 ? 1 : finder.apply(row).square();
             tickets[row] = ticket(rules.seed, rules.first + row, examples.weight(row) * square);
         }
         return best(rules.winners, examples.rows(), tickets);
