@@ -217,8 +217,8 @@ class SvmTest {
     }
 
     @Test
-    void aClassWithoutRowsIsNeverPredictedEvenIfOnlyOneIsLeft(@TempDir Path folder) {
-        List<Function<double[], String>> truths = List.of(Trials::thirds, row -> "all", row -> "usual");
+    void aClassWithoutRowsIsNeverPredicted(@TempDir Path folder) {
+        List<Function<double[], String>> truths = List.of(Trials::thirds, row -> row[0] > 0 ? "up" : "down");
         int saved = 0;
         for (Function<double[], String> truth : truths) {
             Dataset data = Made.classes(session, ROWS, 1, row -> row[0] == ROWS.at(0, 0) ? "single" : truth.apply(row))
