@@ -3,56 +3,85 @@ package io.akkord.learn.fitting;
 import io.akkord.api.TaskEnvironment;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
-/** Shares independent pieces of one task's work with a further thread for each idle slot of its worker. */
+/** Runs independent items of work in the calling thread and in a further thread for each idle slot of its worker. */
 public final class IdleSlots {
 
-    private IdleSlots() {}
+    private final int count;
+    private final Supplier<IntConsumer> workers;
+    private final AtomicInteger next = new AtomicInteger();
+    private final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
+    private final List<Thread> helpers = new ArrayList<>();
 
-    /** Returns the results of the pieces in their order, or throws the failure of the first piece that has one. */
-    public static <T> List<T> map(int count, IntFunction<T> piece) {
-        List<FutureTask<T>> pieces = IntStream.range(0, count)
-                .mapToObj(index -> new FutureTask<T>(() -> piece.apply(index)))
-                .toList();
-        int helpers = Math.min(count - 1, TaskEnvironment.current().idleSlots());
+    private IdleSlots(int count, Supplier<IntConsumer> workers) {
+        this.count = count;
+        this.workers = workers;
+    }
+
+    /**
+     * Returns when all items are done.
+     *
+     * @param threads is asked before each item of the calling thread, so that slots which become idle are used
+     * @param workers makes one worker for each thread
+     */
+    public static void forEach(int count, IntSupplier threads, Supplier<IntConsumer> workers) {
+        IdleSlots all = new IdleSlots(count, workers);
         try {
-            for (int i = 0; i < helpers; i++) {
-                // A piece is run only by the first thread that reaches it.
-                Thread helper = new Thread(() -> pieces.forEach(FutureTask::run), "akkord-learn-helper");
-                helper.setDaemon(true);
-                helper.start();
+            all.work(() -> all.start(threads.getAsInt()));
+            for (Thread helper : all.helpers) {
+                helper.join();
             }
-            List<T> results = new ArrayList<>();
-            for (FutureTask<T> next : pieces) {
-                Interrupts.check();
-                next.run();
-                while (results.size() < count && pieces.get(results.size()).isDone()) {
-                    results.add(await(pieces.get(results.size())));
-                }
-            }
-            pieces.subList(results.size(), count).forEach(running -> results.add(await(running)));
-            return results;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            Interrupts.check();
         } finally {
-            pieces.forEach(each -> each.cancel(true));
+            all.next.set(count);
+            all.helpers.forEach(Thread::interrupt);
+        }
+        Throwable thrown = all.failure.get();
+        if (thrown instanceof Error error) {
+            throw error;
+        } else if (thrown != null) {
+            throw (RuntimeException) thrown;
         }
     }
 
-    private static <T> T await(FutureTask<T> piece) {
-        try {
-            return piece.get();
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new CancellationException("the training was interrupted");
-        } catch (ExecutionException failed) {
-            if (failed.getCause() instanceof Error error) {
-                throw error;
-            }
-            throw failed.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(failed);
+    /** Returns the results of the items in their order. */
+    public static <T> List<T> map(int count, IntFunction<T> item) {
+        AtomicReferenceArray<T> results = new AtomicReferenceArray<>(count);
+        TaskEnvironment worker = TaskEnvironment.current();
+        forEach(count, () -> 1 + worker.idleSlots(), () -> index -> results.set(index, item.apply(index)));
+        return IntStream.range(0, count).mapToObj(results::get).toList();
+    }
+
+    private void start(int threads) {
+        while (helpers.size() + 1 < threads && next.get() < count) {
+            Thread helper = new Thread(() -> work(() -> {}), "akkord-training");
+            helper.setDaemon(true);
+            helper.setUncaughtExceptionHandler((thread, thrown) -> {
+                failure.compareAndSet(null, thrown);
+                next.set(count);
+            });
+            helpers.add(helper);
+            helper.start();
+        }
+    }
+
+    private void work(Runnable beforeEach) {
+        IntConsumer worker = workers.get();
+        for (int item = next.getAndIncrement(); item < count; item = next.getAndIncrement()) {
+            Interrupts.check();
+            beforeEach.run();
+            worker.accept(item);
         }
     }
 }

@@ -9,12 +9,12 @@ import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.data.Transform;
 import io.akkord.learn.fitting.Exportable;
+import io.akkord.learn.fitting.SparsePredictor;
 import io.akkord.learn.model.Importance;
 import io.akkord.learn.model.LearningCurve;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.ModelReader;
 import io.akkord.learn.model.ModelWriter;
-import io.akkord.learn.model.Predictions;
 import io.akkord.learn.model.Predictor;
 import io.akkord.learn.tree.lightgbm.ModelText;
 import io.akkord.learn.tree.lightgbm.Objective;
@@ -143,17 +143,7 @@ public record TreeModel(
     public Predictor predictor() {
         Objective objective = detailsOrUsual().objective();
         int outputs = objective.outputs(target);
-        return new Predictor() {
-            @Override
-            public Predictions predict(Rows rows) {
-                return objective.predictions(target, scores(rows, outputs));
-            }
-
-            @Override
-            public boolean takesSparse() {
-                return true;
-            }
-        };
+        return new SparsePredictor(rows -> objective.predictions(target, scores(rows, outputs)));
     }
 
     private double[] scores(Rows rows, int outputs) {

@@ -16,12 +16,12 @@ import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Made;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
+import io.akkord.learn.fitting.IdleSlots;
 import io.akkord.learn.fitting.Trials;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.Predictions;
 import io.akkord.learn.prepare.Prepare;
-import io.akkord.learn.tree.internal.rows.Threads;
 import io.akkord.learn.tree.lightgbm.ModelText;
 import io.akkord.learn.tree.lightgbm.Objective;
 import java.nio.file.Path;
@@ -271,7 +271,7 @@ class TreesTest {
     void anInterruptEndsTheGrowing() {
         AtomicInteger done = new AtomicInteger();
         try {
-            assertThatThrownBy(() -> Threads.forEach(100, () -> 1, () -> item -> {
+            assertThatThrownBy(() -> IdleSlots.forEach(100, () -> 1, () -> item -> {
                         done.incrementAndGet();
                         Thread.currentThread().interrupt();
                     }))

@@ -2,14 +2,13 @@ package io.akkord.core.graph.compiler;
 
 import io.akkord.api.Task;
 import java.util.IdentityHashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses between a task and the {@linkplain Task#former() former one} that it supersedes. */
 final class Supersessions {
 
     private final boolean takesFormer;
-    private @Nullable Map<Task<?>, Task<?>> chosen;
+    private @Nullable IdentityHashMap<Task<?>, Task<?>> chosen;
 
     Supersessions(boolean takesFormer) {
         this.takesFormer = takesFormer;

@@ -4,11 +4,11 @@ import io.akkord.api.StableHash;
 import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.fitting.DatasetShards;
+import io.akkord.learn.fitting.IdleSlots;
 import io.akkord.learn.fitting.Logits;
 import io.akkord.learn.tree.internal.rows.Footprint;
 import io.akkord.learn.tree.internal.rows.RowFile;
 import io.akkord.learn.tree.internal.rows.RowSource;
-import io.akkord.learn.tree.internal.rows.Threads;
 import io.akkord.learn.tree.internal.rows.TreeTask;
 import io.akkord.learn.tree.internal.rows.WorkerShare;
 import io.akkord.learn.tree.lightgbm.Growth;
@@ -91,7 +91,7 @@ public record ForestPlan(int trees, Growth growth, int outputs, long seed, Footp
         IntSupplier threads = () -> worker.threads((long) rows.count() * ROW_BYTES_OF_A_THREAD);
         RankedRows ranked = new RankedRows(rows, threads);
         Tree[] grown = new Tree[count];
-        Threads.forEach(count, threads, () -> {
+        IdleSlots.forEach(count, threads, () -> {
             TreeGrower grower = new TreeGrower(ranked, growth, outputs);
             return index -> grown[index] = grower.grow(StableHash.draw(seed, (long) first + index));
         });

@@ -1,9 +1,9 @@
 package io.akkord.learn.tree.internal.forest;
 
 import io.akkord.learn.data.Rows;
+import io.akkord.learn.fitting.IdleSlots;
 import io.akkord.learn.tree.internal.rows.RowFile;
 import io.akkord.learn.tree.internal.rows.RowSource;
-import io.akkord.learn.tree.internal.rows.Threads;
 import java.util.Arrays;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
@@ -42,7 +42,7 @@ final class RankedRows {
                         .sum())];
         source.forEach(loader::add);
         RankedColumn[] ranked = new RankedColumn[source.width()];
-        Threads.forEach(ranked.length, threads, () -> {
+        IdleSlots.forEach(ranked.length, threads, () -> {
             RadixSort sorter = new RadixSort();
             return column -> ranked[column] = loader.rank(column, sorter);
         });
