@@ -188,4 +188,16 @@ class BoostingTest {
                         .count())
                 .isEqualTo(100);
     }
+
+    @Test
+    void aClassThatIsRarerThanABinIsFound() {
+        Rows amounts =
+                Rows.of(40_000, 1, IntStream.range(0, 40_000).asDoubleStream().toArray());
+        Dataset data = Made.classes(session, amounts, 2, row -> row[0] >= 39_950 ? "fraud" : "fine");
+
+        assertThat(session.compute(Evaluation.of(Boosting.ofRounds(20).fit(data), data))
+                        .confusion()
+                        .f1("fraud"))
+                .isGreaterThan(0.9);
+    }
 }

@@ -6,9 +6,12 @@ import com.sun.jna.ptr.PointerByReference;
 import io.akkord.api.StableHash;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.SparseIndex;
+import io.akkord.learn.fitting.IdleSlots;
+import io.akkord.learn.tree.internal.rows.RadixSort;
 import io.akkord.learn.tree.internal.rows.RowSource;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 
 /** A dataset of LightGBM, which holds about one byte for each value, outside the heap. Closing it frees that memory. */
@@ -58,7 +61,7 @@ final class BinnedRows implements AutoCloseable {
     }
 
     /** Finds the bins from a sample, and makes room for so many rows, which are then {@linkplain #push pushed}. */
-    static BinnedRows ofSample(RowSource sample, int count, String parameters, int threads) {
+    static BinnedRows ofSample(RowSource sample, int count, String parameters, IntSupplier available) {
         int[] sizes = sample.countNonZeros();
         int[] starts = new int[sizes.length + 1];
         for (int column = 0; column < sizes.length; column++) {
@@ -68,7 +71,14 @@ final class BinnedRows implements AutoCloseable {
                 Memory rows = new Memory((starts[sizes.length] + 1L) * Integer.BYTES)) {
             transpose(
                     sample, starts.clone(), values.getByteBuffer(0, values.size()), rows.getByteBuffer(0, rows.size()));
+            IdleSlots.forEach(sizes.length, available, () -> {
+                RadixSort sorter = new RadixSort();
+                return column ->
+                        presort(values, (long) starts[column] * Double.BYTES, sizes[column], sample.count(), sorter);
+            });
             PointerByReference out = new PointerByReference();
+            // LightGBM makes a buffer for each thread, so their number must not change while rows are pushed.
+            int threads = available.getAsInt();
             NativeLibrary.call(
                     threads,
                     "DatasetCreateFromSampledColumn",
@@ -100,6 +110,27 @@ final class BinnedRows implements AutoCloseable {
                 }
             }
         });
+    }
+
+    /**
+     * LightGBM spends most of its binning on a merge sort, which is several times faster on sorted values. It needs the row of each
+     * value only if one bin other than that of 0 has 70 % of the rows, so a column stays as it is if one value has a quarter.
+     */
+    private static void presort(Memory memory, long offset, int size, int rows, RadixSort sorter) {
+        if (size <= rows / 2) {
+            return;
+        }
+        double[] values = memory.getDoubleArray(offset, size);
+        long[] order = sorter.order(values);
+        double[] sorted = new double[size];
+        for (int i = 0; i < size; i++) {
+            sorted[i] = values[(int) order[i]];
+            if (i >= rows / 4
+                    && !(sorted[i] - sorted[i - rows / 4] > Math.max(Tree.ZERO, 1e-9 * Math.abs(sorted[i])))) {
+                return;
+            }
+        }
+        memory.write(offset, sorted, 0, size);
     }
 
     private static long[] addresses(Memory memory, int[] starts, long bytesOfEach) {

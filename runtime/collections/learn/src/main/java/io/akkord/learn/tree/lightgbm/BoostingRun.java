@@ -74,8 +74,9 @@ final class BoostingRun {
     }
 
     private void grow(RowSource rows, int first, int rounds) {
-        RowSource sample = rows.sample(plan.footprint().sampleRows(), plan.seed());
-        try (BinnedRows binned = BinnedRows.ofSample(sample, rows.count(), parameters(rows, first), threads(rows));
+        RowSource sample = BinSample.of(rows, plan.footprint().sampleRows(), loss.classes(), plan.seed());
+        try (BinnedRows binned =
+                        BinnedRows.ofSample(sample, rows.count(), parameters(rows, first), () -> threads(rows));
                 BinnedRows held = validation == null ? null : binned.withSameBins(validation.count())) {
             double unit = load(binned, rows, OptionalDouble.empty());
             try (Booster booster = new Booster(binned, threads(rows))) {

@@ -64,7 +64,7 @@ public final class NativeLibrary {
         if (Platform.isLinux() && System.getenv("OMP_WAIT_POLICY") == null) {
             com.sun.jna.NativeLibrary.getProcess()
                     .getFunction("setenv")
-                    .invokeInt(new Object[] {"GOMP_SPINCOUNT", "3000", 0});
+                    .invokeInt(new Object[] {"GOMP_SPINCOUNT", "5000", 0});
         }
     }
 

@@ -42,7 +42,7 @@ public record Tree(
     private static final int BLOCK_NUMBERS = 1 << 18;
 
     /** LightGBM takes a number up to this size for 0. */
-    private static final double ZERO = 1e-35f;
+    static final double ZERO = 1e-35f;
 
     Tree(
             int[] features,

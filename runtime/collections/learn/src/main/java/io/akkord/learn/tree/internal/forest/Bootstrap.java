@@ -1,5 +1,6 @@
 package io.akkord.learn.tree.internal.forest;
 
+import io.akkord.learn.tree.internal.rows.RadixSort;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -1,5 +1,6 @@
 package io.akkord.learn.tree.internal.forest;
 
+import io.akkord.learn.tree.internal.rows.RadixSort;
 import java.util.Arrays;
 
 /**
@@ -24,15 +25,7 @@ record RankedColumn(double[] levels, boolean isSparse, int[] rows, int[] ranks, 
 
     /** @param all the number of rows, which the values of a dense column have */
     static RankedColumn of(double[] values, int[] rows, int all, RadixSort sorter) {
-        long[] keys = new long[values.length];
-        for (int i = 0; i < keys.length; i++) {
-            keys[i] = RadixSort.key((int) ordered(values[i]), i);
-        }
-        sorter.sort(keys, keys.length);
-        for (int i = 0; i < keys.length; i++) {
-            keys[i] = RadixSort.key(RadixSort.upper(ordered(values[(int) keys[i]])), (int) keys[i]);
-        }
-        sorter.sort(keys, keys.length);
+        long[] keys = sorter.order(values);
         int[] ranks = new int[values.length];
         int count = 0;
         for (long key : keys) {
@@ -76,12 +69,6 @@ record RankedColumn(double[] levels, boolean isSparse, int[] rows, int[] ranks, 
         return (bits & (1 << row)) == 0
                 ? -1
                 : directory[2 * (row >>> 5) + 1] + Integer.bitCount(bits & ((1 << row) - 1));
-    }
-
-    /** Returns bits whose order without sign is that of the numbers. */
-    private static long ordered(double value) {
-        long bits = Double.doubleToLongBits(value);
-        return bits < 0 ? ~bits : bits | Long.MIN_VALUE;
     }
 
     int rankOfZero() {

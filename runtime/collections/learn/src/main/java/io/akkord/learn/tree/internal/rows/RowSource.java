@@ -90,10 +90,50 @@ public final class RowSource {
         forEach(slice -> {
             Rows rows = slice.rows();
             double[] values = rows.values();
-            for (int at = 0; at < values.length; at++) {
-                counts[rows.column(at)] += values[at] == 0 ? 0 : 1;
+            for (int row = 0; row < rows.count(); row++) {
+                for (int start = rows.start(row), at = start, end = rows.start(row + 1); at < end; at++) {
+                    counts[rows.isSparse() ? rows.column(at) : at - start] += values[at] == 0 ? 0 : 1;
+                }
             }
         });
         return counts;
+    }
+
+    /** Returns how many rows each class has. */
+    public int[] countClasses(int classes) {
+        int[] counts = new int[classes];
+        forEach(slice -> {
+            for (double label : slice.labels()) {
+                counts[(int) label]++;
+            }
+        });
+        return counts;
+    }
+
+    /**
+     * Returns a sample of these rows, followed by further rows of some classes. These are spread evenly over their class, and repeat
+     * if it has fewer.
+     *
+     * @param counts the rows that each class has
+     * @param added how many rows of each class to add
+     */
+    public RowSource oversampled(RowSource sample, int[] counts, int[] added) {
+        return new RowSource(files, sample.count + IntStream.of(added).sum(), reader -> {
+            sample.forEach(reader);
+            long[] due = new long[counts.length];
+            forEach(slice -> {
+                IntStream.Builder picked = IntStream.builder();
+                for (int row = 0; row < slice.labels().length; row++) {
+                    int label = (int) slice.labels()[row];
+                    for (due[label] += added[label]; due[label] >= counts[label]; due[label] -= counts[label]) {
+                        picked.add(row);
+                    }
+                }
+                int[] rows = picked.build().toArray();
+                if (rows.length > 0) {
+                    reader.accept(slice.pick(rows));
+                }
+            });
+        });
     }
 }

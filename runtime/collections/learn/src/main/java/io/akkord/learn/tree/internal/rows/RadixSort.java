@@ -1,9 +1,9 @@
-package io.akkord.learn.tree.internal.forest;
+package io.akkord.learn.tree.internal.rows;
 
 import java.util.Arrays;
 
 /** Sorts keys stably by their upper 32 bits, without sign. It looks only at the bits in which the keys differ. */
-final class RadixSort {
+public final class RadixSort {
 
     private static final int FEW = 24;
     private static final int MOST_BITS = 11;
@@ -11,15 +11,50 @@ final class RadixSort {
     private final int[] starts = new int[1 << MOST_BITS];
     private long[] spare = new long[0];
 
-    static long key(int upper, int lower) {
+    public static long key(int upper, int lower) {
         return (long) upper << Integer.SIZE | lower;
     }
 
-    static int upper(long key) {
+    public static int upper(long key) {
         return (int) (key >>> Integer.SIZE);
     }
 
-    void sort(long[] keys, int count) {
+    /** Returns keys whose lower halves are the indices of the values in ascending order, with NaN last. */
+    public long[] order(double[] values) {
+        long[] keys = new long[values.length];
+        for (int i = 0; i < keys.length; i++) {
+            keys[i] = key(upper(ordered(values[i])), i);
+        }
+        sort(keys, keys.length);
+        // Few values that differ have the same upper half, so the lower halves are sorted run by run.
+        for (int from = 0, to = 0; from < keys.length; from = to) {
+            boolean differs = false;
+            for (to++; to < keys.length && upper(keys[to]) == upper(keys[from]); to++) {
+                differs |= values[(int) keys[to]] != values[(int) keys[from]];
+            }
+            if (differs) {
+                orderRun(values, keys, from, to);
+            }
+        }
+        return keys;
+    }
+
+    private void orderRun(double[] values, long[] keys, int from, int to) {
+        long[] run = Arrays.copyOfRange(keys, from, to);
+        for (int i = 0; i < run.length; i++) {
+            run[i] = key((int) ordered(values[(int) run[i]]), (int) run[i]);
+        }
+        sort(run, run.length);
+        System.arraycopy(run, 0, keys, from, run.length);
+    }
+
+    /** Returns bits whose order without sign is that of the numbers. */
+    private static long ordered(double value) {
+        long bits = Double.doubleToLongBits(value);
+        return bits ^ ((bits >> (Long.SIZE - 1)) | Long.MIN_VALUE);
+    }
+
+    public void sort(long[] keys, int count) {
         if (count <= FEW) {
             insert(keys, count);
             return;
