@@ -83,12 +83,17 @@ public record Partition(
     }
 
     Task<Examples> read(Target target) {
-        Task<Examples> stored = Task.of(new GraphId(graph), key, Examples.class);
-        return Task.combine(
-                Partition::select,
-                Task.literal(withSegments(Optional.empty())),
-                Task.literal(target.classes()),
-                stored);
+        return Task.combine(Partition::select, asArgument(), Task.literal(target.classes()), stored());
+    }
+
+    /** Returns as much of it as {@link #select} needs. */
+    public Task<Partition> asArgument() {
+        return Task.literal(withSegments(Optional.empty()));
+    }
+
+    /** Returns all stored rows, from which {@link #select} takes those that count. */
+    public Task<Examples> stored() {
+        return Task.of(new GraphId(graph), key, Examples.class);
     }
 
     /** For workers. */

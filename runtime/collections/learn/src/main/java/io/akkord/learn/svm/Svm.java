@@ -4,6 +4,7 @@ import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Needs;
+import io.akkord.learn.data.Split;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.fitting.DatasetShards;
 import io.akkord.learn.fitting.FormerLearners;
@@ -16,7 +17,8 @@ import io.akkord.learn.svm.solve.Cascade;
 import io.akkord.learn.svm.solve.SmoTraining;
 import io.akkord.learn.svm.solve.Solver;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * A support vector machine with a kernel, for classes or a number. It needs every value, and wants features of like scale. The weight
@@ -97,7 +99,7 @@ public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long se
         return new Svm(solver, hasProbabilities, pileRows, value);
     }
 
-    private Svm with(Solver other) {
+    Svm with(Solver other) {
         return new Svm(other, hasProbabilities, pileRows, seed);
     }
 
@@ -117,10 +119,15 @@ public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long se
                             + " MiB are too much for one task, so the vector machine is fitted as a cascade of "
                             + shards(data) + " shards, which approximates the optimum");
         }
-        Task<Model> model = model(data, rows -> Cascade.SMO.of(scaled, rows.sparseShards(shards(rows), seed)));
+        Task<Model> model = model(data, cascade(scaled, data), () -> margins(scaled, data));
         return data.isWeighted()
                 ? model
-                : FormerLearners.superseded(NAME, model, () -> model(data, rows -> formerCascade(scaled, rows)));
+                : FormerLearners.superseded(
+                        NAME, model, () -> model(data, formerCascade(scaled, data), () -> formerMargins(scaled, data)));
+    }
+
+    private Task<String> cascade(Task<Solver> scaled, Dataset data) {
+        return Cascade.SMO.of(scaled, data.sparseShards(shards(data), seed));
     }
 
     private static boolean isTooLargeForOneTask(Dataset data) {
@@ -143,20 +150,50 @@ public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long se
         return Cascade.LIBSVM.of(scaled, data.dealt(piles, seed));
     }
 
-    private Task<Model> model(Dataset data, Function<Dataset, Task<String>> training) {
-        Task<String> text = training.apply(data);
+    private Task<Model> model(Dataset data, Task<String> text, Supplier<List<Task<Examples>>> margins) {
         return Task.combine(
-                SvmModel::of, Task.literal(data), hasProbabilities ? calibrated(text, training, data) : text);
+                SvmModel::of,
+                Task.literal(data),
+                hasProbabilities
+                        ? Task.combine(Calibration::apply, text, Task.gather(margins.get()))
+                                .checkpointed()
+                        : text);
     }
 
-    private Task<String> calibrated(Task<String> text, Function<Dataset, Task<String>> training, Dataset data) {
-        double share = Math.min(1, ROWS_TO_CALIBRATE / data.count());
-        List<Task<Examples>> margins = data.folds((int) Math.min(FOLDS, data.count()), seed).stream()
+    /** Each fold is a growth with its datasets as arguments, so that a large vocabulary does not count towards what a task may return. */
+    private List<Task<Examples>> margins(Task<Solver> scaled, Dataset data) {
+        Task<Svm> settings = Task.combine(Svm::with, Task.literal(this), scaled);
+        return IntStream.range(0, folds(data).size())
+                .mapToObj(index -> Task.combine(Svm::fold, Task.literal(this), Task.literal(data), Task.literal(index)))
+                .map(fold ->
+                        Task.flatMap(Svm::marginsOfFold, settings, fold.map(Split::training), fold.map(Split::test)))
+                .toList();
+    }
+
+    Split fold(Dataset data, int index) {
+        return folds(data).get(index);
+    }
+
+    Task<Examples> marginsOfFold(Dataset training, Dataset test) {
+        return Task.combine(
+                Calibration::margins,
+                cascade(Task.literal(solver), training),
+                test.sparseShards(1, seed).get(0));
+    }
+
+    private List<Task<Examples>> formerMargins(Task<Solver> scaled, Dataset data) {
+        return folds(data).stream()
                 .map(fold -> Task.combine(
                         Calibration::margins,
-                        training.apply(fold.training()),
-                        fold.test().sample(share, seed).sparseShards(1, seed).get(0)))
+                        formerCascade(scaled, fold.training()),
+                        fold.test().whole()))
                 .toList();
-        return Task.combine(Calibration::apply, text, Task.gather(margins)).checkpointed();
+    }
+
+    private List<Split> folds(Dataset data) {
+        double share = Math.min(1, ROWS_TO_CALIBRATE / data.count());
+        return data.folds((int) Math.min(FOLDS, data.count()), seed).stream()
+                .map(fold -> new Split(fold.training(), fold.test().sample(share, seed)))
+                .toList();
     }
 }

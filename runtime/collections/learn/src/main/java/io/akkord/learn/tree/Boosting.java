@@ -206,7 +206,7 @@ public record Boosting(
                 Task.literal(data),
                 Task.literal(plan),
                 shards,
-                plan.tasks(training, validation, trees, shards));
+                plan.tasks(data, split, trees, shards));
         return options.isPresent()
                 ? model
                 : FormerLearners.superseded("boosting", model, () -> FormerTrees.fit(this, data));

@@ -24,6 +24,7 @@ import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.LearningCurve;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.prepare.Prepare;
+import io.akkord.learn.svm.Svm;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
 import java.nio.file.Path;
@@ -32,6 +33,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -199,5 +201,32 @@ class BoostingTest {
                         .confusion()
                         .f1("fraud"))
                 .isGreaterThan(0.9);
+    }
+
+    @Test
+    void learnersThatSetRowsAsideTakeAVocabularyBeyondWhatATaskMayReturn() {
+        List<String> texts = IntStream.range(0, 100)
+                .mapToObj(row -> IntStream.range(0, 30)
+                        .mapToObj(i -> "word".repeat(25) + (30 * row + i))
+                        .collect(Collectors.joining(" ", row % 2 == 0 ? "good ".repeat(20) : "", "")))
+                .toList();
+        Examples all = Examples.ofClasses(
+                new Rows(100, 0, new double[0], List.of(texts)),
+                IntStream.range(0, 100)
+                        .mapToObj(row -> row % 2 == 0 ? "glad" : "sad")
+                        .toList());
+        Dataset data =
+                new Intake(session, Layout.of(List.of(), List.of("text")), Target.classes("mood")).given(List.of(all));
+
+        for (Learner learner :
+                List.of(Boosting.ofRounds(3).withEarlyStopping(2), Svm.rbf().withProbabilities())) {
+            assertThat(session.compute(Evaluation.of(
+                                    Prepare.steps(Prepare.tfIdf("text"))
+                                            .then(learner)
+                                            .fit(data),
+                                    data))
+                            .accuracy())
+                    .isOne();
+        }
     }
 }

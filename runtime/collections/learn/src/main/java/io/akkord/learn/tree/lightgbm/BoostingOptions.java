@@ -42,14 +42,15 @@ public record BoostingOptions(
     /** Returns the training and the validation rows, if there are to be any of the latter. */
     public Optional<Split> split(Dataset data, long seed) {
         if (validation.isPresent()) {
-            return Optional.of(new Split(data, preparedLike(data, validation.get())));
+            requireLike(data, validation.get());
+            return Optional.of(new Split(data, validation.get()));
         }
         return patience == 0 && validationShare == 0
                 ? Optional.empty()
                 : Optional.of(data.split(validationShare == 0 ? USUAL_SHARE : validationShare, seed));
     }
 
-    private static Dataset preparedLike(Dataset training, Dataset given) {
+    private static void requireLike(Dataset training, Dataset given) {
         if (given.target().kind() != training.target().kind()
                 || !training.target().classes().containsAll(given.target().classes())) {
             throw new LearnException(
@@ -57,11 +58,9 @@ public record BoostingOptions(
                             + training.target() + "; give validation rows with labels that the training has");
         }
         training.stored().requireSameAs(given.stored());
-        Dataset prepared = given;
-        for (int step = given.transforms().size(); step < training.transforms().size(); step++) {
-            prepared = prepared.with(training.transforms().get(step));
+        if (given.transforms().size() > training.transforms().size()) {
+            throw new LearnException(
+                    "the validation rows have steps that the training rows lack; give them as they are stored");
         }
-        training.layout().requireSameAs(prepared.layout());
-        return prepared;
     }
 }

@@ -2,6 +2,7 @@ package io.akkord.learn.tree.lightgbm;
 
 import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
+import io.akkord.learn.data.Split;
 import io.akkord.learn.fitting.DatasetShards;
 import io.akkord.learn.model.LearningCurve;
 import io.akkord.learn.tree.internal.rows.Footprint;
@@ -67,13 +68,13 @@ public record BoostingPlan(
     }
 
     /** @param stretch the most trees of one task */
-    public Task<List<BoostedRounds>> tasks(
-            Dataset training, Optional<Dataset> validation, int stretch, Task<Integer> shards) {
-        List<String> classes = training.target().classes();
-        List<Task<RowFile>> files = new ArrayList<>(RowFile.ofAll(training, classes));
+    public Task<List<BoostedRounds>> tasks(Dataset data, Optional<Split> split, int stretch, Task<Integer> shards) {
+
+        List<Task<RowFile>> files =
+                new ArrayList<>(RowFile.ofAll(data, split.map(Split::training).orElse(data)));
         Task<Rounds> whole =
                 Task.combine(BoostingPlan::allRounds, Task.literal(this), shards, Task.literal(files.size()));
-        validation.ifPresent(rows -> files.addAll(RowFile.ofAll(rows, classes)));
+        split.ifPresent(rows -> files.addAll(RowFile.ofAll(data, rows.test())));
         int stretches = (int) Math.min(
                 DatasetShards.needed(rounds, Math.max(1, stretch / loss.outputs())),
                 Math.min(MOST_STRETCHES, 1 + MOST_SCORING_TASKS / files.size()));

@@ -42,7 +42,7 @@ public record ForestPlan(int trees, Growth growth, int outputs, long seed, Footp
 
     /** Each task ranks all features first, so it takes more trees where a split looks at few of them. */
     public Task<List<List<Tree>>> tasks(Dataset data, Task<Integer> shards) {
-        List<Task<RowFile>> files = RowFile.ofAll(data, data.target().classes());
+        List<Task<RowFile>> files = RowFile.ofAll(data, data);
         int each = (int) Math.max(
                 FEWEST_TREES_OF_A_TASK,
                 Math.min(MOST_TREES_OF_A_TASK, 1 / growth.featureShare().orElseThrow()));

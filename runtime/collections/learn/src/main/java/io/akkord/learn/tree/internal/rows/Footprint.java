@@ -9,7 +9,7 @@ import io.akkord.learn.fitting.DatasetShards;
 /**
  * Estimates the memory of a training, and so into how many shards its rows must be divided.
  *
- * @param sampleRows so many rows take the further bytes of a sample
+ * @param sampleRows so many rows are held as a sample, which is freed before the training
  */
 public record Footprint(long rows, double rowBytes, int sampleRows, double sampleRowBytes) {
 
@@ -30,7 +30,7 @@ public record Footprint(long rows, double rowBytes, int sampleRows, double sampl
 
     public long bytes(int shards) {
         long ofShard = DatasetShards.needed(rows, shards);
-        return (long) (ofShard * rowBytes + Math.min(ofShard, sampleRows) * sampleRowBytes);
+        return (long) Math.max(ofShard * rowBytes, Math.min(ofShard, sampleRows) * sampleRowBytes);
     }
 
     /**

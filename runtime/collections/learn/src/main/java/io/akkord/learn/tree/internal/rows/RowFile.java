@@ -4,6 +4,7 @@ import io.akkord.api.Blob;
 import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
+import io.akkord.learn.data.Partition;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.SparseIndex;
 import io.akkord.learn.fitting.Interrupts;
@@ -39,15 +40,27 @@ public record RowFile(int count, int width, long stored, boolean isSparse, Blob 
         }
     }
 
-    /** @param classes those of the model, among which the labels are counted */
-    public static List<Task<RowFile>> ofAll(Dataset data, List<String> classes) {
-        Task<List<String>> names = Task.literal(classes);
-        return data.sparseTasks().stream()
-                .map(examples -> Task.combine(RowFile::write, names, examples))
+    /**
+     * Returns the files of some rows. They have a priority, so that a partition leaves the heap before the next one is read.
+     *
+     * @param data has the classes of the model, and the steps that the rows go through. It is passed on as it is, so that a large
+     *     vocabulary does not count towards what a task may return.
+     */
+    public static List<Task<RowFile>> ofAll(Dataset data, Dataset rows) {
+        Task<Dataset> given = Task.literal(data);
+        Task<List<String>> classes = Task.literal(rows.target().classes());
+        return rows.partitions().stream()
+                .map(partition -> Task.combine(RowFile::of, given, partition.asArgument(), classes, partition.stored())
+                        .withPriority(1))
                 .toList();
     }
 
-    static RowFile write(List<String> classes, Examples examples) throws IOException {
+    static RowFile of(Dataset data, Partition partition, List<String> classes, Examples stored) throws IOException {
+        Examples raw = partition.select(classes, stored);
+        return write(data.target().classes(), data.isSparse() ? data.transformedSparsely(raw) : data.transformed(raw));
+    }
+
+    private static RowFile write(List<String> classes, Examples examples) throws IOException {
         Rows rows = examples.rows();
         int[] indices = examples.classes().stream().mapToInt(classes::indexOf).toArray();
         Blob slices = Blob.write(out -> {

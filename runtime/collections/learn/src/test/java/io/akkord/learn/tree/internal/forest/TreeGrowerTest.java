@@ -77,8 +77,7 @@ class TreeGrowerTest {
                 : Made.classes(session, rows, 2, row -> "class " + random.nextInt(2 * (seed % 3)));
         int outputs = Logits.outputs(data.target().classes().size());
         int leafRows = seed < 3 ? 1 : 3;
-        RankedRows ranked = new RankedRows(
-                RowSource.of(session.compute(RowFile.ofAll(data, data.target().classes()))), () -> 1);
+        RankedRows ranked = new RankedRows(RowSource.of(session.compute(RowFile.ofAll(data, data))), () -> 1);
         Draws draws = new Draws(seed);
         int[] sample = IntStream.range(0, rows.count())
                 .map(i -> ranked.draw(draws))
