@@ -123,13 +123,13 @@ class PrunedNamesTest {
     void aNameKeepsTheTaskThatALibraryHasSupersededSince() {
         Task<Long> former = Task.call(Ops::square, 2L);
         Task<Long> present = Task.call(Ops::square, 3L).superseding(() -> former);
-        session().compute("begun before", former.withKey("model"));
+        session().compute("begun-before", former.withKey("model"));
 
-        assertThat(session().compute("begun before", present.withKey("model"))).isEqualTo(4);
-        prune("begun before");
-        assertThat(session().compute("begun before", present.withKey("model"))).isEqualTo(4);
-        assertThat(session().compute("begun now", present)).isEqualTo(9);
-        assertThatThrownBy(() -> session().compute("begun before", present.map(Ops::square)))
+        assertThat(session().compute("begun-before", present.withKey("model"))).isEqualTo(4);
+        prune("begun-before");
+        assertThat(session().compute("begun-before", present.withKey("model"))).isEqualTo(4);
+        assertThat(session().compute("begun-now", present)).isEqualTo(9);
+        assertThatThrownBy(() -> session().compute("begun-before", present.map(Ops::square)))
                 .hasMessageContaining("taken");
     }
 

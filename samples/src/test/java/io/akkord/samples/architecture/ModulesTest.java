@@ -39,7 +39,7 @@ class ModulesTest {
             "table-delta: api storage table",
             "table-iceberg: api storage table",
             "stream: api storage formats bag table",
-            "learn: api storage array image bag table",
+            "learn: api storage formats array image bag table",
             "network: api storage array image bag table learn",
             "persistence: api core storage",
             "actors: api core execution persistence",

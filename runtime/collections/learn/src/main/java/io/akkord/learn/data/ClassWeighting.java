@@ -23,6 +23,9 @@ public final class ClassWeighting {
 
     /** Returns the rows with their own weights, by which an evaluation counts them. */
     public static Dataset removed(Dataset data) {
+        if (data.partitions().get(0).classWeights().isEmpty()) {
+            return data;
+        }
         return data.withPartitions(
                 data.partitions().stream().map(each -> each.withClassWeights(Optional.empty())), data.isWeighted());
     }

@@ -4,6 +4,7 @@ import io.akkord.api.Task;
 import io.akkord.api.internal.Added;
 import io.akkord.learn.data.ClassWeighting;
 import io.akkord.learn.data.Dataset;
+import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.model.Model;
@@ -55,9 +56,15 @@ public record Evaluation(
     /** Also computes these metrics. The pinball loss, the Poisson deviance and your own metrics are available only in this way. */
     public static Task<Evaluation> of(Task<Model> model, Dataset test, Scorer... further) {
         Task<Judge> judge = Task.literal(Judge.of(test));
-        return Scoring.of(test.target(), further)
-                .evaluate(judge, model, ClassWeighting.removed(test).sparseTasks())
-                .checkpointed();
+        Scoring scoring = Scoring.of(test.target(), further);
+        List<Task<Examples>> partitions = ClassWeighting.removed(test).sparseTasks();
+        Task<Evaluation> direct = scoring.evaluate(judge, model, partitions).checkpointed();
+        // The names of a vocabulary may exceed what a task returns, so a worker takes them from the dataset.
+        return test.isSparse()
+                ? scoring.evaluate(Task.call(Judge::of, test), model, partitions)
+                        .checkpointed()
+                        .superseding(() -> direct)
+                : direct;
     }
 
     public static Task<Evaluation> of(Model model, Dataset test, Scorer... further) {

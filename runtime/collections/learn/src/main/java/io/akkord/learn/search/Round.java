@@ -26,6 +26,9 @@ import java.util.stream.Stream;
 @Internal
 public record Round(
         int number, int last, Metric metric, int folds, int factor, long seed, @Added Optional<Scorer> scorer) {
+    /** Steps with more features may exceed the size of a call, so their dataset is stored instead. */
+    private static final int MOST_FEATURES_IN_A_CALL = 2000;
+
     static int survivors(int entrants, int factor) {
         return (entrants - 1) / factor + 1;
     }
@@ -64,7 +67,10 @@ public record Round(
 
     /** Each fold is a growth of its own, with its datasets as arguments, which leaves all of its room to the learner. */
     private List<Task<Double>> scores(Candidate candidate, Dataset data) {
-        Task<Parts<Dataset>> datasets = Task.call(Round::datasets, this, data);
+        boolean isLarge =
+                data.transforms().stream().anyMatch(step -> step.layout().width() > MOST_FEATURES_IN_A_CALL);
+        Task<Parts<Dataset>> datasets = Task.combine(
+                Round::datasets, Task.literal(this), isLarge ? Session.current().scatter(data) : Task.literal(data));
         Task<Candidate> learner = Task.literal(candidate);
         return IntStream.range(0, folds)
                 .mapToObj(fold -> score(learner, Task.part(datasets, 2 * fold), Task.part(datasets, 2 * fold + 1)))

@@ -39,6 +39,7 @@ public record Boosting(
         @Added Optional<BoostingOptions> options)
         implements Learner {
 
+    private static final System.Logger LOG = System.getLogger(Boosting.class.getName());
     private static final double USUAL_RATE = 0.1;
     private static final int USUAL_LEAVES = 31;
     private static final int USUAL_LEAF_ROWS = 20;
@@ -214,6 +215,11 @@ public record Boosting(
 
     static Model model(Dataset data, BoostingPlan plan, int shards, List<BoostedRounds> stretches) {
         BoostedRounds all = plan.join(stretches);
+        if (all.curve().kept() == 0) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "boosting has found no split, so its model predicts the same for all rows; give more rows, or a lower withLeafRows");
+        }
         Optional<LearningCurve> curve =
                 Optional.of(all.curve()).filter(losses -> !losses.validation().isEmpty());
         return new TreeModel(

@@ -24,6 +24,8 @@ import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.LearningCurve;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.prepare.Prepare;
+import io.akkord.learn.search.Search;
+import io.akkord.learn.search.Space;
 import io.akkord.learn.svm.Svm;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
@@ -218,8 +220,10 @@ class BoostingTest {
         Dataset data =
                 new Intake(session, Layout.of(List.of(), List.of("text")), Target.classes("mood")).given(List.of(all));
 
-        for (Learner learner :
-                List.of(Boosting.ofRounds(3).withEarlyStopping(2), Svm.rbf().withProbabilities())) {
+        for (Learner learner : List.of(
+                Boosting.ofRounds(3).withEarlyStopping(2),
+                Svm.rbf().withProbabilities(),
+                Search.grid(Space.of(Boosting.ofRounds(3))).withFolds(3))) {
             assertThat(session.compute(Evaluation.of(
                                     Prepare.steps(Prepare.tfIdf("text"))
                                             .then(learner)
@@ -227,6 +231,49 @@ class BoostingTest {
                                     data))
                             .accuracy())
                     .isOne();
+        }
+    }
+
+    @Test
+    void aRoundWithAnUnluckyChoiceOfFeaturesDoesNotEndTheTraining() {
+        Rows rows = Rows.of(
+                1000,
+                6,
+                IntStream.range(0, 6000)
+                        .mapToDouble(at -> at % 6 == 0 ? Math.sin(at) : at / 6 == at % 6 ? 1 : 0)
+                        .toArray());
+        Dataset data = Made.numbers(session, rows, 1, row -> row[0]);
+        Learner learner = Boosting.ofRounds(200)
+                .withStretch(20)
+                .withLeaves(2)
+                .withRate(0.5)
+                .withLeafRows(1)
+                .withFeatureShare(0.2)
+                .withCategories("x1", "x2", "x3", "x4", "x5");
+
+        assertThat(session.compute(Evaluation.of(learner.fit(data), data)).rSquared())
+                .isGreaterThan(0.98);
+    }
+
+    @Test
+    void tinyDataTinyCountsAndAQuantileAtTheGreatestLabelAreLearnt() {
+        Boosting boosting = Boosting.ofRounds(60).withLeaves(2);
+        Dataset few = orders(190, 6);
+        Dataset tiny = Made.classes(
+                session,
+                Rows.of(40, 1, IntStream.range(0, 40).asDoubleStream().toArray()),
+                1,
+                row -> row[0] < 20 ? "low" : "high");
+        Dataset steps = Made.numbers(session, ROWS, 1, row -> row[0] < -0.4 ? 1e-10 : 5e-10);
+
+        assertThat(session.compute(Evaluation.of(boosting.fit(few), few)).accuracy())
+                .isOne();
+        assertThat(session.compute(Evaluation.of(boosting.fit(tiny), tiny)).accuracy())
+                .isOne();
+        for (Boosting learner :
+                List.of(boosting.withPoissonLoss(), boosting.withQuantileLoss(0.5), boosting.withAbsoluteLoss())) {
+            assertThat(session.compute(Evaluation.of(learner.fit(steps), steps)).rSquared())
+                    .isGreaterThan(0.9);
         }
     }
 }

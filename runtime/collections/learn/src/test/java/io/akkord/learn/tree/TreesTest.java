@@ -109,7 +109,7 @@ class TreesTest {
 
     @Test
     void rowsAreShardedOnlyBeyondTheWorkersMemoryAndTheModelSaysSo(@TempDir Path folder) {
-        Dataset data = Made.classes(session, Made.rows(250_000, 2, 1), 4, row -> row[0] < 0 ? "low" : "high");
+        Dataset data = Made.classes(session, Made.rows(330_000, 1, 1), 4, row -> row[0] < 0 ? "low" : "high");
         for (Learner learner :
                 List.of(Forest.ofTrees(3).withDepth(2), Boosting.ofRounds(3).withLeaves(2))) {
             TreeModel sharded = (TreeModel) Workers.fit(session, learner.fit(data), 16 << 20, 1);

@@ -29,6 +29,10 @@ final class BoostingRun {
     private static final int VALUES_OF_A_THREAD = 40_000;
 
     private static final int SPARSE_THREADS = 2;
+    private static final int TINY_ROWS = 100;
+
+    /** LightGBM ignores leaves with a smaller hessian, and that of the Poisson loss is as small as the labels. */
+    private static final double LEAST_HESSIAN = 1e-3;
 
     private final BoostingPlan.Rounds job;
     private final BoostingPlan plan;
@@ -84,17 +88,29 @@ final class BoostingRun {
                     load(held, Objects.requireNonNull(validation), OptionalDouble.of(unit));
                     booster.validateOn(held);
                 }
-                int done = 0;
-                for (; done < rounds && !hasStopped() && booster.round(); done++) {
-                    if (held != null) {
-                        record(loss.unscaled(booster.loss(false), unit), loss.unscaled(booster.loss(true), unit));
-                    }
-                }
-                if (done > 0) {
-                    booster.treesFrom(0)
-                            .forEach(tree -> trees.add(tree.times(unit).withMissingToLargerChild()));
-                }
+                boost(booster, rounds, unit);
             }
+        }
+    }
+
+    private void boost(Booster booster, int rounds, double unit) {
+        int grown = 0;
+        for (int round = 0; round < rounds && !hasStopped(); round++) {
+            if (booster.round()) {
+                grown += loss.outputs();
+                if (validation != null) {
+                    record(loss.unscaled(booster.loss(false), unit), loss.unscaled(booster.loss(true), unit));
+                }
+            } else if (plan.growth().featureShare().orElseThrow() == 1) {
+                // Only another choice of features could find a split in the next round.
+                break;
+            }
+        }
+        if (grown > 0) {
+            // If its first round has no split, LightGBM keeps the empty trees of that round.
+            List<Tree> all = booster.treesFrom(0);
+            all.subList(all.size() - grown, all.size())
+                    .forEach(tree -> trees.add(tree.times(unit).withMissingToLargerChild()));
         }
     }
 
@@ -114,11 +130,15 @@ final class BoostingRun {
 
     private String parameters(RowSource rows, int firstRound) {
         int leafRows = plan.growth().leafRows();
+        // LightGBM's defaults of 3 rows in a bin and 100 in a group of categories leave tiny data without any split.
+        int binRows = rows.count() < TINY_ROWS ? 1 : Math.min(3, leafRows);
+        int groupRows = Math.max(1, Math.min(100, rows.count() / 5));
         return plan.growth().parameters(rows.count()) + loss.parameters()
                 + " verbosity=-1 deterministic=true boost_from_average=false histogram_pool_size=256"
                 + (rows.isSparse() ? " force_row_wise=true" : " force_col_wise=true is_enable_sparse=false")
                 + (validation == null ? " metric=none" : "")
-                + " min_data_in_leaf=" + leafRows + " min_data_in_bin=" + Math.min(3, leafRows) + " learning_rate="
+                + " min_data_in_leaf=" + leafRows + " min_data_in_bin=" + binRows + " min_data_per_group=" + groupRows
+                + " learning_rate="
                 + plan.rate()
                 + " categorical_feature="
                 + plan.categorical().stream().map(Object::toString).collect(Collectors.joining(","))
@@ -146,8 +166,13 @@ final class BoostingRun {
         });
         double unit = givenUnit.orElseGet(() -> loss.fitsResiduals() ? UnitScaling.unit(labels) : 1);
         binned.set("label", labels, unit);
-        if (DoubleStream.of(weights).anyMatch(weight -> weight != weights[0])) {
-            binned.set("weight", weights, DoubleStream.of(weights).average().orElseThrow());
+        double weightUnit =
+                loss.kind() == BoostingLoss.Kind.POISSON ? Math.min(1, UnitScaling.unit(labels) / LEAST_HESSIAN) : 1;
+        if (weightUnit < 1 || DoubleStream.of(weights).anyMatch(weight -> weight != weights[0])) {
+            binned.set(
+                    "weight",
+                    weights,
+                    weightUnit * DoubleStream.of(weights).average().orElseThrow());
         }
         binned.startAt(scores);
         return unit;

@@ -3,7 +3,7 @@ package io.akkord.learn.tree.lightgbm;
 import java.util.Arrays;
 import java.util.stream.DoubleStream;
 
-/** Collects numbers with weights, and gives one quantile of them. It is used by one thread. */
+/** Collects labels with weights, and gives the quantile that boosting starts from. It is used by one thread. */
 final class WeightedValues {
 
     private final DoubleStream.Builder values = DoubleStream.builder();
@@ -14,7 +14,7 @@ final class WeightedValues {
         weights.add(weight);
     }
 
-    /** Returns the value below which this share of the weight lies, halfway between two if it lies between them, or 0 if there is none. */
+    /** Returns the value below which this share of the weight lies, halfway between two if it lies between them, but below the greatest. */
     double quantile(double share) {
         double[] all = values.build().toArray();
         double[] weightOf = weights.build().toArray();
@@ -32,6 +32,7 @@ final class WeightedValues {
                 rest -= sums[i];
             }
         }
-        return last;
+        // At the greatest label, the quantile loss has the same gradient in all rows, and no tree would split.
+        return last < sorted[sorted.length - 1] ? last : Math.nextDown(last - 1e-9 * (last - sorted[0]));
     }
 }
