@@ -18,9 +18,9 @@ import java.util.stream.IntStream;
  * @param keys reads the same rows with the key as their only feature
  * @param starts the first key of each segment, ascending
  */
-record Segmenter(TableExamples examples, TableExamples keys, double[] starts) {
+public record Segmenter(TableExamples examples, TableExamples keys, double[] starts) {
 
-    Task<List<Stored>> cut(int number, Partition kept) {
+    public Task<List<Stored>> cut(int number, Partition kept) {
         Task<Segmenter> self = Task.literal(this);
         Task<Partition> whole = Task.literal(kept);
         return examples.slices(
@@ -33,7 +33,7 @@ record Segmenter(TableExamples examples, TableExamples keys, double[] starts) {
                         Task.combine(Segmenter::segments, self, whole, Task.literal(first), Task.literal(count))));
     }
 
-    List<Segment> segments(Partition kept, long first, int count) throws SQLException, IOException {
+    public List<Segment> segments(Partition kept, long first, int count) throws SQLException, IOException {
         Examples slice = keys.read(kept, first, count);
         List<String> sorted = slice.classes().stream().sorted().toList();
         int[] places = sorted.isEmpty()

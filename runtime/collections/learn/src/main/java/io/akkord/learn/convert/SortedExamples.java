@@ -113,14 +113,14 @@ public record SortedExamples(TableExamples examples, String column) {
                 .map(Stored::joined);
     }
 
-    static long count(Partition kept) {
+    public static long count(Partition kept) {
         return ((io.akkord.table.engine.Rows) kept).count();
     }
 
     /** The first different keys of a partition, and those of its keys that are quantiles of the whole table. */
     record Keys(List<Double> distinct, List<Double> quantiles) {}
 
-    Keys keys(List<Long> counts, int number, Partition kept) throws SQLException, IOException {
+    public Keys keys(List<Long> counts, int number, Partition kept) throws SQLException, IOException {
         long total = counts.stream().mapToLong(each -> each).sum();
         long rank = counts.stream().limit(number).mapToLong(each -> each).sum();
         Set<Double> distinct = new TreeSet<>();
@@ -149,7 +149,7 @@ public record SortedExamples(TableExamples examples, String column) {
         return new Keys(List.copyOf(distinct), quantiles);
     }
 
-    Segmenter segmenter(List<Keys> all) {
+    public Segmenter segmenter(List<Keys> all) {
         double[] distinct = joined(all, Keys::distinct);
         return new Segmenter(
                 examples,

@@ -44,7 +44,7 @@ public final class ClassWeighting {
                 ClassWeighting::plus);
     }
 
-    static double[] totalsOf(Examples examples) {
+    public static double[] totalsOf(Examples examples) {
         double[] totals = new double[examples.classes().size()];
         for (int row = 0; row < examples.count(); row++) {
             totals[examples.stratum(row)] += examples.weight(row);
@@ -52,7 +52,7 @@ public final class ClassWeighting {
         return totals;
     }
 
-    static double[] plus(double[] some, double[] others) {
+    public static double[] plus(double[] some, double[] others) {
         return IntStream.range(0, some.length)
                 .mapToDouble(i -> some[i] + others[i])
                 .toArray();

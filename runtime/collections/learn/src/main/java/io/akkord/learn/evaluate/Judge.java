@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  */
 @Internal
 public record Judge(Layout layout, Target target) {
-    static Judge of(Dataset test) {
+    public static Judge of(Dataset test) {
         if (test.target().kind() == Target.Kind.NONE) {
             throw new LearnException(
                     "an evaluation needs labels, but the data has none; name its classes or its number");

@@ -27,7 +27,7 @@ public record Permutation(int feature, int repeats, long seed) {
         return each(judge, model, pile, judge::compare);
     }
 
-    List<Scoring.Tally> tally(Scoring scoring, Judge judge, Model model, Examples pile) {
+    public List<Scoring.Tally> tally(Scoring scoring, Judge judge, Model model, Examples pile) {
         return each(judge, model, pile, outcome -> scoring.tally(judge, outcome));
     }
 
@@ -91,13 +91,13 @@ public record Permutation(int feature, int repeats, long seed) {
         return repeats.stream().mapToDouble(metric::of).average().orElseThrow();
     }
 
-    static List<Scoring.Tally> plusTallies(List<Scoring.Tally> some, List<Scoring.Tally> others) {
+    public static List<Scoring.Tally> plusTallies(List<Scoring.Tally> some, List<Scoring.Tally> others) {
         return IntStream.range(0, some.size())
                 .mapToObj(repeat -> some.get(repeat).plus(others.get(repeat)))
                 .toList();
     }
 
-    static double meanScore(Scorer scorer, Scoring scoring, List<Scoring.Tally> repeats) throws Exception {
+    public static double meanScore(Scorer scorer, Scoring scoring, List<Scoring.Tally> repeats) throws Exception {
         DoubleStream.Builder scores = DoubleStream.builder();
         for (Scoring.Tally repeat : repeats) {
             scores.add(scorer.of(scoring.finish(repeat)));

@@ -1,5 +1,6 @@
 package io.akkord.learn.evaluate;
 
+import io.akkord.api.Internal;
 import io.akkord.api.Task;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.LearnException;
@@ -14,7 +15,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Makes evaluations that also have the scores of some {@link RowScorer}s. */
-record Scoring(List<RowScorer> scorers) {
+@Internal
+public record Scoring(List<RowScorer> scorers) {
 
     /**
      * What is known of some partitions.
@@ -22,9 +24,9 @@ record Scoring(List<RowScorer> scorers) {
      * @param sums for each scorer that is a {@link MeanLoss}, the weighted sum of its losses
      * @param outcomes are kept only if a user's function needs them
      */
-    record Tally(Evaluation evaluation, double[] sums, List<Outcome> outcomes) {
+    public record Tally(Evaluation evaluation, double[] sums, List<Outcome> outcomes) {
 
-        Tally plus(Tally other) {
+        public Tally plus(Tally other) {
             return new Tally(
                     evaluation.plus(other.evaluation),
                     IntStream.range(0, sums.length)
@@ -63,7 +65,7 @@ record Scoring(List<RowScorer> scorers) {
         return Task.combine(Scoring::finish, self, Task.reduce(parts, Evaluation.FAN_IN, Tally::plus));
     }
 
-    Tally predict(Judge judge, Model model, Examples examples) {
+    public Tally predict(Judge judge, Model model, Examples examples) {
         return tally(judge, judge.predict(model, examples));
     }
 
@@ -87,7 +89,7 @@ record Scoring(List<RowScorer> scorers) {
         return sum;
     }
 
-    Evaluation finish(Tally all) throws Exception {
+    public Evaluation finish(Tally all) throws Exception {
         Evaluation plain = all.evaluation;
         Map<String, Double> scores = new TreeMap<>();
         for (int i = 0; i < scorers.size(); i++) {

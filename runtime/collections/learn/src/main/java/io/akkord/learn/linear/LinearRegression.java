@@ -61,7 +61,8 @@ public record LinearRegression(double penalty) implements Learner {
                 .superseding(() -> decomposed(data));
     }
 
-    static Model modelOf(Dataset data, LinearFit fit) {
+    /** For workers. */
+    public static Model modelOf(Dataset data, LinearFit fit) {
         return new LinearModel(data.layout(), data.target(), fit.coefficients(), fit.intercepts(), false);
     }
 

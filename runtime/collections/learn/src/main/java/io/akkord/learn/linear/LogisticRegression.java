@@ -83,7 +83,8 @@ public record LogisticRegression(double cost, double tolerance, int passes, long
                 .superseding(() -> formerFit(data));
     }
 
-    static Model modelOf(Dataset data, LinearFit fit) {
+    /** For workers. */
+    public static Model modelOf(Dataset data, LinearFit fit) {
         return new LinearModel(data.layout(), data.target(), fit.coefficients(), fit.intercepts(), true);
     }
 

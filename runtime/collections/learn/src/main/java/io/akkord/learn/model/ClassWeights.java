@@ -58,7 +58,8 @@ public record ClassWeights(Learner learner, boolean isBalanced, Map<String, Doub
         return Task.flatMap(ClassWeights::learn, self, weighted);
     }
 
-    Dataset weigh(Dataset data, double[] totals) {
+    /** For workers. */
+    public Dataset weigh(Dataset data, double[] totals) {
         double mean =
                 DoubleStream.of(totals).filter(total -> total > 0).average().orElseThrow();
         List<String> classes = data.target().classes();
@@ -70,7 +71,8 @@ public record ClassWeights(Learner learner, boolean isBalanced, Map<String, Doub
                         .toList());
     }
 
-    Task<Model> learn(Dataset weighted) {
+    /** For workers. */
+    public Task<Model> learn(Dataset weighted) {
         return learner.fit(weighted);
     }
 }

@@ -42,17 +42,20 @@ public record Impute(@Added Optional<List<String>> columns) implements Preparati
         return Task.combine(Impute::filling, given, chosen, Moments.ofAll(data), Task.gather(gaps));
     }
 
-    boolean[] choose(Dataset data) {
+    /** For workers. */
+    public boolean[] choose(Dataset data) {
         return Feature.choose(data.layout(), columns);
     }
 
-    static boolean hasOtherGaps(boolean[] chosen, Examples examples) {
+    /** For workers. */
+    public static boolean hasOtherGaps(boolean[] chosen, Examples examples) {
         Rows rows = examples.rows();
         return IntStream.range(0, rows.values().length)
                 .anyMatch(at -> Double.isNaN(rows.values()[at]) && !chosen[rows.column(at)]);
     }
 
-    static Transform filling(Dataset data, boolean[] chosen, Moments moments, List<Boolean> otherGaps) {
+    /** For workers. */
+    public static Transform filling(Dataset data, boolean[] chosen, Moments moments, List<Boolean> otherGaps) {
         double[] values = IntStream.range(0, chosen.length)
                 .mapToDouble(column -> chosen[column] ? moments.means()[column] : Double.NaN)
                 .toArray();

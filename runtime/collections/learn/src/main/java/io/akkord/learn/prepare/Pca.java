@@ -70,7 +70,8 @@ public record Pca(int count) implements Preparation {
                 .superseding(() -> decomposed(data));
     }
 
-    Transform iterated(Dataset data, List<Examples> partitions) {
+    /** For workers. */
+    public Transform iterated(Dataset data, List<Examples> partitions) {
         Moments moments =
                 partitions.stream().map(Moments::of).reduce(Moments::plus).orElseThrow();
         double unbiased = data.count() / (data.count() - 1.0);

@@ -89,17 +89,17 @@ public record Round(
     }
 
     /** A candidate with the scorer that judges it. */
-    record Scored(Candidate candidate, Scorer scorer) {
+    public record Scored(Candidate candidate, Scorer scorer) {
 
-        static Scored of(Candidate candidate, Scorer scorer) {
+        public static Scored of(Candidate candidate, Scorer scorer) {
             return new Scored(candidate, scorer);
         }
 
-        Task<Double> evaluate(Dataset training, Dataset test) {
+        public Task<Double> evaluate(Dataset training, Dataset test) {
             return Task.combine(Scored::read, Task.literal(this), Evaluation.of(candidate.fit(training), test, scorer));
         }
 
-        double read(Evaluation evaluation) {
+        public double read(Evaluation evaluation) {
             return scorer.of(evaluation);
         }
     }

@@ -89,7 +89,8 @@ public record LinearSvm(double cost, double epsilon, long pileBytes, long seed) 
                 .toList();
     }
 
-    static Model modelOf(Dataset data, LinearFit fit) {
+    /** For workers. */
+    public static Model modelOf(Dataset data, LinearFit fit) {
         return new LinearModel(data.layout(), data.target(), fit.coefficients(), fit.intercepts(), false);
     }
 

@@ -99,7 +99,8 @@ public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long se
         return new Svm(solver, hasProbabilities, pileRows, value);
     }
 
-    Svm with(Solver other) {
+    /** For workers. */
+    public Svm with(Solver other) {
         return new Svm(other, hasProbabilities, pileRows, seed);
     }
 
@@ -170,11 +171,13 @@ public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long se
                 .toList();
     }
 
-    Split fold(Dataset data, int index) {
+    /** For workers. */
+    public Split fold(Dataset data, int index) {
         return folds(data).get(index);
     }
 
-    Task<Examples> marginsOfFold(Dataset training, Dataset test) {
+    /** For workers. */
+    public Task<Examples> marginsOfFold(Dataset training, Dataset test) {
         return Task.combine(
                 Calibration::margins,
                 cascade(Task.literal(solver), training),

@@ -213,7 +213,8 @@ public record Boosting(
                 : FormerLearners.superseded("boosting", model, () -> FormerTrees.fit(this, data));
     }
 
-    static Model model(Dataset data, BoostingPlan plan, int shards, List<BoostedRounds> stretches) {
+    /** For workers. */
+    public static Model model(Dataset data, BoostingPlan plan, int shards, List<BoostedRounds> stretches) {
         BoostedRounds all = plan.join(stretches);
         if (all.curve().kept() == 0) {
             LOG.log(

@@ -119,7 +119,8 @@ public record Forest(int trees, Growth growth, long pileBytes, long seed, @Added
         return FormerLearners.superseded("a forest", model, () -> FormerTrees.fit(this, data));
     }
 
-    static Model model(Dataset data, int shards, List<List<Tree>> groups) {
+    /** For workers. */
+    public static Model model(Dataset data, int shards, List<List<Tree>> groups) {
         TreeDetails details = new TreeDetails(Objective.usualFor(data.target(), true), shards, Optional.empty());
         return new TreeModel(
                 data.layout(),

@@ -1,5 +1,6 @@
 package io.akkord.learn.network;
 
+import io.akkord.api.Internal;
 import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
@@ -12,7 +13,8 @@ import java.util.stream.IntStream;
  * Deals rows into groups that fit into a task. Data of many partitions is dealt window by window, each of which has partitions from
  * all over it. Windows lack the transforms, which may be too large to be returned by a task.
  */
-final class RowGroups {
+@Internal
+public final class RowGroups {
     private static final long GROUP_BYTES = 32L << 20;
 
     // These keep a round within what one task may return.
@@ -46,7 +48,7 @@ final class RowGroups {
         return (data.partitions().size() - 1) / WINDOW_PARTITIONS + 1;
     }
 
-    static Dataset window(Dataset data, int index) {
+    public static Dataset window(Dataset data, int index) {
         List<Partition> all = data.partitions();
         return part(
                 data,

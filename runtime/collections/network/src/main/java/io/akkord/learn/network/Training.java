@@ -44,7 +44,7 @@ public final class Training {
         return rest(data, progress, false);
     }
 
-    static Task<TrainingState> sparseRound(Dataset data, TrainingState progress) {
+    public static Task<TrainingState> sparseRound(Dataset data, TrainingState progress) {
         return rest(data, progress, true);
     }
 

@@ -1,5 +1,6 @@
 package io.akkord.learn.network;
 
+import io.akkord.api.Internal;
 import io.akkord.api.StableHash;
 import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
@@ -18,7 +19,8 @@ import java.util.stream.Stream;
  *
  * @param kept the weights that the model gets if the training ends now
  */
-record ValidatedTraining(TrainingState state, Weights kept, LearningCurve curve) {
+@Internal
+public record ValidatedTraining(TrainingState state, Weights kept, LearningCurve curve) {
 
     static Task<Model> of(Network network, Dataset data) {
         Task<Dataset> given = Task.literal(data);
@@ -34,7 +36,7 @@ record ValidatedTraining(TrainingState state, Weights kept, LearningCurve curve)
                 .checkpointed();
     }
 
-    static Split split(Network network, Dataset data) {
+    public static Split split(Network network, Dataset data) {
         double share = network.validation().orElseThrow().share();
         try {
             Split split = data.split(share, network.seed());
@@ -45,12 +47,12 @@ record ValidatedTraining(TrainingState state, Weights kept, LearningCurve curve)
         }
     }
 
-    static ValidatedTraining start(TrainingState state) {
+    public static ValidatedTraining start(TrainingState state) {
         return new ValidatedTraining(
                 state.beginningEpoch(), state.weights(), new LearningCurve(List.of(), List.of(), 0));
     }
 
-    Task<Model> rest(Dataset data, Split split) {
+    public Task<Model> rest(Dataset data, Split split) {
         Task<ValidatedTraining> self = Task.literal(this);
         RowGroups dealer = new RowGroups(data, data.isSparse());
         if (isOver()) {
@@ -82,11 +84,11 @@ record ValidatedTraining(TrainingState state, Weights kept, LearningCurve curve)
         return state.plan().network().validation().orElseThrow().patience();
     }
 
-    ValidatedTraining at(TrainingState next) {
+    public ValidatedTraining at(TrainingState next) {
         return new ValidatedTraining(next, kept, curve);
     }
 
-    ValidatedTraining afterEpoch(ValidationLoss measured) {
+    public ValidatedTraining afterEpoch(ValidationLoss measured) {
         state.requireFinite();
         Plan plan = state.plan();
         double training = state.lossSum().orElseThrow() / plan.totals().rows() * plan.lossUnit();
@@ -110,7 +112,7 @@ record ValidatedTraining(TrainingState state, Weights kept, LearningCurve curve)
         return Stream.concat(losses.stream(), Stream.of(next)).toList();
     }
 
-    Model model(Dataset data) {
+    public Model model(Dataset data) {
         return new OnnxModel(
                 data.layout(), data.target(), Export.of(kept), false, Optional.empty(), Optional.of(curve));
     }

@@ -1,5 +1,6 @@
 package io.akkord.learn.network;
 
+import io.akkord.api.Internal;
 import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
@@ -7,7 +8,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** The sum of the weighted losses of some validation rows, and the sum of their weights. */
-record ValidationLoss(double sum, double weight) {
+@Internal
+public record ValidationLoss(double sum, double weight) {
     private static final int FAN_IN = 16;
 
     /** Each window grows its own tasks, so that any number of partitions stays within what one task may return. */
@@ -18,7 +20,7 @@ record ValidationLoss(double sum, double weight) {
                 .toList());
     }
 
-    static Task<ValidationLoss> ofWindow(Dataset data, Dataset window, Weights weights) {
+    public static Task<ValidationLoss> ofWindow(Dataset data, Dataset window, Weights weights) {
         Task<Weights> given = Task.literal(weights);
         List<Task<Examples>> groups = new RowGroups(data, data.isSparse()).of(window, 0);
         long batches = window.count() / groups.size() / weights.plan().network().batch() + 1;
@@ -32,7 +34,7 @@ record ValidationLoss(double sum, double weight) {
         return Task.reduce(parts, FAN_IN, ValidationLoss::plus);
     }
 
-    static ValidationLoss of(Examples group, Weights weights) throws InterruptedException {
+    public static ValidationLoss of(Examples group, Weights weights) throws InterruptedException {
         Plan plan = weights.plan();
         int rowsAtOnce = Math.max(1, plan.network().batch() / plan.network().shards());
         double sum = 0;
@@ -50,7 +52,7 @@ record ValidationLoss(double sum, double weight) {
                 Totals.of(group).weight());
     }
 
-    ValidationLoss plus(ValidationLoss other) {
+    public ValidationLoss plus(ValidationLoss other) {
         return new ValidationLoss(sum + other.sum, weight + other.weight);
     }
 }

@@ -38,7 +38,7 @@ public record Lbfgs(
     private static final int CREEPING_PASSES = 200;
     private static final double STAGE_FACTOR = 4;
 
-    static Lbfgs start(LinearTraining training, RowLoss loss, Moments features) {
+    public static Lbfgs start(LinearTraining training, RowLoss loss, Moments features) {
         LinearObjective objective = LinearObjective.of(loss, training.penalty(), features);
         double[] point = objective.start();
         double[] zero = new double[point.length];
@@ -56,7 +56,7 @@ public record Lbfgs(
                 : passes % (passes <= EARLY_PASSES ? EARLY_INTERVAL : LATE_INTERVAL) == 0;
     }
 
-    Probe probe() {
+    public Probe probe() {
         return new Probe(
                 objective.loss(),
                 objective.origins(),
@@ -65,7 +65,7 @@ public record Lbfgs(
     }
 
     /** Returns the next state, given the sums of the probe over all rows. */
-    Lbfgs after(double[] sums) {
+    public Lbfgs after(double[] sums) {
         if (hasConverged()) {
             return this;
         }
@@ -143,7 +143,7 @@ public record Lbfgs(
         return training.tolerance() * Math.max(LEAST_TOLERANCE_SHARE, share);
     }
 
-    LinearFit fit() {
+    public LinearFit fit() {
         return objective.fit(point);
     }
 }

@@ -6,7 +6,7 @@ import java.util.stream.DoubleStream;
 /** The coefficients of a linear model, score after score, and its intercepts. */
 public record LinearFit(double[] coefficients, double[] intercepts) {
 
-    static LinearFit joined(List<LinearFit> fits) {
+    public static LinearFit joined(List<LinearFit> fits) {
         return new LinearFit(
                 fits.stream()
                         .flatMapToDouble(fit -> DoubleStream.of(fit.coefficients))

@@ -66,7 +66,7 @@ public record LinearTraining(String learner, String advice, double penalty, doub
         return Task.gather(fits).map(LinearFit::joined);
     }
 
-    LinearFit inOneTask(List<RowLoss> losses, List<Examples> partitions) {
+    public LinearFit inOneTask(List<RowLoss> losses, List<Examples> partitions) {
         Moments features =
                 partitions.stream().map(Moments::of).reduce(Moments::plus).orElseThrow();
         DesignMatrix matrix =
@@ -82,7 +82,7 @@ public record LinearTraining(String learner, String advice, double penalty, doub
         return LinearFit.joined(fits);
     }
 
-    static Task<LinearFit> grow(Dataset data, Lbfgs reached) {
+    public static Task<LinearFit> grow(Dataset data, Lbfgs reached) {
         Task<Lbfgs> state = Task.literal(reached);
         if (reached.hasConverged()) {
             return state.map(Lbfgs::fit);
@@ -101,7 +101,7 @@ public record LinearTraining(String learner, String advice, double penalty, doub
         return Task.flatMap(LinearTraining::grow, given, state.checkpointed());
     }
 
-    static Task<double[]> group(Dataset data, int first, Probe probe) {
+    public static Task<double[]> group(Dataset data, int first, Probe probe) {
         Task<Probe> given = Task.literal(probe);
         return sum(data.sparseTasks().stream()
                 .skip(first)

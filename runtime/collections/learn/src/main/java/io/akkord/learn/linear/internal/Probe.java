@@ -13,7 +13,7 @@ import java.util.List;
  */
 public record Probe(RowLoss loss, double[] origins, double[] point, boolean measuresCurvature) {
 
-    double[] on(Examples partition) {
+    public double[] on(Examples partition) {
         return point.length == 0 ? point : over(DesignMatrix.of(List.of(partition), origins));
     }
 

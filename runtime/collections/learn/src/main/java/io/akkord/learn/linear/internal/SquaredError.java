@@ -20,11 +20,11 @@ public record SquaredError(double origin, double unit, double epsilon) implement
                 Task.literal(epsilon));
     }
 
-    static Moments labelMoments(Examples examples) {
+    public static Moments labelMoments(Examples examples) {
         return Moments.of(examples.with(Rows.of(examples.count(), 1, examples.labels())));
     }
 
-    static RowLoss standardised(Moments labels, double epsilon) {
+    public static RowLoss standardised(Moments labels, double epsilon) {
         double deviation = Math.sqrt(labels.squares()[0] / labels.weights()[0]);
         return new SquaredError(labels.means()[0], deviation == 0 ? 1 : deviation, epsilon);
     }

@@ -29,7 +29,7 @@ public record WordStatistics(List<String> words, long[] occurrences, long[] text
                 WordStatistics::plus);
     }
 
-    static WordStatistics count(Feature text, Examples examples) {
+    public static WordStatistics count(Feature text, Examples examples) {
         Map<String, Count> counts = new LinkedHashMap<>();
         for (int row = 0; row < examples.count(); row++) {
             for (String word : Tokenizer.wordsOf(text.in(examples.rows(), row))) {
@@ -42,7 +42,7 @@ public record WordStatistics(List<String> words, long[] occurrences, long[] text
         return of(counts);
     }
 
-    WordStatistics plus(WordStatistics other) {
+    public WordStatistics plus(WordStatistics other) {
         Map<String, Count> counts = new LinkedHashMap<>(2 * words.size());
         for (WordStatistics part : List.of(this, other)) {
             for (int i = 0; i < part.words.size(); i++) {

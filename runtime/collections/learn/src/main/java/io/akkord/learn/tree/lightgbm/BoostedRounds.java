@@ -23,7 +23,7 @@ public record BoostedRounds(List<Tree> trees, LearningCurve curve) {
         return scores;
     }
 
-    RowFile score(RowFile file, int outputs) throws IOException {
+    public RowFile score(RowFile file, int outputs) throws IOException {
         return trees.isEmpty() ? file : file.withScores(slice -> scores(trees, slice, outputs));
     }
 }

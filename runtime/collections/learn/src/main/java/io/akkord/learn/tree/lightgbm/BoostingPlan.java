@@ -89,7 +89,7 @@ public record BoostingPlan(
         return Task.gather(all);
     }
 
-    Rounds allRounds(int shards, int trainingFiles) {
+    public Rounds allRounds(int shards, int trainingFiles) {
         return new Rounds(this, shards, trainingFiles, 0, rounds, BoostedRounds.NONE.curve());
     }
 
@@ -114,10 +114,10 @@ public record BoostingPlan(
      *
      * @param trainingFiles so many files have training rows, and those after them have validation rows
      */
-    record Rounds(BoostingPlan plan, int shards, int trainingFiles, int from, int to, LearningCurve before)
+    public record Rounds(BoostingPlan plan, int shards, int trainingFiles, int from, int to, LearningCurve before)
             implements TreeTask.Job<BoostedRounds> {
 
-        Rounds part(int index, int stretches, BoostedRounds last) {
+        public Rounds part(int index, int stretches, BoostedRounds last) {
             return new Rounds(
                     plan,
                     shards,

@@ -54,7 +54,7 @@ public record ForestPlan(int trees, Growth growth, int outputs, long seed, Footp
                 .toList());
     }
 
-    Group allTrees(int shards) {
+    public Group allTrees(int shards) {
         return new Group(this, shards, 0, trees);
     }
 
@@ -64,9 +64,9 @@ public record ForestPlan(int trees, Growth growth, int outputs, long seed, Footp
     }
 
     /** The trees with the numbers from one up to another. */
-    record Group(ForestPlan plan, int shards, int from, int to) implements TreeTask.Job<List<Tree>> {
+    public record Group(ForestPlan plan, int shards, int from, int to) implements TreeTask.Job<List<Tree>> {
 
-        Group part(int index, int groups) {
+        public Group part(int index, int groups) {
             return new Group(plan, shards, plan.firstOf(index, groups), plan.firstOf(index + 1, groups));
         }
 

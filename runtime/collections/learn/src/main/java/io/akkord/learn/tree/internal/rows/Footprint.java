@@ -50,7 +50,7 @@ public record Footprint(long rows, double rowBytes, int sampleRows, double sampl
                         .impure();
     }
 
-    int chooseShards(int asked, int parts, String partsName) {
+    public int chooseShards(int asked, int parts, String partsName) {
         long memory = TaskEnvironment.current().workingMemory();
         String shortage = "all " + rows + " rows need about " + (bytes(1) >> 20)
                 + " MiB, and akkord.worker.working-memory is " + (memory >> 20) + " MiB";

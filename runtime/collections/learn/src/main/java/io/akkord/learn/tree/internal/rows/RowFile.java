@@ -55,7 +55,8 @@ public record RowFile(int count, int width, long stored, boolean isSparse, Blob 
                 .toList();
     }
 
-    static RowFile of(Dataset data, Partition partition, List<String> classes, Examples stored) throws IOException {
+    public static RowFile of(Dataset data, Partition partition, List<String> classes, Examples stored)
+            throws IOException {
         Examples raw = partition.select(classes, stored);
         return write(data.target().classes(), data.isSparse() ? data.transformedSparsely(raw) : data.transformed(raw));
     }

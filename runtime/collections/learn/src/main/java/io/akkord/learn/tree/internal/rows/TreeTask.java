@@ -24,7 +24,7 @@ public final class TreeTask {
         return (Task<R>) Task.fold(operands, TreeTask::grow).checkpointed();
     }
 
-    static Object grow(Object before, Object next) {
+    public static Object grow(Object before, Object next) {
         Stream<RowFile> files = ((List<?>) before).stream().map(RowFile.class::cast);
         return next instanceof Job<?> job
                 ? job.run(files.toList())
