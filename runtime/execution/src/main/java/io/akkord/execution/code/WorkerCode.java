@@ -47,7 +47,7 @@ public final class WorkerCode {
         this.allowed = allowed;
         this.classPath = classPath;
         this.stores = stores;
-        ValueCodec codec = new ValueCodec(allowed, classPath);
+        ValueCodec codec = new ValueCodec(allowed, classPath).forCluster(ProgramCode.NONE.readableVersion());
         this.own = new InstalledCode(new OperationResolver(allowed, classPath, codec), codec, "");
     }
 
