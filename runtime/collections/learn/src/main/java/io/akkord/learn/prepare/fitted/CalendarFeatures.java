@@ -44,7 +44,7 @@ public record CalendarFeatures(Layout input, List<Feature> features, List<String
             this.types = List.of(types);
         }
 
-        public static List<Field> of(String type) {
+        static List<Field> of(String type) {
             return Stream.of(values())
                     .filter(field -> field.types.contains(type))
                     .toList();
