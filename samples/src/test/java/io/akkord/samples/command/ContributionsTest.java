@@ -27,6 +27,7 @@ class ContributionsTest {
                         "boosting",
                         "photographs",
                         "digits",
+                        "trees",
                         "large-training",
                         "crawl",
                         "search",

@@ -22,6 +22,9 @@ import java.util.stream.Stream;
 /** A model as the content of its folder. */
 record SavedModel(Description description, Map<String, byte[]> files) {
 
+    /** Marks a model whose file includes its steps. It is loaded as a prepared one without any, so that it keeps its type. */
+    private static final String INCLUDES_STEPS = "includes-steps";
+
     static SavedModel of(Model whole) throws IOException {
         ModelParts prepared = ModelParts.of(whole);
         Layout layout = whole.layout();
@@ -31,7 +34,7 @@ record SavedModel(Description description, Map<String, byte[]> files) {
                 && prepared.core() instanceof Exportable inner) {
             Optional<Model> inclusive = inner.including(layout, prepared.steps());
             if (inclusive.isPresent()) {
-                return of(inclusive.get());
+                return of(new PreparedModel(layout, List.of(), inclusive.get()));
             }
         }
         Map<String, byte[]> files = new TreeMap<>();
@@ -47,6 +50,9 @@ record SavedModel(Description description, Map<String, byte[]> files) {
                         prepared.threshold().stream().map(any -> Extras.THRESHOLD))
                 .toList();
         ObjectNode settings = PartWriter.writeModel(kind, prepared.core(), lacking, files);
+        if (whole instanceof PreparedModel && steps.isEmpty()) {
+            settings.put(INCLUDES_STEPS, true);
+        }
         int version = Extras.write(layout, prepared.threshold(), settings);
         if (prepared.core() instanceof OnnxModel network && network.images().isPresent()) {
             version = Description.VERSION;
@@ -78,7 +84,9 @@ record SavedModel(Description description, Map<String, byte[]> files) {
             layout = step.layout();
         }
         Model model = read(description.kind(), Kinds.MODELS, reader(layout, description.settings(), ""), url);
-        Model prepared = steps.isEmpty() ? model : new PreparedModel(raw, steps, model);
+        Model prepared = steps.isEmpty() && !description.settings().has(INCLUDES_STEPS)
+                ? model
+                : new PreparedModel(raw, steps, model);
         return intact(url, () -> Extras.withThreshold(prepared, description));
     }
 

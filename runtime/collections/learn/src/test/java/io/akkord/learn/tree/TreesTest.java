@@ -22,6 +22,7 @@ import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.model.Predictions;
 import io.akkord.learn.prepare.Prepare;
+import io.akkord.learn.prepare.PreparedModel;
 import io.akkord.learn.tree.lightgbm.ModelText;
 import io.akkord.learn.tree.lightgbm.Objective;
 import java.nio.file.Path;
@@ -91,7 +92,7 @@ class TreesTest {
 
         Model loaded = Models.load(Models.save(model, folder.resolve("model").toString()));
 
-        assertThat(loaded).isInstanceOf(TreeModel.class);
+        assertThat(((PreparedModel) loaded).steps()).isEmpty();
         assertThat(loaded.predict(withGaps(OTHERS)).values())
                 .isEqualTo(model.predict(withGaps(OTHERS)).values());
     }

@@ -96,8 +96,9 @@ class SameAnswerTest {
     @EnabledIf(value = "io.akkord.learn.tree.lightgbm.NativeLibrary#loads", disabledReason = "LightGBM lacks OpenMP")
     void aModelIsSavedReplacedAndLoadedInS3AndHdfs() throws IOException {
         Dataset data = Datasets.in(akkord).of(new double[][] {{1}, {2}, {4}}).number(3, 5, 9);
-        Model first = akkord.compute(
-                Prepare.steps(Prepare.scale()).then(Boosting.ofRounds(1)).fit(data));
+        Model first = akkord.compute(Prepare.steps(Prepare.oneHot("x0"), Prepare.scale())
+                .then(Boosting.ofRounds(1))
+                .fit(data));
         Model second = akkord.compute(Boosting.ofRounds(1).fit(data));
         for (Server server : List.of(S3Server.shared(), HdfsServer.shared())) {
             String url = server.newFolder() + "/model";
