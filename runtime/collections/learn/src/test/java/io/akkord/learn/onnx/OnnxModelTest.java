@@ -52,7 +52,8 @@ class OnnxModelTest {
     }
 
     private OnnxModel load(String name) {
-        return (OnnxModel) Models.load(folder.resolve(name).toString());
+        Model loaded = Models.load(folder.resolve(name).toString());
+        return (OnnxModel) (loaded instanceof PreparedModel prepared ? prepared.model() : loaded);
     }
 
     @Test
