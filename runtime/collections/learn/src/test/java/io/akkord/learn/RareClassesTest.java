@@ -142,6 +142,9 @@ class RareClassesTest {
             SearchResult found =
                     session.compute(search.withMetric(metric).withSeed(1).run(payments));
             assertThat(found.best().toString()).contains(metric.toString()).endsWith("threshold=0.1");
+            assertThat(found.best().metric()).isNull();
+            assertThat(found.best().scorer()).map(Scorer::toString).contains(metric.toString());
+            assertThat(PermutationImportance.by(metric).metric()).isNull();
             assertThat(session.compute(PermutationImportance.by(metric)
                                     .withRepeats(2)
                                     .of(Task.literal(found.model()), payments))

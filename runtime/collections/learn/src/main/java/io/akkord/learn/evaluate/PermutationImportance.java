@@ -13,16 +13,19 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What each feature is worth to any model: how much its score suffers when the feature's values are shuffled among the rows.
  *
- * @param scorer if present, it is used instead of the metric
+ * @param metric is null if there is a scorer
+ * @param scorer is present for another score than a constant of {@link Metric}
  */
-public record PermutationImportance(Metric metric, int repeats, long seed, @Added Optional<Scorer> scorer) {
+public record PermutationImportance(@Nullable Metric metric, int repeats, long seed, @Added Optional<Scorer> scorer) {
     /** Values are shuffled within a pile, and in a small one too many would stay where they are. */
     private static final int LEAST_ROWS_A_PILE = 100;
 
@@ -42,9 +45,7 @@ public record PermutationImportance(Metric metric, int repeats, long seed, @Adde
     }
 
     public static PermutationImportance by(Scorer scorer) {
-        return scorer instanceof Metric plain
-                ? by(plain)
-                : new PermutationImportance(Metric.ACCURACY, 5, 0, Optional.of(scorer));
+        return scorer instanceof Metric plain ? by(plain) : new PermutationImportance(null, 5, 0, Optional.of(scorer));
     }
 
     public PermutationImportance withRepeats(int value) {
@@ -59,9 +60,9 @@ public record PermutationImportance(Metric metric, int repeats, long seed, @Adde
     public Task<Map<String, Double>> of(Task<Model> model, Dataset test) {
         Task<Judge> judge = Task.literal(Judge.of(test));
         if (scorer.isEmpty()) {
-            metric.requireFit(test.target());
+            used().requireFit(test.target());
         }
-        Scoring scoring = Scoring.of(test.target(), scorer.orElse(metric));
+        Scoring scoring = Scoring.of(test.target(), used());
         int count = (int) Math.max(1, Math.min(test.partitions().size(), test.count() / LEAST_ROWS_A_PILE));
         List<Task<Examples>> piles = ClassWeighting.removed(test).sparseShards(count, seed);
         List<Task<Double>> scores = IntStream.range(
@@ -73,7 +74,7 @@ public record PermutationImportance(Metric metric, int repeats, long seed, @Adde
                 PermutationImportance::rank,
                 Task.literal(this),
                 judge,
-                Evaluation.of(model, test, scorer.orElse(metric)),
+                Evaluation.of(model, test, used()),
                 Task.gather(scores));
     }
 
@@ -87,7 +88,9 @@ public record PermutationImportance(Metric metric, int repeats, long seed, @Adde
                             Task.combine(Permutation::evaluate, shuffle.apply(pile), judge, model, piles.get(pile)))
                     .toList();
             return Task.combine(
-                    Permutation::mean, Task.literal(metric), Task.reduce(parts, Evaluation.FAN_IN, Permutation::plus));
+                    Permutation::mean,
+                    Task.literal(Objects.requireNonNull(metric)),
+                    Task.reduce(parts, Evaluation.FAN_IN, Permutation::plus));
         }
         Task<Scoring> way = Task.literal(scoring);
         List<Task<List<Scoring.Tally>>> parts = IntStream.range(0, piles.size())
@@ -104,7 +107,7 @@ public record PermutationImportance(Metric metric, int repeats, long seed, @Adde
     /** For workers. */
     public Map<String, Double> rank(Judge judge, Evaluation whole, List<Double> shuffled) {
         List<String> features = FeatureMatch.features(judge.layout());
-        Scorer used = scorer.orElse(metric);
+        Scorer used = used();
         double merit = used.merit(used.of(whole));
         Map<String, Double> losses = new LinkedHashMap<>();
         IntStream.range(0, features.size())
@@ -112,5 +115,9 @@ public record PermutationImportance(Metric metric, int repeats, long seed, @Adde
                 .sorted(Comparator.comparingDouble(feature -> used.merit(shuffled.get(feature))))
                 .forEach(feature -> losses.put(features.get(feature), merit - used.merit(shuffled.get(feature))));
         return losses;
+    }
+
+    private Scorer used() {
+        return scorer.orElseGet(() -> Objects.requireNonNull(metric));
     }
 }

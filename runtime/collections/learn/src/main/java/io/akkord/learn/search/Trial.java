@@ -5,22 +5,25 @@ import io.akkord.api.internal.Added;
 import io.akkord.learn.evaluate.Metric;
 import io.akkord.learn.evaluate.Scorer;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One cross-validation of one candidate.
  *
  * @param candidate its index in {@link Search#candidates()}
  * @param round from 1
+ * @param metric is null if there is a scorer
  * @param scores of each fold; none if it has failed
  * @param failure why it was refused, or that it diverged
- * @param scorer if present, the scores are its own and not those of the metric
+ * @param scorer is present if the search goes by another score than a constant of {@link Metric}
  */
 public record Trial(
         int candidate,
         String title,
         int round,
-        Metric metric,
+        @Nullable Metric metric,
         List<Double> scores,
         Optional<String> failure,
         @Added Optional<Scorer> scorer) {
@@ -31,6 +34,11 @@ public record Trial(
 
     public Trial {
         scores = List.copyOf(scores);
+        metric = scorer.isPresent() ? null : metric;
+    }
+
+    private Scorer used() {
+        return scorer.orElseGet(() -> Objects.requireNonNull(metric));
     }
 
     /** The mean of the scores; NaN if it has failed. */
@@ -44,7 +52,7 @@ public record Trial(
     }
 
     double merit() {
-        return failure.isPresent() ? 0 : scorer.orElse(metric).merit(score());
+        return failure.isPresent() ? 0 : used().merit(score());
     }
 
     /** For workers. */
@@ -56,6 +64,6 @@ public record Trial(
     public String toString() {
         return "round " + round + "  "
                 + failure.map(reason -> title + "  failed: " + reason)
-                        .orElseGet(() -> scorer.orElse(metric) + " " + Metric.text(score()) + "  " + title);
+                        .orElseGet(() -> used() + " " + Metric.text(score()) + "  " + title);
     }
 }
