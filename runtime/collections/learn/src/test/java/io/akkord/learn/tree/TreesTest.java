@@ -348,4 +348,87 @@ class TreesTest {
                         .isInstanceOf(LearnException.class)
                         .hasMessageContaining("is damaged"));
     }
+
+    @ParameterizedTest
+    @MethodSource("learners")
+    void oneHeavyRowDoesNotHideTheOthers(Learner learner) {
+        List<String> names = IntStream.range(0, 2000)
+                .mapToObj(row -> Trials.thirds(ROWS.row(row)))
+                .toList();
+        double[] weights =
+                IntStream.range(0, 2000).mapToDouble(row -> row == 0 ? 1e6 : 1).toArray();
+        Dataset data = Made.of(
+                session, Target.classes("kind"), Examples.ofClasses(ROWS, names).weighted(weights), 2);
+
+        assertThat(Trials.accuracy(fit(learner, data), OTHERS, Trials::thirds)).isGreaterThan(0.85);
+
+        double[] waves = IntStream.range(0, 2000)
+                .mapToDouble(row -> Trials.wave(ROWS.row(row)))
+                .toArray();
+        Dataset numbers = Made.of(
+                session, Target.number("wave"), Examples.ofNumbers(ROWS, waves).weighted(weights), 2);
+        assertThat(Trials.error(fit(learner, numbers), OTHERS, Trials::wave)).isLessThan(0.2);
+    }
+
+    @Test
+    void lightRowsCountByTheirWeightsBesideAHeavyOneAndAmongThemselves() {
+        Rows halves = Rows.of(
+                2000,
+                1,
+                IntStream.range(0, 2000).mapToDouble(row -> row < 1000 ? 0 : 1).toArray());
+        double[] labels = IntStream.range(0, 2000).mapToDouble(row -> row % 2).toArray();
+        double[] weights = IntStream.range(0, 2000)
+                .mapToDouble(row -> row == 0 ? 1e6 : 1 + 2 * labels[row])
+                .toArray();
+        Dataset data = Made.of(
+                session,
+                Target.number("odd"),
+                Examples.ofNumbers(halves, labels).weighted(weights),
+                2);
+
+        double[] means = fit(Forest.ofTrees(50), data)
+                .predict(Rows.of(2, 1, new double[] {0, 1}))
+                .values();
+
+        assertThat(means[0]).isCloseTo(0.0015, within(0.0001));
+        assertThat(means[1]).isCloseTo(0.75, within(0.01));
+    }
+
+    @Test
+    void aWeightedQuantileIsNotExtrapolatedBeyondTheLabels() {
+        Rows groups = Rows.of(
+                120,
+                1,
+                IntStream.range(0, 120).map(row -> row / 40).asDoubleStream().toArray());
+        double[] labels = IntStream.range(0, 120)
+                .mapToDouble(row -> 4 * groups.at(row, 0) + 500 * Math.max(0, row % 40 - 36))
+                .toArray();
+        double[] weights = IntStream.range(0, 120)
+                .mapToDouble(row -> 1 + (row * 7 % 100) / 10.0)
+                .toArray();
+        Dataset data = Made.of(
+                session,
+                Target.number("claim"),
+                Examples.ofNumbers(groups, labels).weighted(weights),
+                1);
+
+        assertThat(DoubleStream.of(fit(Boosting.ofRounds(60).withQuantileLoss(0.9), data)
+                        .predict(groups)
+                        .values()))
+                .allMatch(value -> value >= 0 && value <= 508);
+    }
+
+    @Test
+    void theAbsoluteLossDoesNotDivergeWithVeryUnevenWeights() {
+        double[] waves = IntStream.range(0, 2000)
+                .mapToDouble(row -> Trials.wave(ROWS.row(row)))
+                .toArray();
+        double[] weights =
+                IntStream.range(0, 2000).mapToDouble(row -> row == 0 ? 1e6 : 1).toArray();
+        Dataset data = Made.of(
+                session, Target.number("wave"), Examples.ofNumbers(ROWS, waves).weighted(weights), 2);
+
+        assertThat(Trials.error(fit(Boosting.ofRounds(60).withAbsoluteLoss(), data), OTHERS, Trials::wave))
+                .isLessThan(0.2);
+    }
 }

@@ -56,6 +56,10 @@ public record BoostingLoss(Kind kind, int classes, double quantile) {
         return classes == 0 && kind != Kind.POISSON;
     }
 
+    boolean isOfQuantile() {
+        return kind == Kind.ABSOLUTE || kind == Kind.QUANTILE;
+    }
+
     /** Converts a loss of labels in multiples of a unit into that of the labels themselves. */
     double unscaled(double loss, double unit) {
         return loss * unit * (kind == Kind.SQUARED ? unit : 1);
@@ -70,7 +74,7 @@ public record BoostingLoss(Kind kind, int classes, double quantile) {
 
     /** Returns the best constant score for each output. */
     double[] prior(RowSource rows) {
-        if (kind == Kind.ABSOLUTE || kind == Kind.QUANTILE) {
+        if (isOfQuantile()) {
             return new double[] {quantileOf(rows.sample(QUANTILE_SAMPLE, 0))};
         }
         double[] weights = new double[Math.max(1, classes)];

@@ -31,9 +31,6 @@ final class BoostingRun {
     private static final int SPARSE_THREADS = 2;
     private static final int TINY_ROWS = 100;
 
-    /** LightGBM ignores leaves with a smaller hessian, and that of the Poisson loss is as small as the labels. */
-    private static final double LEAST_HESSIAN = 1e-3;
-
     private final BoostingPlan.Rounds job;
     private final BoostingPlan plan;
     private final BoostingLoss loss;
@@ -79,13 +76,14 @@ final class BoostingRun {
 
     private void grow(RowSource rows, int first, int rounds) {
         RowSource sample = BinSample.of(rows, plan.footprint().sampleRows(), loss.classes(), plan.seed());
-        try (BinnedRows binned =
-                        BinnedRows.ofSample(sample, rows.count(), parameters(rows, first), () -> threads(rows));
+        WeightScale scale = WeightScale.of(rows, plan.growth().leafRows(), loss);
+        String parameters = parameters(rows, first) + scale.parameters();
+        try (BinnedRows binned = BinnedRows.ofSample(sample, rows.count(), parameters, () -> threads(rows));
                 BinnedRows held = validation == null ? null : binned.withSameBins(validation.count())) {
-            double unit = load(binned, rows, OptionalDouble.empty());
+            double unit = load(binned, rows, OptionalDouble.empty(), scale);
             try (Booster booster = new Booster(binned, threads(rows))) {
                 if (held != null) {
-                    load(held, Objects.requireNonNull(validation), OptionalDouble.of(unit));
+                    load(held, Objects.requireNonNull(validation), OptionalDouble.of(unit), scale);
                     booster.validateOn(held);
                 }
                 boost(booster, rounds, unit);
@@ -137,7 +135,7 @@ final class BoostingRun {
                 + " verbosity=-1 deterministic=true boost_from_average=false histogram_pool_size=256"
                 + (rows.isSparse() ? " force_row_wise=true" : " force_col_wise=true is_enable_sparse=false")
                 + (validation == null ? " metric=none" : "")
-                + " min_data_in_leaf=" + leafRows + " min_data_in_bin=" + binRows + " min_data_per_group=" + groupRows
+                + " min_data_in_bin=" + binRows + " min_data_per_group=" + groupRows
                 + " learning_rate="
                 + plan.rate()
                 + " categorical_feature="
@@ -146,7 +144,7 @@ final class BoostingRun {
     }
 
     /** Pushes the rows with their labels, weights and present scores, and returns the unit of the labels. */
-    private double load(BinnedRows binned, RowSource rows, OptionalDouble givenUnit) {
+    private double load(BinnedRows binned, RowSource rows, OptionalDouble givenUnit, WeightScale scale) {
         int count = rows.count();
         int outputs = loss.outputs();
         double[] labels = new double[count];
@@ -166,13 +164,17 @@ final class BoostingRun {
         });
         double unit = givenUnit.orElseGet(() -> loss.fitsResiduals() ? UnitScaling.unit(labels) : 1);
         binned.set("label", labels, unit);
-        double weightUnit =
-                loss.kind() == BoostingLoss.Kind.POISSON ? Math.min(1, UnitScaling.unit(labels) / LEAST_HESSIAN) : 1;
+        // The hessian of the Poisson loss is as small as the labels.
+        double weightUnit = loss.kind() == BoostingLoss.Kind.POISSON
+                ? Math.min(1, UnitScaling.unit(labels) / WeightScale.LEAST_HESSIAN)
+                : 1;
         if (weightUnit < 1 || DoubleStream.of(weights).anyMatch(weight -> weight != weights[0])) {
             binned.set(
                     "weight",
                     weights,
-                    weightUnit * DoubleStream.of(weights).average().orElseThrow());
+                    weightUnit
+                            * scale.unit()
+                                    .orElse(DoubleStream.of(weights).average().orElseThrow()));
         }
         binned.startAt(scores);
         return unit;

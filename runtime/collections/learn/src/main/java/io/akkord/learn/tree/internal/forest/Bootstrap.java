@@ -17,16 +17,14 @@ final class Bootstrap {
     /** About what a binary search costs, in steps of a scan. */
     private static final int SEARCH_COST = 16;
 
-    private static final long ONE_DRAW = 1L << Integer.SIZE;
-
     final RankedRows data;
     final int outputs;
     final int[] order;
 
-    /** A size has the number of draws in its upper half and that of distinct rows in its lower one, so one addition sums both. */
+    /** A size has the weight of the draws in its upper half and the number of distinct rows in its lower one, so one addition sums both. */
     final long[] sizes;
 
-    /** With one output: the number of draws times the centred and scaled label. */
+    /** With one output: the weight times the centred and scaled label. */
     final double[] amounts;
 
     /** With several outputs: the class. Otherwise it is 0. */
@@ -63,19 +61,20 @@ final class Bootstrap {
         unit = outputs > 1 || farthest == 0 ? 1 : Math.scalb(1.0, Math.getExponent(farthest));
     }
 
-    static int draws(long size) {
+    static int weight(long size) {
         return (int) (size >>> Integer.SIZE);
     }
 
     /** Draws a new sample with replacement, and returns its root. */
     Node draw(Draws random) {
         Arrays.fill(sizes, 0);
-        for (int i = 0; i < data.count; i++) {
-            sizes[data.draw(random)] += ONE_DRAW;
+        for (int i = 0; i < data.sampler.draws; i++) {
+            int row = data.sampler.draw(random);
+            sizes[row] += (long) data.sampler.weight(row) << Integer.SIZE;
         }
         int count = 0;
         for (int row = 0; row < data.count; row++) {
-            amounts[row] = draws(sizes[row]) * ((data.labels[row] - centre) / unit);
+            amounts[row] = weight(sizes[row]) * ((data.labels[row] - centre) / unit);
             order[count] = row;
             count += Long.signum(sizes[row]++);
         }
@@ -121,9 +120,9 @@ final class Bootstrap {
         double first = data.labels[order[node.from]];
         double sum = 0;
         for (int place = node.from; place < node.to; place++) {
-            sum += draws(sizes[order[place]]) * (data.labels[order[place]] - first);
+            sum += weight(sizes[order[place]]) * (data.labels[order[place]] - first);
         }
-        return first + sum / draws(node.size);
+        return first + sum / weight(node.size);
     }
 
     /** Puts the node's rows into the keys, without the zeros of a sparse column, and returns their number. */

@@ -5,7 +5,6 @@ import io.akkord.learn.fitting.IdleSlots;
 import io.akkord.learn.tree.internal.rows.RadixSort;
 import io.akkord.learn.tree.internal.rows.RowFile;
 import io.akkord.learn.tree.internal.rows.RowSource;
-import java.util.Arrays;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -27,13 +26,11 @@ final class RankedRows {
     /** Row after row, the rare columns in which it is not 0. */
     final int[] rareColumns;
 
-    private final double[] cumulativeWeights;
-    private boolean isWeighted;
+    final RowSampler sampler;
 
     RankedRows(RowSource source, IntSupplier threads) {
         count = source.count();
         labels = new double[count];
-        cumulativeWeights = new double[count];
         rareStarts = new int[count + 1];
         Loader loader = new Loader(source.countNonZeros());
         rareColumns = new int
@@ -42,6 +39,7 @@ final class RankedRows {
                         .mapToLong(rows -> rows.length)
                         .sum())];
         source.forEach(loader::add);
+        sampler = new RowSampler(loader.weights);
         RankedColumn[] ranked = new RankedColumn[source.width()];
         IdleSlots.forEach(ranked.length, threads, () -> {
             RadixSort sorter = new RadixSort();
@@ -57,16 +55,9 @@ final class RankedRows {
         }
     }
 
-    /** Draws a row with a probability that is proportional to its weight. */
-    int draw(Draws random) {
-        if (!isWeighted) {
-            return random.below(count);
-        }
-        int found = Arrays.binarySearch(cumulativeWeights, random.fraction() * cumulativeWeights[count - 1]);
-        return Math.min(count - 1, found < 0 ? ~found : found);
-    }
-
     private final class Loader {
+
+        private final double[] weights = new double[count];
 
         private final boolean[] isSparse;
         private final double[][] valuesOf;
@@ -89,8 +80,7 @@ final class RankedRows {
         void add(RowFile.Slice slice) {
             for (int row = 0; row < slice.labels().length; row++, next++) {
                 labels[next] = slice.labels()[row];
-                cumulativeWeights[next] = slice.weights()[row] + (next == 0 ? 0 : cumulativeWeights[next - 1]);
-                isWeighted |= slice.weights()[row] != cumulativeWeights[0];
+                weights[next] = slice.weights()[row];
                 addFeatures(slice.rows(), row);
             }
         }

@@ -22,7 +22,7 @@ final class SplitFinder {
     private final long[] sizes;
     private final double[] amounts;
     private final int[] classes;
-    private final int[] drawsLeft;
+    private final int[] weightsLeft;
 
     SplitFinder(RankedRows data, int outputs, int leafRows) {
         this.leafRows = leafRows;
@@ -32,7 +32,7 @@ final class SplitFinder {
         sizes = sample.sizes;
         amounts = sample.amounts;
         classes = sample.classes;
-        drawsLeft = new int[outputs];
+        weightsLeft = new int[outputs];
         for (int sum = 0; sum < outputs + MOST_CELLS; sum++) {
             classes[data.count + sum] = sum % outputs;
         }
@@ -163,7 +163,7 @@ final class SplitFinder {
 
     /**
      * Tries the boundaries between the keys before {@code end}, with all further keys on the left, and says whether one is better.
-     * The gain is {@code deviation * draws / (left * right)}, where the deviation is the squared distance of the sums on the left
+     * The gain is {@code deviation * total / (left * right)}, where the deviation is the squared distance of the sums on the left
      * from their expected share.
      */
     private boolean scan(Node node, int end, int count) {
@@ -177,29 +177,29 @@ final class SplitFinder {
     }
 
     private void scanNumbers(Node node, int end, int count) {
-        double draws = Bootstrap.draws(node.size);
-        double mean = node.amount / draws;
+        double total = Bootstrap.weight(node.size);
+        double mean = node.amount / total;
         long size = 0;
         double amount = 0;
         for (int i = end - count; i < end - 1; i++) {
             int item = (int) keys[i < 0 ? i + count : i];
             size += sizes[item];
             amount += amounts[item];
-            double left = Bootstrap.draws(size);
+            double left = Bootstrap.weight(size);
             double distance = amount - left * mean;
-            if (distance * distance * draws > node.gain * (left * (draws - left))) {
+            if (distance * distance * total > node.gain * (left * (total - left))) {
                 offer(node, i, size, distance * distance);
             }
         }
     }
 
     private void scanClasses(Node node, int end, int count) {
-        double draws = Bootstrap.draws(node.size);
-        double inverse = 1 / draws;
+        double total = Bootstrap.weight(node.size);
+        double inverse = 1 / total;
         long allSquares = 0;
-        for (int label = 0; label < drawsLeft.length; label++) {
-            drawsLeft[label] = 0;
-            allSquares += (long) Bootstrap.draws(node.sizes[label]) * Bootstrap.draws(node.sizes[label]);
+        for (int label = 0; label < weightsLeft.length; label++) {
+            weightsLeft[label] = 0;
+            allSquares += (long) Bootstrap.weight(node.sizes[label]) * Bootstrap.weight(node.sizes[label]);
         }
         long size = 0;
         long squares = 0;
@@ -207,13 +207,13 @@ final class SplitFinder {
         for (int i = end - count; i < end - 1; i++) {
             int item = (int) keys[i < 0 ? i + count : i];
             int label = classes[item];
-            int added = Bootstrap.draws(sizes[item]);
+            int added = Bootstrap.weight(sizes[item]);
             size += sizes[item];
-            squares += added * (2L * drawsLeft[label] + added);
-            products += (long) added * Bootstrap.draws(node.sizes[label]);
-            drawsLeft[label] += added;
+            squares += added * (2L * weightsLeft[label] + added);
+            products += (long) added * Bootstrap.weight(node.sizes[label]);
+            weightsLeft[label] += added;
             if (isBoundary(i)) {
-                double share = Bootstrap.draws(size) * inverse;
+                double share = Bootstrap.weight(size) * inverse;
                 offer(node, i, size, (double) squares + share * (share * (double) allSquares - 2 * (double) products));
             }
         }
@@ -225,8 +225,8 @@ final class SplitFinder {
 
     /** Where the node has no missing values, they will go to the larger child. */
     private void offer(Node node, int last, long size, double deviation) {
-        double left = Bootstrap.draws(size);
-        double right = Bootstrap.draws(node.size - size);
+        double left = Bootstrap.weight(size);
+        double right = Bootstrap.weight(node.size - size);
         double gain = deviation * (left + right) / (left * right);
         if (gain > node.gain && isBoundary(last) && (int) size >= leafRows && node.rows() - (int) size >= leafRows) {
             node.gain = gain;

@@ -137,7 +137,7 @@ final class TreeGrower {
             tree.features()[split] = node.feature;
             tree.thresholds()[split] = data.columns[node.feature].between(node.below, node.above);
             tree.decisions()[split] = Tree.decision(node.isMissingLeft);
-            tree.gains()[split] = Math.max(0, node.gain) * sample.unit * sample.unit;
+            tree.gains()[split] = Math.max(0, node.gain) * sample.unit * sample.unit / data.sampler.fullWeight;
         }
         for (int leaf = 0; leaf < leaves.size(); leaf++) {
             Node node = leaves.get(leaf);
@@ -159,7 +159,7 @@ final class TreeGrower {
         for (Node leaf : leaves) {
             for (int label = 0; label < sample.outputs; label++) {
                 if (leaf.sizes[label] != 0) {
-                    shares.add(label, (double) Bootstrap.draws(leaf.sizes[label]) / Bootstrap.draws(leaf.size));
+                    shares.add(label, (double) Bootstrap.weight(leaf.sizes[label]) / Bootstrap.weight(leaf.size));
                 }
             }
             shares.endRow();

@@ -22,7 +22,8 @@ import java.util.function.Function;
  * @param stored how many numbers its features have
  * @param scores what the trees so far give each row; it is empty before the first round of boosting
  */
-public record RowFile(int count, int width, long stored, boolean isSparse, Blob slices, Blob scores) {
+public record RowFile(
+        int count, int width, long stored, boolean isSparse, boolean isWeighted, Blob slices, Blob scores) {
 
     private static final int SLICE_NUMBERS = 1 << 15;
 
@@ -87,7 +88,13 @@ public record RowFile(int count, int width, long stored, boolean isSparse, Blob 
             }
         });
         return new RowFile(
-                rows.count(), rows.width(), rows.values().length, rows.isSparse(), slices, Blob.of(new byte[0]));
+                rows.count(),
+                rows.width(),
+                rows.values().length,
+                rows.isSparse(),
+                examples.weights().length > 0,
+                slices,
+                Blob.of(new byte[0]));
     }
 
     void forEach(Consumer<Slice> reader) {
@@ -131,6 +138,6 @@ public record RowFile(int count, int width, long stored, boolean isSparse, Blob 
                 throw new UncheckedIOException(e);
             }
         }));
-        return new RowFile(count, width, stored, isSparse, slices, next);
+        return new RowFile(count, width, stored, isSparse, isWeighted, slices, next);
     }
 }

@@ -40,6 +40,10 @@ public final class RowSource {
         return files.get(0).isSparse();
     }
 
+    public boolean isWeighted() {
+        return files.stream().anyMatch(RowFile::isWeighted);
+    }
+
     /** Returns how many numbers are stored for a row, on average. */
     public double storedPerRow() {
         return files.stream().mapToDouble(RowFile::stored).sum() / countOf(files);

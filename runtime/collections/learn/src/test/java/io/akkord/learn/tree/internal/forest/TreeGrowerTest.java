@@ -80,7 +80,7 @@ class TreeGrowerTest {
         RankedRows ranked = new RankedRows(RowSource.of(session.compute(RowFile.ofAll(data, data))), () -> 1);
         Draws draws = new Draws(seed);
         int[] sample = IntStream.range(0, rows.count())
-                .map(i -> ranked.draw(draws))
+                .map(i -> ranked.sampler.draw(draws))
                 .sorted()
                 .toArray();
 
