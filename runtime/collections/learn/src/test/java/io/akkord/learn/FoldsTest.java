@@ -182,4 +182,11 @@ class FoldsTest {
         assertThatThrownBy(() -> rows.weights(0, 0, 0, 0).unlabelled()).hasMessageContaining("weight 0");
         assertThatThrownBy(() -> rows.weights(1, -1, 1, 1).unlabelled()).hasMessageContaining("-1.0 in row 2");
     }
+
+    @Test
+    void aGapBetweenTimesThatAreNumbersIsInTheirUnit() {
+        TableData rows = datasets.of(tables.sql("select i as x, 10 * i as tick, i as y from range(20) t(i)"));
+
+        assertThat(span(rows.times("tick", 30).number("y").split(0.25, 0))).isEqualTo("0-11 15-19");
+    }
 }

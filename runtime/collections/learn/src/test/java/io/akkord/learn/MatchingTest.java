@@ -82,6 +82,7 @@ class MatchingTest {
         String rows = "y,code\n3,True\n1,FALSE\n2,NA\n";
         Table booleans = csv(rows).where("y > 0").select("code", "y");
 
+        assertThat(booleans.schema().get(0).type()).isEqualTo("BOOLEAN");
         assertThat(predicted(model, booleans)).containsExactly(3.0, 1.0, 2.0);
         assertThat(predicted(model, csv(rows + "4,Unknown\n"))).containsExactly(3.0, 1.0, 2.0, 4.0);
         assertThat(evaluated(model, datasets.of(booleans).number("y")).mae()).isZero();

@@ -9,11 +9,13 @@ import io.akkord.api.Task;
 import io.akkord.execution.inline.InlineSession;
 import io.akkord.learn.data.ClassWeighting;
 import io.akkord.learn.data.Dataset;
+import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.Made;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.evaluate.CrossValidation;
+import io.akkord.learn.evaluate.Curve;
 import io.akkord.learn.evaluate.Echo;
 import io.akkord.learn.evaluate.Evaluation;
 import io.akkord.learn.evaluate.Metric;
@@ -31,6 +33,7 @@ import io.akkord.learn.search.SearchResult;
 import io.akkord.learn.search.Space;
 import io.akkord.learn.search.Values;
 import io.akkord.learn.tree.Boosting;
+import io.akkord.learn.tree.Forest;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -155,5 +158,50 @@ class RareClassesTest {
                 session.compute(CrossValidation.of(ThresholdLearner.of(LOGISTIC, "fraud", 1), payments, 2, missed));
         assertThat(never.mean(missed)).isEqualTo(price * payments.counts().get(1) / 2);
         assertThatThrownBy(() -> missed.of(never.pooled())).hasMessageContaining("was not computed");
+    }
+
+    @Test
+    void aThresholdIsTheBestOfThoseThatReachThePrecisionOrTheRecall() {
+        Rows chances = Rows.of(DoubleStream.of(0.9, 0.8, 0.7, 0.6, 0.4, 0.3, 0.2)
+                .mapToObj(chance -> new double[] {1 - chance, chance})
+                .toArray(double[][]::new));
+        Dataset data = Made.of(
+                session,
+                Target.classes("y"),
+                Examples.ofClasses(chances, List.of("a", "b", "b", "b", "a", "a", "b")),
+                2);
+
+        Curve curve = session.compute(Evaluation.of(Echo.of(data), data)).curve("b");
+
+        assertThat(curve.thresholds()).containsExactly(Double.POSITIVE_INFINITY, 0.9, 0.8, 0.7, 0.6, 0.4, 0.3, 0.2);
+        assertThat(curve.thresholdForPrecision(0.75)).isEqualTo(0.6);
+        assertThat(curve.thresholdForPrecision(0.55)).isEqualTo(0.2);
+        assertThat(curve.thresholdForRecall(0.25)).isEqualTo(0.6);
+        assertThatThrownBy(() -> curve.thresholdForPrecision(0.8)).hasMessageContaining("a precision of 0.8");
+    }
+
+    @Test
+    void moreIsBetterForScoresAndLessForLosses() {
+        assertThat(List.of(
+                        Metric.score("own", (truth, predicted) -> 0.0),
+                        Metric.averagePrecision("fraud"),
+                        Metric.macroAveragePrecision()))
+                .allMatch(metric -> metric.merit(0.9) > metric.merit(0.1));
+        assertThat(List.of(Metric.pinballLoss(0.9), Metric.poissonDeviance()))
+                .allMatch(metric -> metric.merit(0.9) < metric.merit(0.1));
+    }
+
+    @Test
+    void theFactorOfAClassAppliesAfterBalancingAlsoInAForest() {
+        Dataset data = Datasets.in(session)
+                .of(new double[1000][1])
+                .classes(IntStream.range(0, 1000)
+                        .mapToObj(row -> row % 10 == 0 ? "b" : "a")
+                        .toArray(String[]::new));
+
+        assertThat(shareOfB(ClassWeights.balanced(LOGISTIC).withWeight("b", 3), data))
+                .isCloseTo(0.75, within(1e-4));
+        assertThat(shareOfB(ClassWeights.balanced(Forest.ofTrees(10)).withWeight("b", 3), data))
+                .isCloseTo(0.75, within(0.02));
     }
 }

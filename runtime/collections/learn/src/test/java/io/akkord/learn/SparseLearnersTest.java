@@ -13,6 +13,7 @@ import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Made;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Target;
+import io.akkord.learn.evaluate.Evaluation;
 import io.akkord.learn.internal.matrix.Decompositions;
 import io.akkord.learn.linear.LinearRegression;
 import io.akkord.learn.linear.LogisticRegression;
@@ -165,5 +166,21 @@ class SparseLearnersTest {
         assertThatThrownBy(() -> KMeans.ofClusters(5000).fit(data))
                 .hasMessageContaining("5000 centres of 20000 features");
         assertThatThrownBy(() -> Prepare.pca(5000).fit(data)).hasMessageContaining("5000 components of 20000 features");
+    }
+
+    /** As dense rows, these would take 3 GiB. */
+    @Test
+    void logisticRegressionIsFittedAndEvaluatedWithoutMakingRowsDense() {
+        int codes = 10_000;
+        Rows rows = Rows.of(
+                4 * codes,
+                1,
+                IntStream.range(0, 4 * codes).mapToDouble(row -> row % codes).toArray());
+        Dataset data = Made.classes(session, rows, 1, x -> x[0] % 2 == 0 ? "even" : "odd");
+        Learner learner =
+                Prepare.steps(Prepare.oneHot("x0").withMostCategories(codes)).then(LogisticRegression.ofCost(1));
+
+        assertThat(session.compute(Evaluation.of(learner.fit(data), data)).accuracy())
+                .isOne();
     }
 }

@@ -82,7 +82,7 @@ class OnnxModelTest {
                 .mapToDouble(Double::parseDouble)
                 .toArray();
         assertThat(ours.probabilities())
-                .containsExactly(theirs, within(1e-5))
+                .containsExactly(theirs, within(1e-6))
                 .containsExactly(model.predict(rows).probabilities(), within(1e-5));
     }
 

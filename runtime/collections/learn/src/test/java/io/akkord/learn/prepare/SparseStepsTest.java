@@ -8,19 +8,25 @@ import io.akkord.api.Session;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.inline.InlineSession;
 import io.akkord.execution.value.ValueCodec;
+import io.akkord.learn.Models;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Intake;
 import io.akkord.learn.data.Layout;
+import io.akkord.learn.data.Made;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.SparseIndex;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.data.Transform;
+import io.akkord.learn.linear.LinearModel;
+import io.akkord.learn.model.Model;
 import io.akkord.learn.prepare.fitted.Moments;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class SparseStepsTest {
 
@@ -128,5 +134,28 @@ class SparseStepsTest {
         ValueCodec codec = new ValueCodec(AllowList.everything(), getClass().getClassLoader());
 
         assertThat(codec.decode(codec.encode(both))).usingRecursiveComparison().isEqualTo(both);
+    }
+
+    @Test
+    void tfIdfAndStepsForChosenColumnsAreSavedWithTheirModel(@TempDir Path folder) {
+        Dataset data = prepared(
+                Prepare.impute("age"),
+                Prepare.scale("income"),
+                Prepare.oneHot("zip"),
+                Prepare.tfIdf("note").withVocabulary(100));
+        Model model = new PreparedModel(
+                data.stored(),
+                data.transforms(),
+                new LinearModel(
+                        data.layout(),
+                        Target.number("y"),
+                        Made.rows(1, data.layout().width(), 1).numbers(),
+                        new double[1],
+                        false));
+
+        Model loaded = Models.load(Models.save(model, folder.toString()));
+
+        assertThat(data.layout().width()).isEqualTo(2 + 200 + 100);
+        assertThat(loaded.predict(RAW).values()).isEqualTo(model.predict(RAW).values());
     }
 }

@@ -26,6 +26,7 @@ import io.akkord.learn.svm.solve.Planes;
 import io.akkord.learn.svm.solve.SmoTraining;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -168,6 +169,7 @@ class SvmTest {
                 fit(LinearSvm.ofCost(1e5), Made.classes(session, rows, 1, x -> x[0] > 0 ? "right" : "left"));
 
         assertThat(model.coefficients()).containsExactly(new double[] {1, 0}, within(1e-3));
+        assertThat(model.predict(rows).hasProbabilities()).isFalse();
     }
 
     private Model formerFit(Learner learner, Dataset data) {
@@ -280,5 +282,25 @@ class SvmTest {
                         agreement(model.predict(ROWS).values(), Trials.numbers(theirs.next()), 0.005))
                 .as(name)
                 .isGreaterThan(0.995));
+    }
+
+    @Test
+    void rowsThatAreSortedByLabelInSixteenPartitionsGiveTheSameClassifiers() {
+        Dataset mixed = Made.classes(session, Made.rows(400, 2, 1), 1, Trials::thirds);
+        Examples all = session.compute(mixed.whole());
+        int[] order = IntStream.range(0, all.count())
+                .boxed()
+                .sorted(Comparator.comparingInt(all::stratum))
+                .mapToInt(row -> row)
+                .toArray();
+        Dataset sorted = Made.of(session, mixed.target(), all.pick(order), 16);
+        Rows others = Made.rows(200, 2, 2);
+
+        for (Learner learner : List.of(LogisticRegression.ofCost(1), LinearSvm.ofCost(1), Svm.rbf())) {
+            assertThat(session.compute(learner.fit(sorted)).predict(others).values())
+                    .as("%s", learner)
+                    .isEqualTo(
+                            session.compute(learner.fit(mixed)).predict(others).values());
+        }
     }
 }
