@@ -11,6 +11,7 @@ import io.akkord.learn.data.Made;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Split;
 import io.akkord.learn.evaluate.CrossValidation;
+import io.akkord.learn.evaluate.Evaluation;
 import io.akkord.learn.evaluate.Metric;
 import io.akkord.learn.linear.LogisticRegression;
 import io.akkord.learn.model.ClassWeights;
@@ -188,5 +189,40 @@ class FoldsTest {
         TableData rows = datasets.of(tables.sql("select i as x, 10 * i as tick, i as y from range(20) t(i)"));
 
         assertThat(span(rows.times("tick", 30).number("y").split(0.25, 0))).isEqualTo("0-11 15-19");
+    }
+
+    @Test
+    void theProbabilitiesOfAnSvmKeepAClassThatOccursOnlyEarlyOrInOneGroup() {
+        TableData rows = datasets.of(tables.sql(
+                        "select i, i // 30 as g, i < 30 as y, 6 * y::int + sin(i) as x from range(120) t(i)"))
+                .features("x");
+        for (Dataset data :
+                List.of(rows.times("i").classes("y"), rows.groups("g").classes("y"))) {
+            assertThat(session.compute(
+                                    Evaluation.of(Svm.rbf().withProbabilities().fit(data), data))
+                            .accuracy())
+                    .isOne();
+        }
+    }
+
+    @Test
+    void aSplitThatMissesItsShareWarns() {
+        Dataset data = datasets.of(tables.sql("select i as x, i as y, if(i < 900, i % 2, 2) as g from range(904) t(i)"))
+                .groups("g")
+                .number("y");
+
+        assertThat(Warnings.during(() -> data.split(0.2, 1))).contains("sets 4 of 904 rows aside instead of 181");
+        assertThat(Warnings.during(() -> data.split(0.5, 1))).doesNotContain("of 904 rows");
+    }
+
+    @Test
+    void aFoldWithoutAClassHasNoRecallOfIt() {
+        Dataset data = datasets.of(tables.sql("select i < 2 as y, 50 * y::int + sin(i) as x from range(60) t(i)"))
+                .classes("y");
+
+        CrossValidation folds = session.compute(CrossValidation.of(LogisticRegression.ofCost(1), data, 3));
+
+        assertThat(folds.scores(Metric.recall("true"))).containsExactlyInAnyOrder(1.0, 1.0, Double.NaN);
+        assertThat(Metric.recall("true").of(folds.pooled())).isOne();
     }
 }

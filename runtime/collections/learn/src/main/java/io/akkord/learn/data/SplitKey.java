@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
@@ -22,13 +23,40 @@ import java.util.stream.Stream;
 @Internal
 public record SplitKey(String column, boolean isTime, double gap) {
 
+    private static final System.Logger LOG = System.getLogger(SplitKey.class.getName());
+
     public SplitKey {
         if (!(gap >= 0 && Double.isFinite(gap))) {
             throw new LearnException("the gap is " + gap + "; give a finite one of 0 or more");
         }
     }
 
+    /** Returns the same rows without their key, so that they are split at random within each class. */
+    public static Dataset ignored(Dataset data) {
+        return new Dataset(
+                data.stored(),
+                data.target(),
+                data.partitions(),
+                data.transforms(),
+                data.gap(),
+                data.isWeighted(),
+                data.traits().flatMap(traits -> DatasetTraits.of(Optional.empty(), traits.unlearnable())));
+    }
+
     Split split(Dataset data, double testShare, long seed) {
+        Split split = nearestSplit(data, testShare, seed);
+        double wanted = testShare * data.count();
+        long tested = split.test().count();
+        if (tested < wanted / 2 || tested > 2 * Math.ceil(wanted)) {
+            LOG.log(
+                    System.Logger.Level.WARNING,
+                    "the split sets " + tested + " of " + data.count() + " rows aside instead of " + Math.round(wanted)
+                            + ", because rows with the same \"" + column + "\" stay together");
+        }
+        return split;
+    }
+
+    private Split nearestSplit(Dataset data, double testShare, long seed) {
         List<Segment> all = segments(data, 2, "a split");
         double wanted = testShare * data.count();
         if (isTime) {

@@ -2,7 +2,7 @@ package io.akkord.learn.evaluate;
 
 import io.akkord.learn.data.Target;
 
-/** A metric of one class against the rest. */
+/** A metric of one class against the rest. It is NaN if no row has the class, where even a perfect model would score 0. */
 record ClassScorer(Measure measure, String label) implements Scorer {
 
     enum Measure {
@@ -21,6 +21,9 @@ record ClassScorer(Measure measure, String label) implements Scorer {
     @Override
     public double of(Evaluation evaluation) {
         requireFit(evaluation.target());
+        if (evaluation.confusion().actual(evaluation.target().indexOf(label)) == 0) {
+            return Double.NaN;
+        }
         return switch (measure) {
             case PRECISION -> evaluation.confusion().precision(label);
             case RECALL -> evaluation.confusion().recall(label);
