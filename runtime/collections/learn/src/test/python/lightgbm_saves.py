@@ -18,7 +18,7 @@ def save(name: str, labels: Any, given: Any = rows, new: Any = asked, **settings
     said = numpy.ravel(booster.predict(new, num_threads=1))
     if settings.get("objective") == "binary":
         said = numpy.stack([1 - said, said], axis=1).ravel()
-    if name != "linear":
+    if name not in ("linear", "ambiguous"):
         print(f"{name}.txt", *said.tolist())
 
 
@@ -40,3 +40,11 @@ cities = pandas.Categorical([f"city {i % 40}" for i in numbers], [f"city {i}" fo
 frame = pandas.DataFrame({"city": cities, "code": pandas.Categorical(numbers % 7 / 10), "area": rows[:, 1]})
 offers = pandas.DataFrame({"city": pandas.Categorical(["city 3", "city 38", "Rome"]), "code": pandas.Categorical(asked[:, 0]), "area": asked[:, 1]})
 save("pandas", sums + numbers % 40 % 3 + numbers % 7 % 3, frame, offers)
+
+frame["city"] = cities.as_ordered()
+save("pandas-ordered", sums + numbers % 40 / 10, frame, offers)
+for each in frame, offers:
+    each["city"] = each["city"].cat.rename_categories(lambda name: f" {name}")
+save("pandas-padded", sums + numbers % 40 / 10, frame, offers)
+sizes = pandas.DataFrame({"size": pandas.Categorical(numbers % 3 * 10, ordered=True), "flag": numbers % 2})
+save("ambiguous", sums, sizes, sizes)

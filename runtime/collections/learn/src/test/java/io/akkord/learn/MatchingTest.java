@@ -38,6 +38,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -218,5 +219,33 @@ class MatchingTest {
         assertThat(session.compute(importance.of(model, sparse)))
                 .isEqualTo(session.compute(importance.of(model, dense)))
                 .doesNotContainEntry("x0=9", 0.0);
+    }
+
+    @Test
+    void aFractionIsTheSameCategoryAsAFloatAndAsADouble() {
+        List<Dataset> both = Stream.of("float", "double")
+                .map(type -> datasets.of(tables.sql("select (i / 10)::" + type + " as x, i as y from range(1, 4) t(i)"))
+                        .number("y"))
+                .toList();
+        for (int i = 0; i < 2; i++) {
+            Task<Model> model = Prepare.steps(Prepare.oneHot("x"))
+                    .then(LinearRegression.ridge(1e-6))
+                    .fit(both.get(i));
+
+            assertThat(session.compute(Evaluation.of(model, both.get(1 - i))).mae())
+                    .isLessThan(0.01);
+        }
+    }
+
+    @Test
+    void wordsAreFoundInAColumnThatWasReadAsBooleans() throws IOException {
+        Task<Model> model = Prepare.steps(Prepare.words("c"))
+                .then(LinearRegression.ridge(1e-6))
+                .fit(datasets.of(csv("y,c\n900,true\n300,false\n0,other\n")).number("y"));
+
+        assertThat(session.compute(Evaluation.of(
+                                model, datasets.of(csv("y,c\n900,true\n")).number("y")))
+                        .mae())
+                .isLessThan(0.01);
     }
 }

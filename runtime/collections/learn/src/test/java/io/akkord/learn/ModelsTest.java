@@ -197,7 +197,7 @@ class ModelsTest {
         for (String line : lines) {
             String[] words = line.split(" ");
             List<List<String>> texts =
-                    words[0].equals("pandas.txt") ? List.of(List.of("city 3", "city 38", "Rome")) : List.of();
+                    words[0].startsWith("pandas") ? List.of(List.of("city 3", "city 38", "Rome")) : List.of();
             Model loaded = Models.load(work.resolve(words[0]).toString());
             Predictions ours = Models.load(Models.save(
                             loaded, work.resolve(words[0] + ".saved").toString()))
@@ -211,7 +211,8 @@ class ModelsTest {
                                     .toArray(),
                             within(1e-12));
         }
-        assertThat(lines).hasSize(20);
+        assertThat(lines).hasSize(22);
+        assertRefused(work.resolve("ambiguous.txt").toString(), "does not show to which features");
         assertRefused(work.resolve("linear.txt").toString(), "has linear leaves");
     }
 

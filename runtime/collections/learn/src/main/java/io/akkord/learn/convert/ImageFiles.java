@@ -132,7 +132,7 @@ public final class ImageFiles {
     }
 
     /** Returns the length to which the model wants the shorter side resized before a crop, or 0 if it takes stretched images. */
-    private static int shorterSide(Model model) {
+    public static int shorterSide(Model model) {
         ModelParts parts = ModelParts.of(model);
         if (!parts.steps().isEmpty() && parts.steps().get(0) instanceof LayerFeatures layer) {
             return layer.images().shorterSide();

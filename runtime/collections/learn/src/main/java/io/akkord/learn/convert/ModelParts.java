@@ -35,7 +35,7 @@ public record ModelParts(List<Transform> steps, Model core, Optional<ThresholdMo
         return new ModelParts(List.of(), model, Optional.empty());
     }
 
-    /** Returns the categories of the text features for which they are known. A text that is split into words has none. */
+    /** Returns the categories of the text features for which they are known. Of a vocabulary, only the booleans count. */
     Map<String, List<String>> categories() {
         Map<String, List<String>> all = new HashMap<>();
         for (Transform step : steps) {
@@ -44,9 +44,9 @@ public record ModelParts(List<Transform> steps, Model core, Optional<ThresholdMo
             } else if (step instanceof CategoryCodes codes) {
                 put(codes.features(), codes.indicators().categories(), all);
             } else if (step instanceof WordWeights words) {
-                all.putIfAbsent(words.counts().text().name(), List.of());
+                all.putIfAbsent(words.counts().text().name(), booleansOf(words.counts()));
             } else if (step instanceof WordCounts words) {
-                all.putIfAbsent(words.text().name(), List.of());
+                all.putIfAbsent(words.text().name(), booleansOf(words));
             }
         }
         return all;
@@ -56,5 +56,11 @@ public record ModelParts(List<Transform> steps, Model core, Optional<ThresholdMo
         for (int i = 0; i < features.size(); i++) {
             all.putIfAbsent(features.get(i).name(), categories.get(i));
         }
+    }
+
+    private static List<String> booleansOf(WordCounts counts) {
+        return counts.words().stream()
+                .filter(word -> TextValues.truth(word).isPresent())
+                .toList();
     }
 }

@@ -104,13 +104,15 @@ public record OnnxModel(
                 learningCurve);
     }
 
-    /** The same for a file that gives logits, as classifiers of PyTorch do. */
+    /** Turns logits, which classifiers of PyTorch give, into probabilities. A file that evidently gives none stays as it is. */
     public OnnxModel withSoftmax() {
         if (!target.hasClasses()) {
             throw new LearnException(
                     "\"" + target.name() + "\" is a number, and a softmax is for classes; leave it out");
         }
-        return new OnnxModel(layout, target, bytes, true, images, learningCurve);
+        return OnnxSignature.of(new OnnxFile(bytes), images).rulesOutLogits()
+                ? this
+                : new OnnxModel(layout, target, bytes, true, images, learningCurve);
     }
 
     /** The SHA-256 of the file, in hexadecimal: equal for equal layers and weights. */

@@ -12,9 +12,11 @@ import java.util.stream.IntStream;
 /** The last step before boosting, which replaces categories by the codes that LightGBM splits on. */
 record CategoryEncoding(List<String> columns) implements Preparation {
 
-    /** A column in which most values occur once holds names or prose, from which categories learn nothing. */
+    /** A column in which most values occur once holds names or prose, from which categories learn nothing. A subset of the rows does not prove that. */
     static int mostCategories(Dataset data) {
-        return (int) Math.max(1000, Math.min(1_000_000, data.count() / 2));
+        boolean isSubset = data.splitKey().isPresent()
+                || data.partitions().stream().anyMatch(each -> !each.cuts().isEmpty());
+        return (int) Math.max(1000, Math.min(1_000_000, isSubset ? data.count() : data.count() / 2));
     }
 
     @Override

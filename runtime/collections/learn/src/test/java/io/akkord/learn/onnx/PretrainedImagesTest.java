@@ -16,6 +16,7 @@ import io.akkord.learn.Python;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.ImagePreprocessing;
 import io.akkord.learn.data.Rows;
+import io.akkord.learn.evaluate.Evaluation;
 import io.akkord.learn.fitting.Trials;
 import io.akkord.learn.linear.LogisticRegression;
 import io.akkord.learn.model.Learner;
@@ -153,5 +154,13 @@ class PretrainedImagesTest {
                         .embedded(Embedding.of(path("first.onnx"), "flat", IMAGENET))
                         .classes())
                 .hasMessageContaining("[1, 14, 14], but the embedding takes [3, 14, 14]");
+    }
+
+    @Test
+    void aModelThatCropsIsNotEvaluatedOnStretchedImages() {
+        Model model = load("first").withSoftmax().withImages(IMAGENET);
+
+        assertThatThrownBy(() -> session.compute(Evaluation.of(model, photos().classes())))
+                .hasMessageContaining("the model crops its images");
     }
 }

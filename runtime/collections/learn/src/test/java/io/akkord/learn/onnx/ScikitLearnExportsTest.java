@@ -59,6 +59,7 @@ class ScikitLearnExportsTest {
                 "boosting",
                 "imputer",
                 "columns",
+                "spellings",
                 "text")) {
             Model model =
                     Models.load(Models.save(load(name), folder.resolve(name).toString()));
@@ -114,5 +115,15 @@ class ScikitLearnExportsTest {
     @Test
     void severalTargetsAreNotMistakenForClasses() {
         assertThatThrownBy(() -> load("two-targets")).hasMessageContaining("a regressor with several targets");
+    }
+
+    @Test
+    void aSoftmaxIsNotAppliedToProbabilitiesOrDistances() {
+        Rows row = Rows.of(new double[] {3, 3});
+
+        assertThat(load("integers").withSoftmax().predict(row).probability(0, "5"))
+                .isGreaterThan(0.99);
+        assertThat(load("k-means").withSoftmax().predict(row).hasProbabilities())
+                .isFalse();
     }
 }

@@ -10,6 +10,8 @@ import io.akkord.learn.Datasets;
 import io.akkord.learn.Inference;
 import io.akkord.learn.Models;
 import io.akkord.learn.Python;
+import io.akkord.learn.TableData;
+import io.akkord.learn.Warnings;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Intake;
@@ -18,11 +20,14 @@ import io.akkord.learn.data.Made;
 import io.akkord.learn.data.Rows;
 import io.akkord.learn.data.Split;
 import io.akkord.learn.data.Target;
+import io.akkord.learn.evaluate.CrossValidation;
 import io.akkord.learn.evaluate.Evaluation;
+import io.akkord.learn.evaluate.Metric;
 import io.akkord.learn.fitting.Trials;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.LearningCurve;
 import io.akkord.learn.model.Model;
+import io.akkord.learn.model.Predictions;
 import io.akkord.learn.prepare.Prepare;
 import io.akkord.learn.search.Search;
 import io.akkord.learn.search.Space;
@@ -74,9 +79,8 @@ class BoostingTest {
 
             assertThat(session.compute(Evaluation.of(model, split.test())).accuracy())
                     .isGreaterThan(0.96);
-            assertThat(model.predict(new Rows(2, 0, new double[0], List.of(List.of("unseen", ""))))
-                            .count())
-                    .isEqualTo(2);
+            Predictions unknown = model.predict(new Rows(2, 0, new double[0], List.of(List.of("unseen", ""))));
+            assertThat(unknown.probabilities()[0]).isBetween(0.0, 1.0).isEqualTo(unknown.probabilities()[2]);
         }
     }
 
@@ -275,5 +279,47 @@ class BoostingTest {
             assertThat(session.compute(Evaluation.of(learner.fit(steps), steps)).rSquared())
                     .isGreaterThan(0.9);
         }
+    }
+
+    private TableData select(String columns, int rows) {
+        return Datasets.in(session).of(Tables.in(session).sql("select " + columns + " from range(" + rows + ") t(i)"));
+    }
+
+    @Test
+    void codesThatADoubleCannotTellApartAreNotMergedSilently() {
+        Dataset data =
+                select("1234567890123456000 + i % 2 as id, i % 2 as y", 100).classes("y");
+
+        assertThatThrownBy(() -> session.compute(
+                        Boosting.ofRounds(1).withCategories("id").fit(data)))
+                .hasMessageContaining("cast the column to VARCHAR");
+        assertThat(Warnings.during(() -> session.compute(Prepare.oneHot("id").fit(data))))
+                .contains("cast the column to VARCHAR");
+    }
+
+    @Test
+    void theFirstFoldByTimeNeedsNeitherTwoTimesToStopEarlyNorTwoRowsOfEachCategory() {
+        Dataset data = select("i // 1100 as year, 'u' || i % 1100 as customer, i % 9 as x, x > 4 as y", 3300)
+                .times("year")
+                .classes("y");
+
+        assertThat(Warnings.during(() -> assertThat(session.compute(
+                                        CrossValidation.of(Boosting.ofRounds(5).withEarlyStopping(2), data, 2))
+                                .mean(Metric.ACCURACY))
+                        .isOne()))
+                .contains("validates on random rows", "1100 categories in 1100 rows");
+    }
+
+    @Test
+    void aForestFindsRareWordsInRowsThatAreSortedByLabel() {
+        Split split = select(
+                        "i < 1000 as spam, if(spam, 'offer' || i % 50, 'word' || i % 500) || ' dear' as body", 4000)
+                .classes("spam")
+                .split(0.2, 1);
+        Learner forest = Prepare.steps(Prepare.words("body")).then(Forest.ofTrees(5));
+
+        assertThat(session.compute(Evaluation.of(forest.fit(split.training()), split.test()))
+                        .accuracy())
+                .isGreaterThan(0.99);
     }
 }

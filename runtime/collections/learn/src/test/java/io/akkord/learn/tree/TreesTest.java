@@ -115,6 +115,8 @@ class TreesTest {
                 List.of(Forest.ofTrees(3).withDepth(2), Boosting.ofRounds(3).withLeaves(2))) {
             TreeModel sharded = (TreeModel) Workers.fit(session, learner.fit(data), 16 << 20, 1);
 
+            assertThat(sharded.predict(Rows.of(2, 1, new double[] {-0.5, 0.5})).values())
+                    .containsExactly(1, 0);
             assertThat(fit(learner, data).shards()).isOne();
             assertThat(((TreeModel) Models.load(Models.replace(sharded, folder.toString()))).shards())
                     .isEqualTo(2);
@@ -269,7 +271,7 @@ class TreesTest {
     }
 
     @Test
-    void anInterruptEndsTheGrowing() {
+    void anInterruptEndsTheWorkOfIdleSlots() {
         AtomicInteger done = new AtomicInteger();
         try {
             assertThatThrownBy(() -> IdleSlots.forEach(100, () -> 1, () -> item -> {

@@ -226,6 +226,8 @@ class PredictCommandTest {
         assertThat(predict(network, white, names, "--csv")).endsWith(white + "/3.png,crane (2)");
         assertThat(predict(network, white, "--classes=r,g,b", "--mean=1,0,1", "--std=1,1,1", "--resize=4", "--csv"))
                 .endsWith(white + "/3.png,g");
+        assertThat(predict(network, white, names, "--preprocessing=plain", "--csv"))
+                .endsWith(white + "/3.png,crane");
         assertThatThrownBy(() -> predict(model, white, "--softmax")).hasMessageContaining("are for ONNX files");
     }
 }

@@ -44,7 +44,7 @@ public final class OnnxPredictor implements Predictor {
             label = signature.labelFor(model.target());
             scores = signature.scoresFor(model.target(), softmax);
             missing = new MissingValues(file, inputs);
-            texts = new TextFilter(file);
+            texts = new TextFilter(file, inputs);
         } catch (RuntimeException refused) {
             session.close();
             throw refused;

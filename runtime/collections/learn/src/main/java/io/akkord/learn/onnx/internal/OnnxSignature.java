@@ -78,6 +78,15 @@ public final class OnnxSignature {
                 .isPresent();
     }
 
+    /** Says whether the graph shows that its scores are probabilities or distances, which a softmax would falsify. */
+    public boolean rulesOutLogits() {
+        return scores.filter(output -> (file.isFromScikitLearn() && label.isPresent() && !output.isRaw())
+                        || file.sourcesOf(output.name(), node -> node.operator().equals("Identity")).stream()
+                                .flatMap(tensor -> file.producerOf(tensor).stream())
+                                .anyMatch(node -> node.operator().matches("Softmax|Sqrt")))
+                .isPresent();
+    }
+
     ModelInputs inputs() {
         return inputs;
     }

@@ -8,6 +8,7 @@ import io.akkord.learn.data.LearnException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
@@ -57,5 +58,28 @@ public record Categories(List<Feature> features, int most, List<List<String>> va
             }
         }
         return new Categories(features, most, all);
+    }
+
+    /** Warns of features whose values are too rare to learn from, and reports those whose values a double may have merged. */
+    void check(long rows, Consumer<String> onMerged) {
+        for (int i = 0; i < features.size(); i++) {
+            String name = "\"" + features.get(i).name() + "\"";
+            List<String> own = values.get(i);
+            if (own.size() > Math.max(1000, rows / 2)) {
+                warn(name + " has " + own.size() + " categories in " + rows
+                        + " rows; leave it out if it holds names, or use Prepare.words if it holds prose");
+            }
+            if (!features.get(i).isText()
+                    && own.stream()
+                            .anyMatch(value -> !value.isEmpty() && Math.abs(Double.parseDouble(value)) >= 0x1p53)) {
+                onMerged.accept(
+                        name
+                                + " has numbers of 16 or more digits, of which neighbouring ones become one category; cast the column to VARCHAR");
+            }
+        }
+    }
+
+    static void warn(String message) {
+        System.getLogger(Categories.class.getName()).log(System.Logger.Level.WARNING, message);
     }
 }

@@ -39,6 +39,9 @@ public record CategoryCodes(Indicators indicators, List<int[]> codes) implements
 
     /** For workers. */
     public static Transform of(Dataset data, Categories seen) {
+        seen.check(data.count(), merged -> {
+            throw new LearnException(merged);
+        });
         return new CategoryCodes(data.layout(), seen.features(), seen.values());
     }
 

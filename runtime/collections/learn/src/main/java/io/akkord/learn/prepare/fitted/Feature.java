@@ -59,17 +59,27 @@ public record Feature(String name, boolean isText, int index) {
     /** Returns for each row the index of its value among sorted categories, or a negative number. */
     int[] codesIn(Rows rows, List<String> categories) {
         Map<Object, Integer> known = new HashMap<>();
+        Map<String, String> aliases = null;
         int[] codes = new int[rows.count()];
         for (int row = 0; row < codes.length; row++) {
             Object value = rawIn(rows, row);
             Integer code = known.get(value);
             if (code == null) {
-                code = Collections.binarySearch(categories, in(rows, row));
+                String name = in(rows, row);
+                code = Collections.binarySearch(categories, name);
+                if (code < 0) {
+                    aliases = aliases == null ? aliasesOf(categories) : aliases;
+                    code = Collections.binarySearch(categories, aliases.getOrDefault(name, name));
+                }
                 known.put(value, code);
             }
             codes[row] = code;
         }
         return codes;
+    }
+
+    private Map<String, String> aliasesOf(List<String> categories) {
+        return isText ? CategoryAliases.ofTexts(categories) : CategoryAliases.ofNumbers(categories);
     }
 
     /** Returns each of its values at least once. */

@@ -14,9 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -24,7 +21,6 @@ import java.util.stream.Stream;
 public final class PandasCategories {
 
     private static final String LINE = "\npandas_categorical:";
-    private static final Pattern COLUMNS = Pattern.compile("\n\\[categorical_(?:feature|column): ([\\d,]+)]");
 
     private PandasCategories() {}
 
@@ -34,20 +30,13 @@ public final class PandasCategories {
         if (lists.isEmpty()) {
             return Optional.empty();
         }
-        Matcher listed = COLUMNS.matcher(text);
-        Set<String> indices = listed.find() ? Set.copyOf(List.of(listed.group(1).split(","))) : Set.of();
-        List<String> columns = IntStream.range(0, coded.width())
-                .filter(column -> indices.contains(Integer.toString(column)))
-                .mapToObj(coded::name)
+        List<PandasColumns.Listed> listed = values(lists)
+                .map(list -> new PandasColumns.Listed(list.size(), values(list).anyMatch(JsonNode::isTextual)))
                 .toList();
-        if (columns.size() != lists.size()) {
-            throw new LearnException(
-                    "the LightGBM text lists the pandas categories of " + lists.size() + " columns, but has "
-                            + columns.size()
-                            + " categorical features, so they cannot be matched; train it with exactly the columns of the type category as its categorical features");
-        }
+        List<String> columns = new PandasColumns(text)
+                .match(listed, coded.width()).stream().map(coded::name).toList();
         List<String> texts = IntStream.range(0, columns.size())
-                .filter(i -> values(lists.get(i)).anyMatch(JsonNode::isTextual))
+                .filter(i -> listed.get(i).hasTexts())
                 .mapToObj(columns::get)
                 .toList();
         Layout raw = Layout.of(

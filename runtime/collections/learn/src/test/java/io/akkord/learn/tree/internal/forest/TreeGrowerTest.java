@@ -1,6 +1,7 @@
 package io.akkord.learn.tree.internal.forest;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import io.akkord.api.Session;
@@ -18,6 +19,7 @@ import io.akkord.learn.tree.internal.rows.RowSource;
 import io.akkord.learn.tree.lightgbm.Growth;
 import io.akkord.learn.tree.lightgbm.Tree;
 import java.util.Random;
+import java.util.concurrent.CancellationException;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.ToIntFunction;
@@ -137,6 +139,19 @@ class TreeGrowerTest {
                             * counts[0]
                             * counts[1]
                             / sample.length;
+        }
+    }
+
+    @Test
+    void anInterruptEndsTheGrowingOfATree() {
+        Dataset data = Made.numbers(session, Made.rows(100, 2, 1), 1, Trials::wave);
+        RankedRows ranked = new RankedRows(RowSource.of(session.compute(RowFile.ofAll(data, data))), () -> 1);
+        TreeGrower grower = new TreeGrower(ranked, Growth.of(1000, 1).unlessGiven(1), 1);
+        try {
+            Thread.currentThread().interrupt();
+            assertThatThrownBy(() -> grower.grow(1)).isInstanceOf(CancellationException.class);
+        } finally {
+            Thread.interrupted();
         }
     }
 }
