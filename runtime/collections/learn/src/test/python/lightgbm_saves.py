@@ -48,3 +48,6 @@ for each in frame, offers:
 save("pandas-padded", sums + numbers % 40 / 10, frame, offers)
 sizes = pandas.DataFrame({"size": pandas.Categorical(numbers % 3 * 10, ordered=True), "flag": numbers % 2})
 save("ambiguous", sums, sizes, sizes)
+sizes["flag"] = numbers // 3 % 3
+doubtful = lightgbm.Dataset(sizes, sums, categorical_feature=["flag"])
+lightgbm.train({"verbose": -1, "num_threads": 1}, doubtful, 1).save_model(f"{sys.argv[1]}/doubtful.txt")

@@ -212,6 +212,9 @@ class ModelsTest {
                             within(1e-12));
         }
         assertThat(lines).hasSize(22);
+        assertThat(Warnings.during(
+                        () -> Models.load(work.resolve("doubtful.txt").toString())))
+                .contains("if feature 0 was an ordered category");
         assertRefused(work.resolve("ambiguous.txt").toString(), "does not show to which features");
         assertRefused(work.resolve("linear.txt").toString(), "has linear leaves");
     }

@@ -16,6 +16,8 @@ import java.util.stream.Stream;
  */
 final class PandasColumns {
 
+    private static final System.Logger LOG = System.getLogger(PandasColumns.class.getName());
+
     private static final Pattern CATEGORICAL = Pattern.compile("\n\\[categorical_(?:feature|column): ([\\d,]+)]");
     private static final Pattern VALUES = Pattern.compile("\nfeature_infos=(.*)");
     private static final Pattern WHOLE_RANGE = Pattern.compile("\\[\\d{1,9}:(\\d{1,9})]");
@@ -56,7 +58,25 @@ final class PandasColumns {
                     "the LightGBM text does not show to which features its " + lists.size()
                             + " lists of pandas categories belong; train it with exactly the columns of the type category as its categorical features, and give ordered categories as numbers");
         }
-        return ways.get(lists.size()).get(0);
+        List<Integer> features = ways.get(lists.size()).get(0);
+        warnOfDoubt(lists, features);
+        return features;
+    }
+
+    /** Categories that are numbers may also be the ordered ones of a numeric feature that has just their codes. */
+    private void warnOfDoubt(List<Listed> lists, List<Integer> features) {
+        for (int i = 0; i < lists.size(); i++) {
+            int from = i == 0 ? 0 : features.get(i - 1) + 1;
+            int to = i + 1 == lists.size() ? values.size() : features.get(i + 1);
+            int other = values.subList(from, to).indexOf("[0:" + (lists.get(i).size - 1) + "]");
+            if (!lists.get(i).hasTexts && other >= 0 && from + other != features.get(i)) {
+                LOG.log(
+                        System.Logger.Level.WARNING,
+                        "the LightGBM text has pandas categories that are taken for those of feature " + features.get(i)
+                                + ", counted from 0; if feature " + (from + other)
+                                + " was an ordered category, the predictions are wrong, so train with its values as numbers");
+            }
+        }
     }
 
     /** The likeliest numeric feature suffices for texts, because a wrong choice is refused when their column is given as a number. */
