@@ -18,7 +18,7 @@ def save(name: str, labels: Any, given: Any = rows, new: Any = asked, **settings
     said = numpy.ravel(booster.predict(new, num_threads=1))
     if settings.get("objective") == "binary":
         said = numpy.stack([1 - said, said], axis=1).ravel()
-    if name not in ("linear", "ambiguous"):
+    if name not in ("linear", "ambiguous", "digits"):
         print(f"{name}.txt", *said.tolist())
 
 
@@ -48,6 +48,8 @@ for each in frame, offers:
 save("pandas-padded", sums + numbers % 40 / 10, frame, offers)
 sizes = pandas.DataFrame({"size": pandas.Categorical(numbers % 3 * 10, ordered=True), "flag": numbers % 2})
 save("ambiguous", sums, sizes, sizes)
+digits = pandas.DataFrame({"size": pandas.Categorical((numbers % 3).astype(str), list("0123"), ordered=True), "count": numbers % 4})
+save("digits", sums, digits, digits)
 sizes["flag"] = numbers // 3 % 3
 doubtful = lightgbm.Dataset(sizes, sums, categorical_feature=["flag"])
 lightgbm.train({"verbose": -1, "num_threads": 1}, doubtful, 1).save_model(f"{sys.argv[1]}/doubtful.txt")

@@ -16,10 +16,12 @@ import io.akkord.learn.evaluate.Metric;
 import io.akkord.learn.linear.LogisticRegression;
 import io.akkord.learn.model.ClassWeights;
 import io.akkord.learn.model.Learner;
+import io.akkord.learn.model.Model;
 import io.akkord.learn.neighbours.NearestNeighbours;
 import io.akkord.learn.prepare.Prepare;
 import io.akkord.learn.search.Candidate;
 import io.akkord.learn.search.Search;
+import io.akkord.learn.search.Space;
 import io.akkord.learn.svm.LinearSvm;
 import io.akkord.learn.svm.Svm;
 import io.akkord.learn.tree.Boosting;
@@ -224,5 +226,25 @@ class FoldsTest {
 
         assertThat(folds.scores(Metric.recall("true"))).containsExactlyInAnyOrder(1.0, 1.0, Double.NaN);
         assertThat(Metric.recall("true").of(folds.pooled())).isOne();
+        assertThat(session.compute(Search.grid(Space.of(LogisticRegression.ofCost(1)))
+                                .withFolds(3)
+                                .withMetric(Metric.f1("true"))
+                                .run(data))
+                        .best()
+                        .scores())
+                .containsExactly(1.0, 1.0);
+    }
+
+    @Test
+    void anSvmIsNotConfidentOfLabelsThatOnlyItsGroupsExplain() {
+        Split split = datasets.of(
+                        tables.sql("select i // 10 as g, g + sin(i) / 100 as x, hash(g) % 2 as y from range(600) t(i)"))
+                .groups("g")
+                .classes("y")
+                .split(0.3, 1);
+        Model model = session.compute(Svm.rbf().withGamma(2).withProbabilities().fit(split.training()));
+
+        assertThat(session.compute(Evaluation.of(model, split.test())).logLoss())
+                .isLessThan(0.85);
     }
 }

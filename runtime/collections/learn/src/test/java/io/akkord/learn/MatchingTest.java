@@ -248,4 +248,12 @@ class MatchingTest {
                         .mae())
                 .isLessThan(0.01);
     }
+
+    @Test
+    void labelsMatchAsFloatsAndWithBlanksAroundThem() {
+        assertThat(LabelMatch.of(List.of("0.100000001490116", "1"), List.of("0.1", "0.2")))
+                .containsExactly("0.100000001490116", "0.2");
+        assertThat(LabelMatch.of(List.of("a  ", "b", " "), List.of("a", " b", "")))
+                .containsExactly("a  ", "b", "");
+    }
 }

@@ -216,6 +216,7 @@ class ModelsTest {
                         () -> Models.load(work.resolve("doubtful.txt").toString())))
                 .contains("if feature 0 was an ordered category");
         assertRefused(work.resolve("ambiguous.txt").toString(), "does not show to which features");
+        assertRefused(work.resolve("digits.txt").toString(), "does not show to which features");
         assertRefused(work.resolve("linear.txt").toString(), "has linear leaves");
     }
 

@@ -1,7 +1,9 @@
 package io.akkord.learn.convert;
 
 import io.akkord.learn.data.LearnException;
+import io.akkord.learn.prepare.fitted.CategoryAliases;
 import java.math.BigDecimal;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -9,7 +11,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Matches the classes of test rows with those of a model, if a reader took the labels of either for booleans or numbers. */
+/** Matches the classes of test rows with those of a model, if a reader took the labels of either for booleans or numbers, or trimmed them. */
 public final class LabelMatch {
 
     private static final Pattern TYPED = Pattern.compile("true|false|-?(0|[1-9]\\d*)(\\.\\d*[1-9])?");
@@ -18,6 +20,17 @@ public final class LabelMatch {
 
     /** Returns for each given class the model's name for it, or its own name if the model does not know it. */
     public static List<String> of(List<String> fitted, List<String> given) {
+        Map<String, String> aliases = new HashMap<>(CategoryAliases.ofTexts(fitted));
+        aliases.putAll(CategoryAliases.ofNumbers(fitted));
+        fitted.forEach(name -> aliases.put(name, name));
+        return byValue(
+                fitted,
+                given.stream()
+                        .map(name -> aliases.getOrDefault(name, aliases.getOrDefault(name.strip(), name)))
+                        .toList());
+    }
+
+    private static List<String> byValue(List<String> fitted, List<String> given) {
         if (!areTyped(fitted) && !areTyped(given)) {
             return given;
         }

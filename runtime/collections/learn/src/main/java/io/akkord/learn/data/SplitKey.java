@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
@@ -29,18 +28,6 @@ public record SplitKey(String column, boolean isTime, double gap) {
         if (!(gap >= 0 && Double.isFinite(gap))) {
             throw new LearnException("the gap is " + gap + "; give a finite one of 0 or more");
         }
-    }
-
-    /** Returns the same rows without their key, so that they are split at random within each class. */
-    public static Dataset ignored(Dataset data) {
-        return new Dataset(
-                data.stored(),
-                data.target(),
-                data.partitions(),
-                data.transforms(),
-                data.gap(),
-                data.isWeighted(),
-                data.traits().flatMap(traits -> DatasetTraits.of(Optional.empty(), traits.unlearnable())));
     }
 
     Split split(Dataset data, double testShare, long seed) {

@@ -115,4 +115,10 @@ public record Scoring(List<RowScorer> scorers) {
                         Examples.joined(all.stream().map(Outcome::truth).toList()),
                         Predictions.joined(all.stream().map(Outcome::predicted).toList()));
     }
+
+    /** Returns the scores of the folds in which a metric of one class is defined, if there are any. These are the same folds for every model. */
+    public static List<Double> defined(Scorer scorer, List<Double> scores) {
+        List<Double> defined = scores.stream().filter(score -> !score.isNaN()).toList();
+        return scorer instanceof ClassScorer && !defined.isEmpty() ? defined : scores;
+    }
 }

@@ -11,6 +11,7 @@ import io.akkord.learn.data.LearnException;
 import io.akkord.learn.evaluate.Evaluation;
 import io.akkord.learn.evaluate.Metric;
 import io.akkord.learn.evaluate.Scorer;
+import io.akkord.learn.evaluate.Scoring;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -51,7 +52,7 @@ public record Round(
         List<Double> scores = List.of();
         Optional<String> failure = Optional.empty();
         try {
-            scores = Session.current().compute(scores(candidate, data));
+            scores = Scoring.defined(scorer.orElse(metric), Session.current().compute(scores(candidate, data)));
             if (!scores.stream().allMatch(Double::isFinite)) {
                 failure = Optional.of("its " + scorer.orElse(metric) + " in the folds is " + scores);
             }

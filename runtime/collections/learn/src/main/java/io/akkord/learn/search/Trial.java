@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param candidate its index in {@link Search#candidates()}
  * @param round from 1
  * @param metric is null if there is a scorer
- * @param scores of each fold; none if it has failed
+ * @param scores of each fold, except those that lack the class of its scorer; none if it has failed
  * @param failure why it was refused, or that it diverged
  * @param scorer is present if the search goes by another score than a constant of {@link Metric}
  */

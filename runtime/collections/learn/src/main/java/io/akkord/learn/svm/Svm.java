@@ -5,10 +5,10 @@ import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Needs;
 import io.akkord.learn.data.Split;
-import io.akkord.learn.data.SplitKey;
 import io.akkord.learn.data.Target;
 import io.akkord.learn.fitting.DatasetShards;
 import io.akkord.learn.fitting.FormerLearners;
+import io.akkord.learn.fitting.InnerSplits;
 import io.akkord.learn.fitting.Require;
 import io.akkord.learn.model.Learner;
 import io.akkord.learn.model.Model;
@@ -194,10 +194,9 @@ public record Svm(Solver solver, boolean hasProbabilities, int pileRows, long se
                 .toList();
     }
 
-    /** They are stratified, because folds by time or by group may leave a class without any margins. */
     private List<Split> folds(Dataset data) {
         double share = Math.min(1, ROWS_TO_CALIBRATE / data.count());
-        return SplitKey.ignored(data).folds((int) Math.min(FOLDS, data.count()), seed).stream()
+        return InnerSplits.foldsWithAllClasses(data, (int) Math.min(FOLDS, data.count()), seed).stream()
                 .map(fold -> new Split(fold.training(), fold.test().sample(share, seed)))
                 .toList();
     }

@@ -1,6 +1,7 @@
 package io.akkord.learn.tree;
 
 import io.akkord.api.Task;
+import io.akkord.learn.data.Cut;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Transform;
 import io.akkord.learn.prepare.Preparation;
@@ -12,11 +13,21 @@ import java.util.stream.IntStream;
 /** The last step before boosting, which replaces categories by the codes that LightGBM splits on. */
 record CategoryEncoding(List<String> columns) implements Preparation {
 
-    /** A column in which most values occur once holds names or prose, from which categories learn nothing. A subset of the rows does not prove that. */
+    private static final int MOST_CATEGORIES = 1_000_000;
+
+    /**
+     * A column in which most values occur once holds names or prose, from which categories learn nothing. This is judged by the rows
+     * before any split, which a split by time or by group does not record.
+     */
     static int mostCategories(Dataset data) {
-        boolean isSubset = data.splitKey().isPresent()
-                || data.partitions().stream().anyMatch(each -> !each.cuts().isEmpty());
-        return (int) Math.max(1000, Math.min(1_000_000, isSubset ? data.count() : data.count() / 2));
+        if (data.splitKey().isPresent()) {
+            return MOST_CATEGORIES;
+        }
+        List<Cut> cuts = data.partitions().get(0).cuts();
+        List<Long> rows = cuts.isEmpty() ? data.counts() : cuts.get(0).ranks().total();
+        return (int) Math.max(
+                1000,
+                Math.min(MOST_CATEGORIES, rows.stream().mapToLong(each -> each).sum() / 2));
     }
 
     @Override

@@ -41,6 +41,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
@@ -86,7 +87,8 @@ class BoostingTest {
 
     @Test
     void aTextThatOnlyNamesTheRowIsRefused() {
-        assertThatThrownBy(() -> session.compute(Boosting.ofRounds(1).fit(orders(2000, 2000))))
+        assertThatThrownBy(() -> session.compute(Boosting.ofRounds(1)
+                        .fit(orders(2000, 2000).split(0.2, 1).training())))
                 .hasMessageContaining("\"shop\" has more than 1000 different values");
     }
 
@@ -321,5 +323,28 @@ class BoostingTest {
         assertThat(session.compute(Evaluation.of(forest.fit(split.training()), split.test()))
                         .accuracy())
                 .isGreaterThan(0.99);
+    }
+
+    @Test
+    void thePoissonLossStaysNearItsLabelsWithVeryUnevenWeights() {
+        for (int seed = 0; seed < 3; seed++) {
+            Random random = new Random(seed);
+            Rows rows = Made.rows(500, 3, seed);
+            double[] counts =
+                    random.doubles(500).map(chance -> chance < 0.2 ? 2 : 0).toArray();
+            double[] weights = DoubleStream.generate(() -> Math.exp(3 * random.nextGaussian()))
+                    .limit(500)
+                    .toArray();
+            Dataset data = Made.of(
+                    session,
+                    Target.number("n"),
+                    Examples.ofNumbers(rows, counts).weighted(weights),
+                    1);
+
+            Model model =
+                    session.compute(Boosting.ofRounds(100).withPoissonLoss().fit(data));
+
+            assertThat(DoubleStream.of(model.predict(rows).values())).allMatch(count -> count < 10);
+        }
     }
 }

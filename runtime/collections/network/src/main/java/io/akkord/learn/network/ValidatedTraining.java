@@ -6,6 +6,7 @@ import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Split;
+import io.akkord.learn.fitting.InnerSplits;
 import io.akkord.learn.model.LearningCurve;
 import io.akkord.learn.model.Model;
 import io.akkord.learn.onnx.OnnxModel;
@@ -39,7 +40,7 @@ public record ValidatedTraining(TrainingState state, Weights kept, LearningCurve
     public static Split split(Network network, Dataset data) {
         double share = network.validation().orElseThrow().share();
         try {
-            Split split = data.split(share, network.seed());
+            Split split = InnerSplits.validation(data, share, network.seed());
             return new Split(RowGroups.untransformed(split.training()), RowGroups.untransformed(split.test()));
         } catch (LearnException refused) {
             throw new LearnException(

@@ -7,21 +7,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the other spellings that the categories of a model get when they are read from a file. */
 public final class CategoryAliases {
+    private static final Pattern FRACTION = Pattern.compile("-?\\d{1,15}\\.\\d+");
+
     private CategoryAliases() {}
 
     /** Maps texts to the categories that have blanks around them. pandas keeps such blanks in a CSV file, and tables remove them. */
     public static Map<String, String> ofTexts(List<String> categories) {
-        return of(categories, text -> Stream.of(text.strip()));
+        return of(categories, text -> text.isBlank() ? Stream.empty() : Stream.of(text.strip()));
     }
 
     /** Maps a fraction such as 0.1 to the category that it is as a float of 32 bits, and the other way round. */
-    static Map<String, String> ofNumbers(List<String> categories) {
+    public static Map<String, String> ofNumbers(List<String> categories) {
         return of(categories, name -> {
-            if (!name.contains(".")) {
+            if (!FRACTION.matcher(name).matches()) {
                 return Stream.empty();
             }
             float rounded = Float.parseFloat(name);

@@ -3,7 +3,7 @@ package io.akkord.learn.tree.lightgbm;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.LearnException;
 import io.akkord.learn.data.Split;
-import io.akkord.learn.data.SplitKey;
+import io.akkord.learn.fitting.InnerSplits;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,7 +22,6 @@ public record BoostingOptions(
         List<String> categories) {
 
     public static final BoostingOptions NONE = new BoostingOptions(Optional.empty(), 0, 0, Optional.empty(), List.of());
-    private static final System.Logger LOG = System.getLogger(BoostingOptions.class.getName());
 
     private static final double USUAL_SHARE = 0.1;
 
@@ -50,20 +49,7 @@ public record BoostingOptions(
         }
         return patience == 0 && validationShare == 0
                 ? Optional.empty()
-                : Optional.of(setAside(data, validationShare == 0 ? USUAL_SHARE : validationShare, seed));
-    }
-
-    /** The first fold of a cross-validation may have too few times or groups to be split by them once more. */
-    private static Split setAside(Dataset data, double share, long seed) {
-        try {
-            return data.split(share, seed);
-        } catch (LearnException tooFew) {
-            Split random = SplitKey.ignored(data).split(share, seed);
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "boosting validates on random rows, which may make it stop late, because " + tooFew.getMessage());
-            return random;
-        }
+                : Optional.of(InnerSplits.validation(data, validationShare == 0 ? USUAL_SHARE : validationShare, seed));
     }
 
     private static void requireLike(Dataset training, Dataset given) {

@@ -14,12 +14,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** LightGBM's Python package replaces the categories of a data frame by their codes, and lists them in the last line of its text. */
 public final class PandasCategories {
 
+    private static final System.Logger LOG = System.getLogger(PandasCategories.class.getName());
+    private static final Pattern NUMBER = Pattern.compile("(?i)[-+]?[\\d.]+(e[-+]?\\d+)?|true|false|yes|no");
     private static final String LINE = "\npandas_categorical:";
 
     private PandasCategories() {}
@@ -31,14 +34,24 @@ public final class PandasCategories {
             return Optional.empty();
         }
         List<PandasColumns.Listed> listed = values(lists)
-                .map(list -> new PandasColumns.Listed(list.size(), values(list).anyMatch(JsonNode::isTextual)))
+                .map(list -> new PandasColumns.Listed(list.size(), values(list).noneMatch(value -> NUMBER.matcher(
+                                value.asText().strip())
+                        .matches())))
                 .toList();
         List<String> columns = new PandasColumns(text)
                 .match(listed, coded.width()).stream().map(coded::name).toList();
         List<String> texts = IntStream.range(0, columns.size())
-                .filter(i -> listed.get(i).hasTexts())
+                .filter(i -> values(lists.get(i)).anyMatch(JsonNode::isTextual))
                 .mapToObj(columns::get)
                 .toList();
+        IntStream.range(0, columns.size())
+                .filter(i ->
+                        values(lists.get(i)).anyMatch(value -> value.asText().isEmpty()))
+                .forEach(
+                        i -> LOG.log(
+                                System.Logger.Level.WARNING,
+                                "\"" + columns.get(i)
+                                        + "\" has the empty text as a category, which NULL matches too; to predict NULL as LightGBM does, replace it by an unknown text"));
         Layout raw = Layout.of(
                 coded.numbers().stream().filter(name -> !texts.contains(name)).toList(), texts);
         return Optional.of(new CategoryCodes(

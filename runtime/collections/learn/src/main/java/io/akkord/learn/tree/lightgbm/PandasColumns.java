@@ -22,8 +22,8 @@ final class PandasColumns {
     private static final Pattern VALUES = Pattern.compile("\nfeature_infos=(.*)");
     private static final Pattern WHOLE_RANGE = Pattern.compile("\\[\\d{1,9}:(\\d{1,9})]");
 
-    /** What is known of one list. */
-    record Listed(int size, boolean hasTexts) {}
+    /** @param hasWords whether none of its categories could be given as a number */
+    record Listed(int size, boolean hasWords) {}
 
     private final Set<String> categorical;
     private final List<String> values;
@@ -37,6 +37,20 @@ final class PandasColumns {
 
     /** Returns the feature of each list, and refuses the text unless exactly one choice fits. */
     List<Integer> match(List<Listed> lists, int width) {
+        List<List<Integer>> ways = ways(lists, width, false);
+        if (ways.size() > 1) {
+            ways = ways(lists, width, true);
+        }
+        if (ways.size() != 1) {
+            throw new LearnException(
+                    "the LightGBM text does not show to which features its " + lists.size()
+                            + " lists of pandas categories belong; train it with exactly the columns of the type category as its categorical features, and give ordered categories as numbers");
+        }
+        warnOfDoubt(lists, ways.get(0));
+        return ways.get(0);
+    }
+
+    private List<List<Integer>> ways(List<Listed> lists, int width, boolean onlyLikely) {
         // For each number of lists, these are up to two ways to give them to the features so far.
         List<List<List<Integer>>> ways = new ArrayList<>(Collections.nCopies(lists.size() + 1, List.of()));
         ways.set(0, List.of(List.of()));
@@ -45,7 +59,7 @@ final class PandasColumns {
             boolean needsList = isCategorical && lists.size() >= categorical.size();
             for (int given = lists.size(); given >= 0; given--) {
                 List<List<Integer>> next = new ArrayList<>(needsList ? List.of() : ways.get(given));
-                if (given > 0 && fits(lists.get(given - 1), values.get(feature), isCategorical)) {
+                if (given > 0 && fits(lists.get(given - 1), values.get(feature), isCategorical, onlyLikely)) {
                     for (List<Integer> way : ways.get(given - 1)) {
                         next.add(Stream.concat(way.stream(), Stream.of(feature)).toList());
                     }
@@ -53,14 +67,7 @@ final class PandasColumns {
                 ways.set(given, next.subList(0, Math.min(2, next.size())));
             }
         }
-        if (ways.get(lists.size()).size() != 1) {
-            throw new LearnException(
-                    "the LightGBM text does not show to which features its " + lists.size()
-                            + " lists of pandas categories belong; train it with exactly the columns of the type category as its categorical features, and give ordered categories as numbers");
-        }
-        List<Integer> features = ways.get(lists.size()).get(0);
-        warnOfDoubt(lists, features);
-        return features;
+        return ways.get(lists.size());
     }
 
     /** Categories that are numbers may also be the ordered ones of a numeric feature that has just their codes. */
@@ -69,7 +76,7 @@ final class PandasColumns {
             int from = i == 0 ? 0 : features.get(i - 1) + 1;
             int to = i + 1 == lists.size() ? values.size() : features.get(i + 1);
             int other = values.subList(from, to).indexOf("[0:" + (lists.get(i).size - 1) + "]");
-            if (!lists.get(i).hasTexts && other >= 0 && from + other != features.get(i)) {
+            if (!lists.get(i).hasWords && other >= 0 && from + other != features.get(i)) {
                 LOG.log(
                         System.Logger.Level.WARNING,
                         "the LightGBM text has pandas categories that are taken for those of feature " + features.get(i)
@@ -79,10 +86,11 @@ final class PandasColumns {
         }
     }
 
-    /** The likeliest numeric feature suffices for texts, because a wrong choice is refused when their column is given as a number. */
-    private static boolean fits(Listed list, String values, boolean isCategorical) {
+    /** The likeliest numeric feature suffices for words, because a wrong choice is refused when their column is given as a number. */
+    private static boolean fits(Listed list, String values, boolean isCategorical, boolean onlyLikely) {
+        boolean needsAllCodes = onlyLikely && list.hasWords;
         if (values.equals("none")) {
-            return isCategorical || !list.hasTexts;
+            return isCategorical || !needsAllCodes;
         }
         if (isCategorical) {
             return Stream.of(values.split(":"))
@@ -90,6 +98,6 @@ final class PandasColumns {
         }
         Matcher range = WHOLE_RANGE.matcher(values);
         int codes = range.matches() ? Integer.parseInt(range.group(1)) + 1 : Integer.MAX_VALUE;
-        return list.hasTexts ? codes == list.size : codes <= list.size;
+        return needsAllCodes ? codes == list.size : codes <= list.size;
     }
 }

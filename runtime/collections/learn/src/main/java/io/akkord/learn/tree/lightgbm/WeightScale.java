@@ -55,7 +55,10 @@ record WeightScale(OptionalDouble unit, String parameters) {
                             + " rows have nearly all the weight, so boosting may learn little from the others; check the weights");
         }
         double median = areFew ? medianAbove(weights, NEGLIGIBLE * all.getMax()) : mean;
-        boolean isDominated = median * UNEVEN < mean;
+        // LightGBM's own bound is better as long as it allows splits. Without it, the leaves of the Poisson loss grow
+        // out of all bounds.
+        boolean isDominated = mean / median > Math.max(UNEVEN, weights.length / 2.0 / leafRows)
+                && loss.kind() != BoostingLoss.Kind.POISSON;
         double typical = isDominated ? median : mean;
         boolean mayDiverge = loss.isOfQuantile() && all.getMin() < all.getMax();
         if (!isDominated && !mayDiverge) {
