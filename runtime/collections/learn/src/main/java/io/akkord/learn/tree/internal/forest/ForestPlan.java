@@ -25,7 +25,7 @@ public record ForestPlan(int trees, Growth growth, int outputs, long seed, Footp
     private static final int VALUE_BYTES = 12;
 
     private static final int SPARSE_VALUE_BYTES = 20;
-    private static final int ROW_BYTES = 24;
+    private static final int ROW_BYTES = 20;
     private static final int ROW_BYTES_OF_A_THREAD = 48;
     private static final int FEWEST_TREES_OF_A_TASK = 10;
     private static final int MOST_TREES_OF_A_TASK = 25;

@@ -2,6 +2,7 @@ package io.akkord.learn.tree.internal.rows;
 
 import io.akkord.api.Blob;
 import io.akkord.api.Task;
+import io.akkord.api.internal.Added;
 import io.akkord.learn.data.Dataset;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Partition;
@@ -23,7 +24,13 @@ import java.util.function.Function;
  * @param scores what the trees so far give each row; it is empty before the first round of boosting
  */
 public record RowFile(
-        int count, int width, long stored, boolean isSparse, boolean isWeighted, Blob slices, Blob scores) {
+        int count,
+        int width,
+        long stored,
+        boolean isSparse,
+        Blob slices,
+        Blob scores,
+        @Added Optional<Boolean> isWeighted) {
 
     private static final int SLICE_NUMBERS = 1 << 15;
 
@@ -92,9 +99,9 @@ public record RowFile(
                 rows.width(),
                 rows.values().length,
                 rows.isSparse(),
-                examples.weights().length > 0,
                 slices,
-                Blob.of(new byte[0]));
+                Blob.of(new byte[0]),
+                examples.weights().length > 0 ? Optional.of(true) : Optional.empty());
     }
 
     void forEach(Consumer<Slice> reader) {
@@ -138,6 +145,6 @@ public record RowFile(
                 throw new UncheckedIOException(e);
             }
         }));
-        return new RowFile(count, width, stored, isSparse, isWeighted, slices, next);
+        return new RowFile(count, width, stored, isSparse, slices, next, isWeighted);
     }
 }

@@ -41,7 +41,7 @@ public final class RowSource {
     }
 
     public boolean isWeighted() {
-        return files.stream().anyMatch(RowFile::isWeighted);
+        return files.stream().anyMatch(file -> file.isWeighted().orElse(false));
     }
 
     /** Returns how many numbers are stored for a row, on average. */
