@@ -357,19 +357,12 @@ class TreesTest {
         List<String> names = IntStream.range(0, 2000)
                 .mapToObj(row -> Trials.thirds(ROWS.row(row)))
                 .toList();
-        double[] weights =
-                IntStream.range(0, 2000).mapToDouble(row -> row == 0 ? 1e6 : 1).toArray();
-        Dataset data = Made.of(
-                session, Target.classes("kind"), Examples.ofClasses(ROWS, names).weighted(weights), 2);
+        Dataset data = withOneHeavyRow(Target.classes("kind"), Examples.ofClasses(ROWS, names));
 
         assertThat(Trials.accuracy(fit(learner, data), OTHERS, Trials::thirds)).isGreaterThan(0.85);
 
-        double[] waves = IntStream.range(0, 2000)
-                .mapToDouble(row -> Trials.wave(ROWS.row(row)))
-                .toArray();
-        Dataset numbers = Made.of(
-                session, Target.number("wave"), Examples.ofNumbers(ROWS, waves).weighted(weights), 2);
-        assertThat(Trials.error(fit(learner, numbers), OTHERS, Trials::wave)).isLessThan(0.2);
+        assertThat(Trials.error(fit(learner, wavesWithOneHeavyRow()), OTHERS, Trials::wave))
+                .isLessThan(0.2);
     }
 
     @Test
@@ -422,15 +415,22 @@ class TreesTest {
 
     @Test
     void theAbsoluteLossDoesNotDivergeWithVeryUnevenWeights() {
-        double[] waves = IntStream.range(0, 2000)
+        assertThat(Trials.error(
+                        fit(Boosting.ofRounds(60).withAbsoluteLoss(), wavesWithOneHeavyRow()), OTHERS, Trials::wave))
+                .isLessThan(0.2);
+    }
+
+    private Dataset wavesWithOneHeavyRow() {
+        double[] waves = IntStream.range(0, ROWS.count())
                 .mapToDouble(row -> Trials.wave(ROWS.row(row)))
                 .toArray();
-        double[] weights =
-                IntStream.range(0, 2000).mapToDouble(row -> row == 0 ? 1e6 : 1).toArray();
-        Dataset data = Made.of(
-                session, Target.number("wave"), Examples.ofNumbers(ROWS, waves).weighted(weights), 2);
+        return withOneHeavyRow(Target.number("wave"), Examples.ofNumbers(ROWS, waves));
+    }
 
-        assertThat(Trials.error(fit(Boosting.ofRounds(60).withAbsoluteLoss(), data), OTHERS, Trials::wave))
-                .isLessThan(0.2);
+    private Dataset withOneHeavyRow(Target target, Examples examples) {
+        double[] weights = IntStream.range(0, examples.count())
+                .mapToDouble(row -> row == 0 ? 1e6 : 1)
+                .toArray();
+        return Made.of(session, target, examples.weighted(weights), 2);
     }
 }
