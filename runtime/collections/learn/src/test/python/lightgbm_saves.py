@@ -18,7 +18,7 @@ def save(name: str, labels: Any, given: Any = rows, new: Any = asked, **settings
     said = numpy.ravel(booster.predict(new, num_threads=1))
     if settings.get("objective") == "binary":
         said = numpy.stack([1 - said, said], axis=1).ravel()
-    if name not in ("linear", "ambiguous", "digits"):
+    if name not in ("linear", "ambiguous", "digits", "empty", "empty-and-missing"):
         print(f"{name}.txt", *said.tolist())
 
 
@@ -53,3 +53,6 @@ save("digits", sums, digits, digits)
 sizes["flag"] = numbers // 3 % 3
 doubtful = lightgbm.Dataset(sizes, sums, categorical_feature=["flag"])
 lightgbm.train({"verbose": -1, "num_threads": 1}, doubtful, 1).save_model(f"{sys.argv[1]}/doubtful.txt")
+for title, last in ("empty", "b"), ("empty-and-missing", None):
+    notes = pandas.DataFrame({"note": pandas.Categorical(["", "a", "c", last] * 50)})
+    save(title, numbers % 4, notes, notes)

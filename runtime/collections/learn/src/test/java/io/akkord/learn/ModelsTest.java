@@ -215,6 +215,9 @@ class ModelsTest {
         assertThat(Warnings.during(
                         () -> Models.load(work.resolve("doubtful.txt").toString())))
                 .contains("if feature 0 was an ordered category");
+        assertThat(Warnings.during(() -> Models.load(work.resolve("empty.txt").toString())))
+                .contains("which NULL matches too");
+        assertRefused(work.resolve("empty-and-missing.txt").toString(), "treats missing values separately");
         assertRefused(work.resolve("ambiguous.txt").toString(), "does not show to which features");
         assertRefused(work.resolve("digits.txt").toString(), "does not show to which features");
         assertRefused(work.resolve("linear.txt").toString(), "has linear leaves");

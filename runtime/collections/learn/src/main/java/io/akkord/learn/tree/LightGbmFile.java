@@ -29,7 +29,7 @@ public final class LightGbmFile {
                     "LightGBM's text does not name its classes, so they count from 0 in the sorted order of the labels; Models.withClasses or --classes names them");
         }
         Optional<TreeDetails> details = Optional.of(new TreeDetails(form.objective(), 1, Optional.empty()));
-        Optional<CategoryCodes> step = PandasCategories.step(text, form.layout());
+        Optional<CategoryCodes> step = PandasCategories.step(text, form.layout(), trees);
         if (step.isEmpty()) {
             return new TreeModel(form.layout(), form.target(), form.isForest(), trees, details);
         }

@@ -28,7 +28,7 @@ public final class PandasCategories {
     private PandasCategories() {}
 
     /** Returns the step that does the same, if the model was trained on such columns. Those with categories of text take texts. */
-    public static Optional<CategoryCodes> step(String text, Layout coded) {
+    public static Optional<CategoryCodes> step(String text, Layout coded, List<Tree> trees) {
         JsonNode lists = parse(text);
         if (lists.isEmpty()) {
             return Optional.empty();
@@ -47,11 +47,7 @@ public final class PandasCategories {
         IntStream.range(0, columns.size())
                 .filter(i ->
                         values(lists.get(i)).anyMatch(value -> value.asText().isEmpty()))
-                .forEach(
-                        i -> LOG.log(
-                                System.Logger.Level.WARNING,
-                                "\"" + columns.get(i)
-                                        + "\" has the empty text as a category, which NULL matches too; to predict NULL as LightGBM does, replace it by an unknown text"));
+                .forEach(i -> checkEmptyCategory(columns.get(i), coded, trees));
         Layout raw = Layout.of(
                 coded.numbers().stream().filter(name -> !texts.contains(name)).toList(), texts);
         return Optional.of(new CategoryCodes(
@@ -60,6 +56,22 @@ public final class PandasCategories {
                 values(lists)
                         .map(list -> values(list).map(PandasCategories::name).toList())
                         .toList()));
+    }
+
+    /** Rows hold NULL as the empty text, so they cannot serve a model that has learnt to tell the two apart. */
+    private static void checkEmptyCategory(String column, Layout coded, List<Tree> trees) {
+        int feature = coded.numbers().indexOf(column);
+        String cause = "\"" + column + "\" has the empty text as a category, which NULL matches too";
+        if (trees.stream().anyMatch(tree -> IntStream.range(0, tree.features().length)
+                .anyMatch(split ->
+                        tree.features()[split] == feature && (tree.decisions()[split] & Tree.KNOWS_MISSING) != 0))) {
+            throw new LearnException(
+                    cause
+                            + ", but the model treats missing values separately; rename that category in your data and in the line pandas_categorical of the model's file");
+        }
+        LOG.log(
+                System.Logger.Level.WARNING,
+                cause + "; to predict NULL as LightGBM does, replace it by an unknown text");
     }
 
     private static JsonNode parse(String text) {
