@@ -1,6 +1,7 @@
 package io.akkord.learn;
 
 import io.akkord.api.Task;
+import io.akkord.learn.convert.LargeIntegers;
 import io.akkord.learn.convert.SortedExamples;
 import io.akkord.learn.convert.TableExamples;
 import io.akkord.learn.data.Dataset;
@@ -117,7 +118,11 @@ public final class TableData {
         List<Task<List<Stored>>> cut = IntStream.range(0, kept.size())
                 .mapToObj(i -> Task.flatMap(TableExamples::cut, way, Task.literal(i), kept.get(i)))
                 .toList();
-        return datasets.computed(examples.layout(), target, Task.gather(cut).map(Stored::joined), none -> {});
+        return datasets.computed(
+                examples.layout(),
+                target,
+                LargeIntegers.check(Task.gather(cut).map(Stored::joined), examples.features(), kept),
+                none -> {});
     }
 
     private Dataset sorted(Target target, SplitKey key) {

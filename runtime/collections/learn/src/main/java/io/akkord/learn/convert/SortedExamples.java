@@ -107,10 +107,11 @@ public record SortedExamples(TableExamples examples, String column) {
                 .mapToObj(i -> Task.combine(SortedExamples::keys, self, counts, Task.literal(i), kept.get(i)))
                 .toList();
         Task<Segmenter> segmenter = Task.combine(SortedExamples::segmenter, self, Task.gather(keys));
-        return Task.gather(IntStream.range(0, kept.size())
+        Task<List<Stored>> stored = Task.gather(IntStream.range(0, kept.size())
                         .mapToObj(i -> Task.flatMap(Segmenter::cut, segmenter, Task.literal(i), kept.get(i)))
                         .toList())
                 .map(Stored::joined);
+        return LargeIntegers.check(stored, examples.features(), kept);
     }
 
     public static long count(Partition kept) {

@@ -51,7 +51,7 @@ public final class Intake {
     public Dataset given(List<Examples> partitions) {
         List<Census> counted =
                 partitions.stream().map(each -> Census.of(layout, target, each)).toList();
-        return of(counted, i ->
+        return of(counted, Optional.empty(), i ->
                 (Awaited.Result) session.scatter(partitions.get(i)).awaited().orElseThrow());
     }
 
@@ -75,6 +75,7 @@ public final class Intake {
             all.forEach(each -> each.leftOut().forEach(listener));
             Dataset data = of(
                     all.stream().map(Stored::census).toList(),
+                    all.stream().findFirst().flatMap(Stored::mergedColumns),
                     i -> new Awaited.Result(storing.id(), all.get(i).key(), Examples.class.getName()));
             return splitKey.isPresent() ? segmented(data, all) : data;
         } catch (LearnException | TaskFailedException refused) {
@@ -84,7 +85,7 @@ public final class Intake {
         }
     }
 
-    private Dataset of(List<Census> counted, IntFunction<Awaited.Result> places) {
+    private Dataset of(List<Census> counted, Optional<List<String>> mergedColumns, IntFunction<Awaited.Result> places) {
         first(counted, Census::flaw).ifPresent(flaw -> {
             throw new LearnException(flaw);
         });
@@ -96,7 +97,7 @@ public final class Intake {
             throw new LearnException("all rows have the weight 0; give some of them a weight above 0");
         }
         requireRows(filled);
-        Optional<DatasetTraits> traits = DatasetTraits.of(splitKey, unlearnable(filled, found));
+        Optional<DatasetTraits> traits = DatasetTraits.of(splitKey, unlearnable(filled, found), mergedColumns);
         List<Partition> partitions = IntStream.range(0, counted.size())
                 .filter(i -> counted.get(i).count() > 0)
                 .mapToObj(i -> partition(places.apply(i), counted.get(i), found))

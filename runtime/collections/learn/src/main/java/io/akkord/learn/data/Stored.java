@@ -11,9 +11,15 @@ import java.util.Optional;
  *
  * @param leftOut what did not become a row of it, and why
  * @param segments are present if the rows are sorted by a {@link SplitKey}; they count the partition's own classes, sorted as strings
+ * @param mergedColumns is present if the dataset has {@linkplain DatasetTraits#mergedColumns() such columns}
  */
 @Internal
-public record Stored(String key, Census census, List<String> leftOut, @Added Optional<List<Segment>> segments) {
+public record Stored(
+        String key,
+        Census census,
+        List<String> leftOut,
+        @Added Optional<List<Segment>> segments,
+        @Added Optional<List<String>> mergedColumns) {
 
     public Stored {
         leftOut = List.copyOf(leftOut);
@@ -38,17 +44,21 @@ public record Stored(String key, Census census, List<String> leftOut, @Added Opt
 
     /** For workers. */
     public static Stored of(String key, Layout layout, Target target, Examples examples) {
-        return new Stored(key, Census.of(layout, target, examples), List.of(), Optional.empty());
+        return new Stored(key, Census.of(layout, target, examples), List.of(), Optional.empty(), Optional.empty());
     }
 
     /** For workers. */
     public Stored without(List<String> reasons) {
-        return new Stored(key, census, reasons, segments);
+        return new Stored(key, census, reasons, segments, mergedColumns);
     }
 
     /** For workers. */
     public Stored withSegments(List<Segment> found) {
-        return new Stored(key, census, leftOut, Optional.of(found));
+        return new Stored(key, census, leftOut, Optional.of(found), mergedColumns);
+    }
+
+    public Stored withMergedColumns(List<String> names) {
+        return new Stored(key, census, leftOut, segments, Optional.of(names));
     }
 
     /** For workers. */

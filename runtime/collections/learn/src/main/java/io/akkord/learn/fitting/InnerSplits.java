@@ -22,7 +22,7 @@ public final class InnerSplits {
         try {
             return data.split(share, seed);
         } catch (LearnException tooFew) {
-            Split random = ignored(data).split(share, seed);
+            Split random = withoutSplitKey(data).split(share, seed);
             LOG.log(
                     System.Logger.Level.WARNING,
                     "the training validates on random rows, which may make it stop late, because "
@@ -37,11 +37,11 @@ public final class InnerSplits {
         try {
             folds = data.folds(count, seed);
         } catch (LearnException tooFew) {
-            return ignored(data).folds(count, seed);
+            return withoutSplitKey(data).folds(count, seed);
         }
         return data.splitKey().isEmpty() || haveAllClasses(data, folds)
                 ? folds
-                : ignored(data).folds(count, seed);
+                : withoutSplitKey(data).folds(count, seed);
     }
 
     private static boolean haveAllClasses(Dataset data, List<Split> folds) {
@@ -63,7 +63,7 @@ public final class InnerSplits {
     }
 
     /** Returns the same rows without their key, so that they are split at random within each class. */
-    private static Dataset ignored(Dataset data) {
+    private static Dataset withoutSplitKey(Dataset data) {
         return new Dataset(
                 data.stored(),
                 data.target(),
@@ -71,6 +71,8 @@ public final class InnerSplits {
                 data.transforms(),
                 data.gap(),
                 data.isWeighted(),
-                data.traits().map(traits -> new DatasetTraits(Optional.empty(), traits.unlearnable())));
+                data.traits()
+                        .map(traits ->
+                                new DatasetTraits(Optional.empty(), traits.unlearnable(), traits.mergedColumns())));
     }
 }

@@ -34,6 +34,8 @@ import io.akkord.learn.search.Space;
 import io.akkord.learn.svm.Svm;
 import io.akkord.table.Table;
 import io.akkord.table.Tables;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
@@ -295,8 +297,45 @@ class BoostingTest {
         assertThatThrownBy(() -> session.compute(
                         Boosting.ofRounds(1).withCategories("id").fit(data)))
                 .hasMessageContaining("cast the column to VARCHAR");
-        assertThat(Warnings.during(() -> session.compute(Prepare.oneHot("id").fit(data))))
-                .contains("cast the column to VARCHAR");
+        assertThatThrownBy(() -> session.compute(
+                        Prepare.oneHot("id").fit(data.split(0.2, 1).training())))
+                .hasMessageContaining("cannot keep apart");
+        assertThat(session.compute(Prepare.scale().fit(data)).layout().width()).isOne();
+    }
+
+    @Test
+    void codesThatCollideOnlyAcrossFilesAreRefused(@TempDir Path folder) throws IOException {
+        for (int file = 0; file < 2; file++) {
+            Files.writeString(folder.resolve(file + ".csv"), "id,y\n-123456789012345600" + file + "," + file + "\n");
+        }
+        Dataset data = Datasets.in(session)
+                .of(Tables.in(session).withPartitionBytes(16).csv(folder + "/*.csv"))
+                .number("y");
+
+        assertThat(data.partitions()).hasSize(2);
+        assertThatThrownBy(() -> session.compute(Prepare.oneHot("id").fit(data)))
+                .hasMessageContaining("cannot keep apart");
+    }
+
+    @Test
+    void longCodesOfAnyTypeAreRefusedOnlyIfTheyCollide() {
+        for (String type : List.of("UBIGINT", "HUGEINT", "DECIMAL(20, 0)")) {
+            Dataset data = select(
+                            "i, (1234567890123456000 + i % 3)::" + type
+                                    + " as near, (1234567890123456001 * (1 + i % 3))::" + type + " as far, i as y",
+                            30)
+                    .times("i")
+                    .number("y");
+
+            assertThatThrownBy(() -> session.compute(Prepare.oneHot("near").fit(data)))
+                    .hasMessageContaining("cannot keep apart");
+            assertThat(Warnings.during(() -> assertThat(
+                                    session.compute(Prepare.oneHot("far").fit(data))
+                                            .layout()
+                                            .width())
+                            .isEqualTo(4)))
+                    .contains("cast the column to VARCHAR");
+        }
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.akkord.learn.prepare.fitted;
 
 import io.akkord.api.Task;
 import io.akkord.learn.data.Dataset;
+import io.akkord.learn.data.DatasetTraits;
 import io.akkord.learn.data.Examples;
 import io.akkord.learn.data.Layout;
 import io.akkord.learn.data.LearnException;
@@ -60,10 +61,18 @@ public record Categories(List<Feature> features, int most, List<List<String>> va
         return new Categories(features, most, all);
     }
 
-    /** Warns of features whose values are too rare to learn from, and reports those whose values a double may have merged. */
-    void check(long rows, Consumer<String> onMerged) {
+    /** Refuses features whose values were merged, warns of those whose values are too rare to learn from, and reports those with rounded values. */
+    void check(Dataset data, Consumer<String> onRounded) {
+        long rows = data.count();
+        List<String> merged =
+                data.traits().flatMap(DatasetTraits::mergedColumns).orElse(List.of());
         for (int i = 0; i < features.size(); i++) {
             String name = "\"" + features.get(i).name() + "\"";
+            if (merged.contains(features.get(i).name())) {
+                throw new LearnException(
+                        name
+                                + " has integers of 16 or more digits that a dataset cannot keep apart as categories; cast the column to VARCHAR");
+            }
             List<String> own = values.get(i);
             if (own.size() > Math.max(1000, rows / 2)) {
                 warn(name + " has " + own.size() + " categories in " + rows
@@ -72,7 +81,7 @@ public record Categories(List<Feature> features, int most, List<List<String>> va
             if (!features.get(i).isText()
                     && own.stream()
                             .anyMatch(value -> !value.isEmpty() && Math.abs(Double.parseDouble(value)) >= 0x1p53)) {
-                onMerged.accept(
+                onRounded.accept(
                         name
                                 + " has numbers of 16 or more digits, of which neighbouring ones become one category; cast the column to VARCHAR");
             }

@@ -39,8 +39,8 @@ public record CategoryCodes(Indicators indicators, List<int[]> codes) implements
 
     /** For workers. */
     public static Transform of(Dataset data, Categories seen) {
-        seen.check(data.count(), merged -> {
-            throw new LearnException(merged);
+        seen.check(data, reason -> {
+            throw new LearnException(reason);
         });
         return new CategoryCodes(data.layout(), seen.features(), seen.values());
     }

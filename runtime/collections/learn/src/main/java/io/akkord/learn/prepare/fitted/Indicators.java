@@ -29,7 +29,7 @@ public record Indicators(Layout input, List<Feature> features, List<List<String>
 
     /** For workers. */
     public static Transform of(Dataset data, Categories seen) {
-        seen.check(data.count(), Categories::warn);
+        seen.check(data, Categories::warn);
         return new Indicators(data.layout(), seen.features(), seen.values());
     }
 
