@@ -1,5 +1,6 @@
 package io.akkord.actors;
 
+import io.akkord.actors.index.GraphDirectory;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
@@ -114,15 +115,15 @@ public final class NodeRuntime implements AutoCloseable {
         this.catalogue = startCatalogue();
         Supervisors.get(system).start(environment(directory, host));
         LocalAccessCheck inspection = new LocalAccessCheck(system, settings.access());
-        AdminEndpoint.start(
+        GraphDirectory graphs = new GraphDirectory(system, new GraphDirectory.Node(catalogue, Supervisors.get(system)::tell, leftovers::pauseOf));
+AdminEndpoint.start(
                 system,
                 new AdminEndpoint.Node(
                         settings,
                         directory,
                         () -> host.map(WorkerHost::figures),
                         transferPort(host),
-                        inspection,
-                        index));
+                        inspection, index, graphs::search));
         ActorRef<GatewayCommand> gateway = startGateway(directory, inspection);
 
         before.ifPresent(earlier -> earlier.session.moveTo(system, gateway));

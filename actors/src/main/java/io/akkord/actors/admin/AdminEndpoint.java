@@ -1,5 +1,6 @@
 package io.akkord.actors.admin;
 
+import java.util.function.Function;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -44,7 +45,7 @@ public final class AdminEndpoint {
             Supplier<Optional<WorkerMetrics>> worker,
             int transferPort,
             LocalAccessCheck inspection,
-            Optional<GraphIndex> index) {}
+            Optional<GraphIndex> index, Function<AdminCommand.SearchGraphs, CompletionStage<AdminReply>> search) {}
 
     private final ActorContext<AdminCommand> context;
     private final Node node;
@@ -74,7 +75,9 @@ public final class AdminEndpoint {
         Optional<String> refusal = node.inspection().refusal(command, pass);
         if (refusal.isPresent()) {
             command.replyTo().tell(new AdminReply.Refused(refusal.get()));
-        } else if (command instanceof AdminCommand.GetEnd get) {
+        } else if (command instanceof AdminCommand.Identify) {
+command.replyTo().tell(node.inspection().identify(pass));
+} else if (command instanceof AdminCommand.GetEnd get) {
             Adapter.actorOf(context, HistoryEnd.props(get));
         } else {
             CompletableFuture.completedStage(command)
@@ -100,7 +103,9 @@ public final class AdminEndpoint {
             return journal.histories(list.behind());
         } else if (command instanceof AdminCommand.ListNames list) {
             return LiveJournal.names(node.index().orElseThrow(), list.behind());
-        } else if (command instanceof AdminCommand.ReadEvents read) {
+        } else if (command instanceof AdminCommand.SearchGraphs search) {
+return node.search().apply(search);
+} else if (command instanceof AdminCommand.ReadEvents read) {
             return journal.events(read);
         } else if (command instanceof AdminCommand.ReadMeasurements read) {
             return fromFiles(() ->

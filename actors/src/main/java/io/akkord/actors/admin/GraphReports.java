@@ -1,5 +1,7 @@
 package io.akkord.actors.admin;
 
+import io.akkord.core.supervisor.status.Summaries;
+import io.akkord.core.admin.ListedGraph;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.ActorContext;
@@ -59,7 +61,11 @@ public final class GraphReports {
                                     : Optional.of(state.graph().operationAt(0).program())));
             return true;
         }
-        if (!(command instanceof GraphCommand.DescribeGraph describe)) {
+        if (command instanceof GraphCommand.GetListing get) {
+get.replyTo().tell(new ClientReply.Listed(ListedGraph.of(scheduler.summary(id, Addresses.of(context.getSystem())), Summaries.details(state))));
+return true;
+}
+if (!(command instanceof GraphCommand.DescribeGraph describe)) {
             return false;
         }
         GraphSummary summary = scheduler.summary(id, Addresses.of(context.getSystem()));

@@ -92,7 +92,7 @@ final class AdminChannel {
     }
 
     private AdminCommand signed(AdminCommand command) {
-        return gateway.pass()
+        return gateway.pass().filter(any -> !(command instanceof AdminCommand.Signed))
                 .<AdminCommand>map(own -> new AdminCommand.Signed(own, command))
                 .orElse(command);
     }

@@ -1,5 +1,9 @@
 package io.akkord.actors.client;
 
+import io.akkord.core.access.Right;
+import io.akkord.core.admin.GraphPage;
+import io.akkord.core.admin.GraphQuery;
+import io.akkord.actors.access.Pass;
 import io.akkord.actors.protocol.AdminReply;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
@@ -16,7 +20,7 @@ import java.util.Optional;
  * coordinator is of a release that does not know the question, and a {@link io.akkord.api.ClusterUnavailableException} if none answers.
  * Safe for use by several threads.
  */
-public interface ClusterAdmin {
+public interface ClusterAdmin extends GraphPage.Source {
 
     /** All members and registered workers, in the order of their addresses. Takes some seconds if one does not answer. */
     List<NodeReport> nodes();
@@ -42,7 +46,22 @@ public interface ClusterAdmin {
     /** Those of the open graphs, and if wanted of all that are kept, in ascending order. It starts no supervisor. */
     List<GraphId> ids(boolean ended);
 
-    /** The names of all streams. It starts no supervisor. */
+    /**
+ * Searches all graphs that are kept, and wakes none. A page may have fewer graphs than the limit although more follow.
+ *
+ * @throws io.akkord.api.ClusterVersionException if the cluster has no index of graphs
+ */
+@Override
+GraphPage search(GraphQuery query, String cursor, int limit);
+
+/**
+ * The right of the user whose pass this is.
+ *
+ * @throws io.akkord.api.GraphRejectedException if the pass proves no listed user who may look at graphs
+ */
+Right identify(Pass pass);
+
+/** The names of all streams. It starts no supervisor. */
     List<String> streams();
 
     /** The files with the keyed state of a stream, as {@link StateFiles#of} names them. */

@@ -1,5 +1,6 @@
 package io.akkord.actors.client;
 
+import io.akkord.actors.access.Pass;
 import io.akkord.api.AkkordException;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
@@ -26,7 +27,14 @@ public interface ClusterSession extends Session {
      */
     Session withProgramOf(GraphId graph);
 
-    /** For operators; it ends with this session. */
+    /**
+ * A view of this session whose requests pass the guard under another name, also on a node. It is not to be closed.
+ *
+ * @param pass one that {@link ClusterAdmin#identify} has accepted, because the session keeps a client for each
+ */
+ClusterSession onBehalfOf(Pass pass);
+
+/** For operators; it ends with this session. */
     ClusterAdmin admin();
 
     /** Open graphs, and the last that ended. */

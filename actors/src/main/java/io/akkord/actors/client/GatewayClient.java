@@ -1,5 +1,6 @@
 package io.akkord.actors.client;
 
+import java.util.Map;
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -81,7 +82,8 @@ final class GatewayClient implements AutoCloseable {
     private final Duration patience;
     private final Optional<Supplier<Pass>> pass;
     private final Set<Question> pending = ConcurrentHashMap.newKeySet();
-    private volatile Gateways gateways;
+    private final Map<Pass, GatewayClient> delegates = new ConcurrentHashMap<>();
+private volatile Gateways gateways;
     private volatile @Nullable String ended;
     private volatile @Nullable ClusterUnavailableException refusal;
     private @Nullable CoordinationClient coordination;
@@ -109,9 +111,14 @@ final class GatewayClient implements AutoCloseable {
 
     /** Goes on by another actor system. */
     void moveTo(ActorSystem<?> system, List<ActorRef<GatewayCommand>> others) {
-        gateways = new Gateways(system, others, this::refuse);
-        askAgainAfter(system);
-    }
+        gateways = new Gateways(system, others, this::refuse); askAgainAfter(system);
+delegates.values().forEach(each -> each.moveTo(system, gateways.guarded()));
+}
+
+/** A client with another pass, which moves and ends with this one. */
+GatewayClient onBehalfOf(Pass other) {
+return delegates.computeIfAbsent(other, any -> new GatewayClient(system(), gateways.guarded(), patience, Optional.of(() -> other)));
+}
 
     /** Nobody else would say that what a system was asked is lost with it. */
     private void askAgainAfter(ActorSystem<?> system) {
@@ -278,7 +285,8 @@ final class GatewayClient implements AutoCloseable {
         }
         pending.forEach(question -> fail(question, String.valueOf(ended)));
         endCoordination(why);
-    }
+delegates.values().forEach(each -> each.end(why));
+}
 
     /** Nothing is to be asked here, as the cluster runs another version. */
     private void refuse(ClusterUnavailableException why) {

@@ -163,7 +163,13 @@ public final class GatewaySession implements ClusterSession, RuntimeSession {
         return view;
     }
 
-    private OperationEncoder encoder() {
+    @Override
+public ClusterSession onBehalfOf(Pass pass) {
+GatewayClient client = gateway.onBehalfOf(pass);
+return new GatewaySession(new Clients(client, client), transfer, codec, () -> false);
+}
+
+private OperationEncoder encoder() {
         return encoder(ProgramCode.NONE);
     }
 

@@ -1,5 +1,8 @@
 package io.akkord.actors.client;
 
+import io.akkord.api.GraphRejectedException;
+import io.akkord.actors.membership.VersionAnnouncement;
+import io.akkord.actors.membership.Addresses;
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -52,7 +55,15 @@ final class Gateways {
         return given.stream().allMatch(Address::hasGlobalScope) ? given : Members.coordinators(system);
     }
 
-    private ActorRef<GatewayCommand> at(int way) {
+    /** The same nodes by way of their guards, which a node's own session does not pass. */
+List<ActorRef<GatewayCommand>> guarded() {
+if (Addresses.isAlone(system)) {
+throw new GraphRejectedException("this program is in no cluster, so it has no users");
+}
+return all.stream().map(ref -> ref.path().address().hasGlobalScope() ? ref : VersionAnnouncement.gateway(system, system.address())).toList();
+}
+
+private ActorRef<GatewayCommand> at(int way) {
         return all.get(Math.floorMod(way, all.size()));
     }
 

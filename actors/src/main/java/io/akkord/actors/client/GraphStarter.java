@@ -1,5 +1,7 @@
 package io.akkord.actors.client;
 
+import io.akkord.api.internal.QueryLabel;
+import io.akkord.core.graph.QueryLine;
 import io.akkord.actors.access.StreamOwnership;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
@@ -141,7 +143,7 @@ final class GraphStarter {
             Results.await(gateway.version().confirmNewest());
             segment = new GraphCompiler(encoderOf(id), options).extend(graph.outputs());
         }
-        Submitter.Encoded encoded = Submitter.Encoded.of(segment);
+        Submitter.Encoded encoded = Submitter.Encoded.of(labelled(segment));
         GraphOptions journaled = options.withoutId();
         long life = names.life(id);
         CompletionStage<?> accepted = submitter.send(
@@ -163,7 +165,11 @@ final class GraphStarter {
         return new Submitted<>(handle, accepted, compiler.hasMetSupersedingTasks());
     }
 
-    /** The id of a request to a stream says what is asked, to the guard and in the audit trail. */
+    private GraphSegment labelled(GraphSegment segment) {
+return QueryLabel.current().filter(any -> gateway.version().isKnownAsNewest()).map(label -> QueryLine.add(label, segment)).orElse(segment);
+}
+
+/** The id of a request to a stream says what is asked, to the guard and in the audit trail. */
     private static String prefixOf(Graph graph) {
         return graph.outputs().values().stream()
                 .findFirst()

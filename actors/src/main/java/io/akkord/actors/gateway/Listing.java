@@ -1,5 +1,6 @@
 package io.akkord.actors.gateway;
 
+import io.akkord.core.admin.GraphSummary;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
@@ -90,16 +91,12 @@ final class Listing extends AbstractBehavior<Object> {
         } else if (answer.reply() instanceof ClientReply.Damaged damaged) {
             statuses.add(damaged.asStatus(new GraphId(answer.graph())));
         } else if (answer.reply() == null) {
-            statuses.add(silent(new GraphId(answer.graph())));
+            statuses.add(GraphSummary.notAnswering(new GraphId(answer.graph()), PATIENCE).status());
         }
         return endIfAll();
     }
 
-    private static GraphStatus silent(GraphId id) {
-        String message = "the graph did not answer within " + PATIENCE.toSeconds()
-                + " s; its coordinator is busy or starts, so ask again, and then look into its log";
-        return new GraphStatus(id, GraphStatus.State.NOT_ANSWERING, 0, 0, 0, 0, 0, 0, 0, 0, Optional.of(message));
-    }
+    
 
     private Behavior<Object> endIfAll() {
         if (missing > 0) {

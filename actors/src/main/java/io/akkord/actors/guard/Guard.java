@@ -80,7 +80,7 @@ public final class Guard {
     }
 
     private void route(GatewayCommand asSent, Asked asked) {
-        if (inspection.isOfNode(asked.request())) {
+        if (asked.pass().isEmpty() && inspection.isOfNode(asked.request())) {
             inquiry.gateway().tell(asked.command());
         } else if (inspection.isCoordinator()) {
             inspectUnlessForAnother(asSent, asked);

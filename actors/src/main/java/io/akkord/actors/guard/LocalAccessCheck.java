@@ -1,5 +1,6 @@
 package io.akkord.actors.guard;
 
+import io.akkord.actors.protocol.AdminReply;
 import akka.actor.Address;
 import akka.actor.typed.ActorSystem;
 import io.akkord.actors.access.AccessPolicy;
@@ -39,7 +40,7 @@ public final class LocalAccessCheck {
     /** Why an operator's question is not answered. */
     public Optional<String> refusal(AdminCommand command, Optional<Pass> pass) {
         Request request = Request.of(command);
-        if (isOfNode(request)) {
+        if (pass.isEmpty() && isOfNode(request)) {
             return Optional.empty();
         }
         if (!isCoordinator) {
@@ -50,7 +51,13 @@ public final class LocalAccessCheck {
         return refusal;
     }
 
-    /** Only coordinators know the users. */
+    /** Answers for a pass that was not refused. While no user is listed, any pass gets that far, and so proves nothing. */
+public AdminReply identify(Optional<Pass> pass) {
+return pass.flatMap(shown -> access.users().named(shown.name())).<AdminReply>map(user -> new AdminReply.Identified(user.right()))
+.orElseGet(() -> new AdminReply.Refused("the cluster lists no users, so it cannot check a token; an operator adds one with: akkord token NAME"));
+}
+
+/** Only coordinators know the users. */
     boolean isCoordinator() {
         return isCoordinator;
     }

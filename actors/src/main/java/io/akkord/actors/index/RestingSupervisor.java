@@ -1,5 +1,6 @@
 package io.akkord.actors.index;
 
+import io.akkord.core.admin.ListedGraph;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -117,7 +118,7 @@ public final class RestingSupervisor {
 
     /** A client that is about to submit asks without wanting the answer, so that the history is read meanwhile. */
     private boolean isQuestion(GraphCommand command) {
-        return command instanceof GraphCommand.DescribeGraph
+        return command instanceof GraphCommand.DescribeGraph || command instanceof GraphCommand.GetListing
                 || (command instanceof GraphCommand.GetStatus get
                         && !get.replyTo().equals(system.ignoreRef()));
     }
@@ -131,7 +132,9 @@ public final class RestingSupervisor {
         GraphSummary summary = graph.summary(Addresses.of(system), node.pause().get());
         if (question instanceof GraphCommand.DescribeGraph describe) {
             GraphReports.describe(system, node.settings().storage().backend(), summary, describe.replyTo());
-        } else if (question instanceof GraphCommand.GetStatus get) {
+        } else if (question instanceof GraphCommand.GetListing get) {
+get.replyTo().tell(new ClientReply.Listed(ListedGraph.of(summary, graph.details())));
+} else if (question instanceof GraphCommand.GetStatus get) {
             get.replyTo().tell(new ClientReply.Status(summary.status()));
         }
     }

@@ -16,6 +16,7 @@ public final class Sampler {
     private final String worker;
     private final Supplier<WorkerMetrics> figures;
     private final TransferTally tally;
+private final OutputTally outputs;
     private final Supplier<List<Measurement.Setting>> settings;
     private long lastNanos;
     private long lastCpuNanos;
@@ -25,11 +26,12 @@ public final class Sampler {
     public Sampler(
             String worker,
             Supplier<WorkerMetrics> figures,
-            TransferTally tally,
+            TransferTally tally, OutputTally outputs,
             Supplier<List<Measurement.Setting>> settings) {
         this.worker = worker;
         this.figures = figures;
         this.tally = tally;
+this.outputs = outputs;
         this.settings = settings;
     }
 
@@ -43,7 +45,7 @@ public final class Sampler {
     List<Measurement> take(String node, List<String> unheard) {
         long now = System.currentTimeMillis();
         TransferTally.Taken moved = tally.take();
-        List<Measurement> all = new ArrayList<>();
+        List<Measurement> all = new ArrayList<>(outputs.take(node, now));
         for (Measurement.Transfer each : moved.transfers()) {
             all.add(new Measurement.Transfer(
                     node, each.millis(), each.way(), each.graph(), each.task(), each.micros(), each.bytes()));

@@ -1,5 +1,6 @@
 package io.akkord.actors.protocol;
 
+import io.akkord.core.admin.GraphQuery;
 import akka.actor.typed.ActorRef;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -33,7 +34,13 @@ public sealed interface AdminCommand {
     /** To a coordinator that supports the newest version. Answer: {@link AdminReply.Names}, behind this key. */
     record ListNames(String behind, ActorRef<AdminReply> replyTo) implements AdminCommand {}
 
-    /** Answer: {@link AdminReply.End}. */
+    /** In a cluster of the newest version. Answer: {@link AdminReply.Found}. */
+record SearchGraphs(GraphQuery query, String cursor, int limit, ActorRef<AdminReply> replyTo) implements AdminCommand {}
+
+/** In a cluster of the newest version, and {@link Signed}. Answer: {@link AdminReply.Identified}. */
+record Identify(ActorRef<AdminReply> replyTo) implements AdminCommand {}
+
+/** Answer: {@link AdminReply.End}. */
     record GetEnd(String history, ActorRef<AdminReply> replyTo) implements AdminCommand {}
 
     /**
@@ -74,6 +81,8 @@ public sealed interface AdminCommand {
                         @JsonSubTypes.Type(value = GetCoordinators.class, name = "GetCoordinators"),
                         @JsonSubTypes.Type(value = ListHistories.class, name = "ListHistories"),
                         @JsonSubTypes.Type(value = ListNames.class, name = "ListNames"),
+@JsonSubTypes.Type(value = SearchGraphs.class, name = "SearchGraphs"),
+@JsonSubTypes.Type(value = Identify.class, name = "Identify"),
                         @JsonSubTypes.Type(value = GetEnd.class, name = "GetEnd"),
                         @JsonSubTypes.Type(value = ReadEvents.class, name = "ReadEvents"),
                         @JsonSubTypes.Type(value = ListStateFiles.class, name = "ListStateFiles"),

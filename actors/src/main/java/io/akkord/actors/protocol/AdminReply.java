@@ -1,5 +1,7 @@
 package io.akkord.actors.protocol;
 
+import io.akkord.core.access.Right;
+import io.akkord.core.admin.GraphPage;
 import io.akkord.core.admin.NodeReport;
 import io.akkord.persistence.store.StoredName;
 import java.util.List;
@@ -26,7 +28,13 @@ public sealed interface AdminReply {
     /** A page of persistence ids in ascending order. */
     record Histories(List<String> ids, boolean more) implements AdminReply {}
 
-    /** Number of the last event that is committed; 0 if there is none. */
+    /** @param page empty if the journal has no usable index */
+record Found(Optional<GraphPage> page) implements AdminReply {}
+
+/** The right of the listed user whose name the pass has proved. */
+record Identified(Right right) implements AdminReply {}
+
+/** Number of the last event that is committed; 0 if there is none. */
     record End(long number) implements AdminReply {}
 
     /** None if there are no more. */

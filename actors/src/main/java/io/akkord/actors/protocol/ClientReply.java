@@ -1,5 +1,6 @@
 package io.akkord.actors.protocol;
 
+import io.akkord.core.admin.ListedGraph;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.TaskStatus;
@@ -32,6 +33,8 @@ public sealed interface ClientReply {
 
     /** @param code of the program that submitted the graph; empty if there is no such graph */
     record Program(Optional<ProgramCode> code) implements ClientReply {}
+
+record Listed(ListedGraph graph) implements ClientReply {}
 
     /**
      * A page of the names of the graph's outputs.

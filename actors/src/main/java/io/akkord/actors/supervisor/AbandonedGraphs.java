@@ -1,5 +1,6 @@
 package io.akkord.actors.supervisor;
 
+import java.util.Optional;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -65,7 +66,12 @@ public final class AbandonedGraphs {
         return wait && (waiting == null ? !wanted.contains(graph) : waiting.contains(graph));
     }
 
-    /** The graph is not unfinished, so if it is submitted or resumed from now on, it is this program's. */
+    /** Why an unfinished graph does not go on by itself; empty if it does. */
+public Optional<String> pauseOf(String graph) {
+return isWaiting(graph) ? Optional.of(PAUSE) : Optional.empty();
+}
+
+/** The graph is not unfinished, so if it is submitted or resumed from now on, it is this program's. */
     synchronized void begins(String graph) {
         if (wait && waiting == null) {
             own.add(graph);

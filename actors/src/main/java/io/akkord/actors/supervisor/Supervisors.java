@@ -54,9 +54,7 @@ public interface Supervisors extends Extension {
                 GraphSupervisor.stop(),
                 id,
                 new RestingSupervisor.Node(
-                        environment.settings(), environment.space(), environment.pruner(), () -> Optional.of(
-                                        AbandonedGraphs.PAUSE)
-                                .filter(any -> environment.leftovers().isWaiting(id.value()))));
+                        environment.settings(), environment.space(), environment.pruner(), () -> environment.leftovers().pauseOf(id.value())));
     }
 
     /** Not for commands only: much is logged when the journal has answered. */

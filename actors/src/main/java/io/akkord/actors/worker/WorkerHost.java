@@ -1,5 +1,6 @@
 package io.akkord.actors.worker;
 
+import io.akkord.actors.measure.OutputTally;
 import akka.actor.typed.ActorRef;
 import io.akkord.actors.measure.TransferTally;
 import io.akkord.actors.membership.SleeplessClock;
@@ -61,6 +62,7 @@ public final class WorkerHost implements AutoCloseable {
     private final OuterSessions sessions = new OuterSessions();
     private final PermitSource permits = new PermitSource();
     private final TransferTally transfers = new TransferTally();
+private final OutputTally outputs = new OutputTally();
     private final ResultStore results;
     private final CheckpointStore checkpoints;
     private final SpaceGauge space;
@@ -210,6 +212,8 @@ public final class WorkerHost implements AutoCloseable {
     public TransferTally transfers() {
         return transfers;
     }
+
+public OutputTally outputs() { return outputs; }
 
     public OuterSessions sessions() {
         return sessions;

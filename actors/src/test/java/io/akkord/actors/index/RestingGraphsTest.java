@@ -106,7 +106,7 @@ class RestingGraphsTest {
             // Only the index knows this status.
             GraphStatus marked =
                     new GraphStatus(ID, GraphStatus.State.RUNNING, 1, 0, 0, 0, 0, 0, 1, 0, Optional.of("indexed"));
-            byte[] entry = IndexCodec.encode(new RestingGraph(marked, Long.MAX_VALUE, 0, Optional.empty()));
+            byte[] entry = IndexCodec.encode(new RestingGraph(marked, Long.MAX_VALUE, 0, Optional.empty(), written.details()));
             long last = node.session().admin().journal().highestSequenceNumber(GraphHistories.idOf(ID));
             assertThat(Patience.failure(index.rest(ID, last - 1, entry))).isInstanceOf(HistoryChangedException.class);
             Patience.get(index.rest(ID, last, entry));

@@ -1,5 +1,6 @@
 package io.akkord.actors.node;
 
+import io.akkord.persistence.store.IndexChanges;
 import io.akkord.api.GraphId;
 import io.akkord.persistence.store.GraphIndex;
 import io.akkord.persistence.store.HistoryPage;
@@ -90,4 +91,9 @@ public final class EmptyIndex implements GraphIndex {
     public CompletionStage<Void> erased(GraphId graph, long lastEvent, boolean wholly) {
         return CompletableFuture.allOf();
     }
+
+@Override
+public CompletionStage<IndexChanges> changes(boolean fromStart) {
+return CompletableFuture.completedStage(new IndexChanges(true, List.of(), List.of()));
+}
 }

@@ -1,5 +1,11 @@
 package io.akkord.actors.protocol;
 
+import io.akkord.core.access.Right;
+import io.akkord.core.admin.GraphPage;
+import io.akkord.api.internal.QueryLabel;
+import io.akkord.core.admin.GraphQuery;
+import java.util.Map;
+import io.akkord.core.admin.ListedGraph;
 import akka.actor.typed.ActorRef;
 import io.akkord.core.admin.Condition;
 import io.akkord.core.admin.GraphSummary;
@@ -25,6 +31,11 @@ final class AdminMessages {
                 new AdminCommand.GetWorkload(30_000, true, operator),
                 new AdminCommand.ListHistories("graph|a", operator),
                 new AdminCommand.ListNames("a", operator),
+new AdminCommand.SearchGraphs(new GraphQuery(GraphQuery.Scope.JOBS, "a", "b", List.of("FAILED"), "ada", 7), "7 a", 50, operator),
+new AdminCommand.Identify(operator),
+new AdminReply.Identified(Right.VIEWER),
+new AdminReply.Found(Optional.of(new GraphPage(List.of(listed()), 2, Map.of("FAILED", 2), "7 a", 1))),
+new ClientReply.Listed(listed()),
                 new AdminCommand.GetEnd("graph|g-1", operator),
                 new AdminCommand.ReadEvents("graph|g-1", 7, 100, 16, 99, operator),
                 new AdminCommand.ListStateFiles("s", "s.1/a", operator),
@@ -72,4 +83,8 @@ final class AdminMessages {
                 new NodeReport(
                         "host:2", List.of(), NodeReport.State.UNREACHABLE, "", Optional.empty(), Optional.empty()));
     }
+
+private static ListedGraph listed() {
+return ListedGraph.of(GraphSummary.of(RemoteMessages.status()), new ListedGraph.Details(7, 1, Optional.of(new QueryLabel("q1", "run", "select 1"))));
+}
 }

@@ -1,5 +1,7 @@
 package io.akkord.persistence.index;
 
+import io.akkord.api.internal.QueryLabel;
+import io.akkord.core.admin.ListedGraph;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.graph.Provenance;
@@ -44,6 +46,7 @@ public final class IndexCodec {
         PackedWriter out = new PackedWriter().oneByte(FORMAT).signed(graph.wakeMillis());
         write(out, graph.status());
         write(out.signed(graph.endedMillis()), graph.provenance());
+write(out, graph.details());
         return withChecksum(graph.status().id().key(), 0, out);
     }
 
@@ -52,7 +55,7 @@ public final class IndexCodec {
         try {
             PackedReader in = checked(graph.key(), 0, entry);
             long wakeMillis = in.signed();
-            return Optional.of(new RestingGraph(status(in, graph), wakeMillis, in.signed(), provenance(in)));
+            return Optional.of(new RestingGraph(status(in, graph), wakeMillis, in.signed(), provenance(in), details(in)));
         } catch (IllegalArgumentException unreadable) {
             return Optional.empty();
         }
@@ -148,7 +151,16 @@ public final class IndexCodec {
         return in.oneByte() == 0 ? Optional.empty() : Optional.of(new Provenance(in.text(), in.text()));
     }
 
-    private static GraphStatus.State state(int position) {
+    private static void write(PackedWriter out, ListedGraph.Details details) {
+out.signed(details.submittedMillis()).signed(details.failedTasks()).oneByte(details.query().isPresent() ? 1 : 0);
+details.query().ifPresent(query -> out.text(query.id()).text(query.step()).text(query.text()));
+}
+
+private static ListedGraph.Details details(PackedReader in) {
+return new ListedGraph.Details(in.signed(), (int) in.signed(), in.oneByte() == 0 ? Optional.empty() : Optional.of(new QueryLabel(in.text(), in.text(), in.text())));
+}
+
+private static GraphStatus.State state(int position) {
         GraphStatus.State[] all = GraphStatus.State.values();
         if (position >= all.length) {
             throw new IllegalArgumentException("the state " + position + " is unknown");

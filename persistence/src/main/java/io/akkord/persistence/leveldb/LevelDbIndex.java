@@ -1,5 +1,6 @@
 package io.akkord.persistence.leveldb;
 
+import io.akkord.persistence.store.IndexChanges;
 import akka.actor.ActorRef;
 import akka.actor.NoSerializationVerificationNeeded;
 import io.akkord.api.GraphId;
@@ -168,6 +169,7 @@ final class LevelDbIndex implements GraphIndex {
             return write(journal, true, batch -> {
                 for (Tombstone each : unchanged) {
                     histories.append(batch, each);
+journal.changed().note(each.graph().key());
                     each.name().ifPresent(name -> IndexKeys.put(batch::put, name));
                     IndexKeys.put(batch::put, each.graph().key(), IndexedState.DELETED);
                 }
@@ -253,6 +255,7 @@ final class LevelDbIndex implements GraphIndex {
         return write(journal, isDurable, batch -> {
             for (String id : ids) {
                 String key = GraphHistories.keyOf(id);
+journal.changed().note(key);
                 histories
                         .state(id, now)
                         .ifPresentOrElse(
@@ -281,4 +284,9 @@ final class LevelDbIndex implements GraphIndex {
                 }))
                 .thenRun(() -> {});
     }
+
+@Override
+public CompletionStage<IndexChanges> changes(boolean fromStart) {
+return run((journal, keys) -> journal.changed().take(keys, fromStart));
+}
 }

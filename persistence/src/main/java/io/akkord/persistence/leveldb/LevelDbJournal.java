@@ -61,7 +61,8 @@ public final class LevelDbJournal extends LeveldbJournal {
     private final List<Waiting> waiting = new ArrayList<>();
     private List<AtomicWrite> writing = List.of();
     private final ReadWriteLock open = new ReentrantReadWriteLock();
-    private volatile boolean closing;
+    private final ChangedGraphs changed = new ChangedGraphs();
+private volatile boolean closing;
     private @Nullable HistoryNumbers numbers;
 
     /** For Akka; see {@link #start}. */
@@ -90,7 +91,9 @@ public final class LevelDbJournal extends LeveldbJournal {
         akka$persistence$journal$leveldb$LeveldbIdMapping$$idMap_$eq(scala.collection.immutable.Map$.MODULE$.empty());
     }
 
-    HistoryNumbers numbers() {
+    ChangedGraphs changed() { return changed; }
+
+HistoryNumbers numbers() {
         return Objects.requireNonNull(numbers);
     }
 
@@ -203,11 +206,12 @@ public final class LevelDbJournal extends LeveldbJournal {
         });
     }
 
-    private static void index(AtomicWrite write, WriteBatch batch) {
+    private void index(AtomicWrite write, WriteBatch batch) {
         if (!GraphHistories.isGraph(write.persistenceId())) {
             return;
         }
-        for (PersistentRepr event : CollectionConverters.asJava(write.payload())) {
+        changed.note(GraphHistories.keyOf(write.persistenceId()));
+for (PersistentRepr event : CollectionConverters.asJava(write.payload())) {
             if (event.payload() instanceof JournalRecord record) {
                 IndexedStates.enteredWith(record)
                         .ifPresent(

@@ -1,5 +1,6 @@
 package io.akkord.persistence.postgres;
 
+import io.akkord.persistence.store.IndexChanges;
 import akka.actor.typed.ActorSystem;
 import akka.persistence.jdbc.db.SlickExtension;
 import akka.persistence.jdbc.db.SlickExtensionImpl;
@@ -88,7 +89,8 @@ public final class PostgresIndex implements GraphIndex {
 
     private final JdbcBackend.DatabaseDef database;
     private final IndexTables tables;
-    private volatile boolean hasTables;
+    private final HistoryEnds ends = new HistoryEnds();
+private volatile boolean hasTables;
 
     /** Of the journal that this actor system writes. */
     public PostgresIndex(ActorSystem<?> system) {
@@ -127,7 +129,12 @@ public final class PostgresIndex implements GraphIndex {
         return run(connection -> new StateTable(tables).page(connection, behind, most), this::refuse);
     }
 
-    @SuppressWarnings("TypeParameterUnusedInFormals") // it never returns
+    @Override
+public CompletionStage<IndexChanges> changes(boolean fromStart) {
+return run(connection -> ends.changes(tables, connection, fromStart), this::refuse);
+}
+
+@SuppressWarnings("TypeParameterUnusedInFormals") // it never returns
     private <T> T refuse() {
         throw new IndexUnusableException(
                 "the schema " + tables.schema() + " has no tables for the index of graphs; its owner can add them with:"

@@ -28,7 +28,14 @@ public interface GraphIndex {
     /** At most so many states, by the keys of their graphs in ascending order, behind a key; the empty key is before all. */
     CompletionStage<List<Map.Entry<String, IndexedState>>> states(String behind, int most);
 
-    /** Has a graph that has ended count as ended at this later time. A crash may lose that. */
+    /**
+ * The graphs that have changed since the last call. It serves one reader, who waits for each answer.
+ *
+ * @param fromStart whether the reader knows nothing, and so wants all graphs
+ */
+CompletionStage<IndexChanges> changes(boolean fromStart);
+
+/** Has a graph that has ended count as ended at this later time. A crash may lose that. */
     CompletionStage<Void> used(GraphId graph, long millis);
 
     /** The record of a name, whether or not it has expired. */

@@ -27,7 +27,7 @@ public final class JavaFunction {
         Signature signature = new Signature(
                 Portable.of(function), Stream.of(parameters).map(ClassToken::of).toList(), ClassToken.of(result));
         return new JavaFunction(
-                new FunctionBinding(runner.compute(Task.call(Signature::name, signature)), signature, false));
+                new FunctionBinding(Runner.reported(() -> runner.session().compute(Task.call(Signature::name, signature))), signature, false));
     }
 
     /** The same function, which is given null for NULL. Otherwise such an argument makes the result NULL, without a call. */

@@ -1,5 +1,7 @@
 package io.akkord.table;
 
+import io.akkord.api.internal.QueryLabel;
+import io.akkord.table.query.QueryLabels;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
@@ -24,24 +26,29 @@ record Runner(
         long partitionBytes,
         long resultBytes,
         Notices notices,
-        RejectTables rejects,
+        RejectTables rejects, QueryLabels labels,
         Optional<String> name) {
     /** Leaves room for the steps. */
     static final int LONGEST_NAME = 80;
 
     Runner named(Optional<String> other) {
-        return new Runner(session, partitionBytes, resultBytes, notices, rejects, other);
+        return new Runner(session, partitionBytes, resultBytes, notices, rejects, labels, other);
     }
 
     Runner sized(long partition, long result) {
-        return new Runner(session, partition, result, notices, rejects, name);
+        return new Runner(session, partition, result, notices, rejects, labels, name);
     }
 
     Runner telling(Notices other) {
-        return new Runner(session, partitionBytes, resultBytes, other, rejects, name);
+        return new Runner(session, partitionBytes, resultBytes, other, rejects, labels, name);
     }
 
-    /** For a further graph of the same action. */
+    /** For a statement, whose graphs are labelled apart from those of others. */
+Runner forStatement() {
+return new Runner(session, partitionBytes, resultBytes, notices, rejects, new QueryLabels(), name);
+}
+
+/** For a further graph of the same action. */
     Runner step(String step) {
         return named(name.map(first -> first + "." + step));
     }
@@ -52,8 +59,7 @@ record Runner(
     }
 
     Query plan(Relation relation) {
-        Query query = reported(
-                () -> Query.plan(session, relation, partitionBytes, step("plan").name()));
+        Query query = reported(labels.planning(relation), () -> Query.plan(session, relation, partitionBytes, step("plan").name()));
         notices.planned(query);
         return query;
     }
@@ -66,12 +72,20 @@ record Runner(
     }
 
     List<SkippedRows> skippedBy(Query query) {
-        return reported(() -> rejects.count(session, query, step("rejects").name()));
+        return reported(labels.step("check"), () -> rejects.count(session, query, step("rejects").name()));
     }
 
     <T> T compute(Task<T> task) {
-        return reported(() -> name.isPresent() ? session.compute(name.get(), task) : session.compute(task));
-    }
+        return compute(labels.running(), task);
+}
+
+<T> T compute(QueryLabel label, Task<T> task) {
+return reported(label, () -> name.isPresent() ? session.compute(name.get(), task) : session.compute(task));
+}
+
+private static <T> T reported(QueryLabel label, Supplier<T> work) {
+return reported(() -> label.during(work));
+}
 
     static <T> T reported(Supplier<T> work) {
         try {

@@ -1,5 +1,6 @@
 package io.akkord.table;
 
+import io.akkord.table.query.QueryLabels;
 import io.akkord.api.Operation1;
 import io.akkord.api.Operation2;
 import io.akkord.api.Operation3;
@@ -59,7 +60,7 @@ public final class Tables {
 
     public static Tables in(Session session) {
         return new Tables(new Runner(
-                session, PARTITION_BYTES, RESULT_BYTES, new Notices.Logged(), new RejectTables(), Optional.empty()));
+                session, PARTITION_BYTES, RESULT_BYTES, new Notices.Logged(), new RejectTables(), new QueryLabels(), Optional.empty()));
     }
 
     /** About so many bytes of uncompressed files are read by one task. Default: 64 MiB. */
@@ -241,12 +242,13 @@ public final class Tables {
                 filled.add(BoundSql.argument(argument));
             }
         }
-        return withFiles(BoundSql.filled(text, filled), inputs, List.of());
+        return new Tables(runner.forStatement()).withFiles(text, BoundSql.filled(text, filled), inputs, List.of());
     }
 
     /** A virtual column is added only when the query fails without it, because a file or another table may have such a column. */
-    private Table withFiles(BoundSql query, Map<String, Relation> named, List<String> virtual) {
-        FileReferences files = runner.compute(FileReferences.in(query.sql(), named.keySet(), virtual));
+    private Table withFiles(String text, BoundSql query, Map<String, Relation> named, List<String> virtual) {
+        FileReferences files = runner.compute(runner.labels().parsing(text), FileReferences.in(query.sql(), named.keySet(), virtual));
+runner.labels().parsed(text, files.sql());
         Map<String, Relation> inputs = new HashMap<>(named);
         files.tables().forEach(file -> inputs.put(file.name(), new Relation.Scan(file.source())));
         Relation relation = new BoundSql(files.sql(), query.bindings()).over(inputs, ColumnUse.ANY);
@@ -260,8 +262,7 @@ public final class Tables {
                 // Any other error is left to the action, as for all queries.
                 Optional<String> missing = VirtualColumns.missingIn(refused).filter(name -> !virtual.contains(name));
                 if (missing.isPresent()) {
-                    return withFiles(
-                            query,
+                    return withFiles(text, query,
                             named,
                             Stream.concat(virtual.stream(), missing.stream()).toList());
                 }

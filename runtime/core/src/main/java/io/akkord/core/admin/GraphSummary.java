@@ -1,5 +1,7 @@
 package io.akkord.core.admin;
 
+import java.time.Duration;
+import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.graph.Provenance;
 import java.util.List;
@@ -39,7 +41,13 @@ public record GraphSummary(
         return new GraphSummary(status, Condition.NONE, Optional.empty(), 0, 0, "", List.of());
     }
 
-    public GraphSummary submittedAt(long millis) {
+    /** Of a graph that is there, and did not answer in this time. */
+public static GraphSummary notAnswering(GraphId id, Duration patience) {
+String message = "the graph did not answer within " + patience.toSeconds() + " s; its coordinator is busy or starts, so ask again, and then look into its log";
+return of(new GraphStatus(id, GraphStatus.State.NOT_ANSWERING, 0, 0, 0, 0, 0, 0, 0, 0, Optional.of(message)));
+}
+
+public GraphSummary submittedAt(long millis) {
         return new GraphSummary(status, condition, provenance, millis, endedMillis, coordinator, shares);
     }
 

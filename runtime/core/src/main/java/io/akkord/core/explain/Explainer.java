@@ -112,7 +112,7 @@ public final class Explainer implements EventSink {
         return Optional.of(new Explanation(
                 task,
                 graph.key(task),
-                graph.operation(task).displayName(),
+                OperationNames.of(graph, graph.operationRow(task)),
                 stateOf(task),
                 reason(inputs),
                 past.sharding().map(Enum::name).orElse(""),

@@ -249,8 +249,19 @@ public final class CompiledGraph {
     /** The key that the user gave, or the derived one. */
     public String key(int task) {
         int row = keys.rowOf(task);
-        return row >= 0 ? keys.text(row) : operation(task).displayName() + "#" + task;
-    }
+        return row >= 0 ? keys.text(row) : derivedName(operation(task)) + "#" + task;
+}
+
+/** A fused chain is named by its first and last operation, such as {@code Logs.read..Logs.count}. */
+private String derivedName(OperationSpec operation) {
+int[] steps = operation.steps();
+if (steps.length == 0) {
+return operation.displayName();
+}
+String first = operationAt(steps[0]).displayName();
+String last = operationAt(steps[steps.length - 1]).displayName();
+return first.equals(last) ? first : first + ".." + last;
+}
 
     /** The task of an output's name, a user's key, a derived key or {@link TaskNames#ofNumber}; -1 if there is none. */
     public int findNamed(String name) {
@@ -278,7 +289,11 @@ public final class CompiledGraph {
             }
             task = task * 10 + digit;
         }
-        return task < taskCount() && key(task).equals(key) ? task : -1;
+        if (task >= taskCount() || hasKey(task)) {
+return -1;
+}
+// Earlier releases call each fused chain "fused".
+return key(task).equals(key) || key.equals(operation(task).displayName() + "#" + task) ? task : -1;
     }
 
     /**

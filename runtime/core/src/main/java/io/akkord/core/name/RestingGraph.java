@@ -1,5 +1,6 @@
 package io.akkord.core.name;
 
+import io.akkord.core.admin.ListedGraph;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.admin.Condition;
@@ -20,7 +21,7 @@ import java.util.Optional;
  * @param endedMillis 0 unless it has ended
  * @param provenance empty if its client has not said
  */
-public record RestingGraph(GraphStatus status, long wakeMillis, long endedMillis, Optional<Provenance> provenance) {
+public record RestingGraph(GraphStatus status, long wakeMillis, long endedMillis, Optional<Provenance> provenance, ListedGraph.Details details) {
 
     /** Empty unless the graph rests. */
     public static Optional<RestingGraph> of(GraphId id, GraphView state) {
@@ -35,7 +36,7 @@ public record RestingGraph(GraphStatus status, long wakeMillis, long endedMillis
                 StatusReport.of(state, id, 0, message),
                 passivation.map(event -> Passivation.wakeMillis(event)).orElse(0L),
                 state.endedMillis(),
-                Summaries.provenance(state));
+                Summaries.provenance(state), Summaries.details(state));
     }
 
     /**
@@ -57,7 +58,12 @@ public record RestingGraph(GraphStatus status, long wakeMillis, long endedMillis
                 List.of());
     }
 
-    private GraphStatus pausedBy(String pause) {
+    /** As {@link #summary}, for a search. */
+public ListedGraph listed(String coordinator, Optional<String> pause) {
+return ListedGraph.of(summary(coordinator, pause), details);
+}
+
+private GraphStatus pausedBy(String pause) {
         return new GraphStatus(
                 status.id(),
                 status.state(),

@@ -345,7 +345,16 @@ public final class ValueCodec {
         }
     }
 
-    private ValueReader reader(byte[] bytes) {
+    /**
+ * Reads a value for display. Objects come as {@link io.akkord.execution.value.layout.Classless} if the value names their members.
+ *
+ * @throws RuntimeException if it is damaged, or needs a class that is missing or not allowed
+ */
+public @Nullable Object decodeWithoutClasses(byte[] bytes) {
+return reader(bytes).value(MemberFilter.ALL);
+}
+
+private ValueReader reader(byte[] bytes) {
         return new ValueReader(bytes, 0, bytes.length, classes);
     }
 

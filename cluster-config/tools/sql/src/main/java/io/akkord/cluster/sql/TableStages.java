@@ -1,5 +1,6 @@
 package io.akkord.cluster.sql;
 
+import io.akkord.table.query.QueryLabels;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.history.Stages;
 import io.akkord.execution.allow.AllowList;
@@ -24,7 +25,7 @@ public final class TableStages implements Stages {
         try {
             return codec.decode(operation.captured()) instanceof StageTask<?> task
                     ? Optional.of(
-                            "-- " + task.stage().summary() + "\n" + task.stage().select())
+                            "-- " + task.stage().summary() + "\n" + QueryLabels.redacted(task.stage().select()))
                     : Optional.empty();
         } catch (UndecodableException | NotAllowedException e) {
             return Optional.of("-- not shown, as it names classes of the program; explain() of the table shows it");

@@ -32,7 +32,7 @@ public record Rows(Blob parquet, long count) implements Partition {
                 i -> Sql.cast("#" + (i + 1), StoredTypes.of(columns.get(i).type())) + " AS c" + i);
         long count = workspace.execute(
                 "COPY (SELECT " + stored + " FROM (" + select + ")) TO " + Sql.text(file) + " " + FORMAT);
-        return new Rows(Blob.take(file), count);
+        return new Rows(Blob.take(file), workspace.produced(count));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.akkord.table.stage;
 
+import io.akkord.api.internal.RowCount;
 import io.akkord.api.Operation2;
 import io.akkord.table.engine.Binding;
 import io.akkord.table.engine.Partition;
@@ -73,7 +74,10 @@ public record StageTask<R>(Stage stage, List<Binding> bindings, String engine, S
                 for (Given given : inputs) {
                     tables.add(given.input().define(given.open(workspace)));
                 }
-                return sink.take(workspace, Sql.with(tables, stage.select()), stage.columns(), task);
+                workspace.takeProduced();
+R result = sink.take(workspace, Sql.with(tables, stage.select()), stage.columns(), task);
+RowCount.report(workspace.takeProduced());
+return result;
             } catch (SQLException failure) {
                 blameAnInput(inputs, workspace, failure);
                 throw failure;

@@ -49,7 +49,8 @@ public record Batch(List<List<@Nullable Object>> rows, Size size) {
                         taken[0] = taken[0].plus(new Size(bytesOf(values), bytes));
                         return values;
                     });
-            return new Batch(all, taken[0]);
+            workspace.produced(all.size());
+return new Batch(all, taken[0]);
         }
     }
 

@@ -30,7 +30,8 @@ public record RecordSink<T>(ClassToken type) implements Sink<List<T>> {
                 throw new TableException(
                         "column " + Sql.name(columns.get(0).name()) + " has a NULL; filter it out, or take a record");
             }
-            return (T) made;
+            workspace.produced(1);
+return (T) made;
         }));
     }
 }

@@ -23,7 +23,7 @@ public record FilePiece(Blob bytes, long rows) {
                 throws SQLException, IOException {
             Path file = workspace.newFile("");
             long rows = Copy.ofOneFile(format, partition == 0).run(workspace, select, columns, file);
-            return new FilePiece(Blob.take(file), rows);
+            return new FilePiece(Blob.take(file), workspace.produced(rows));
         }
     }
 

@@ -25,7 +25,7 @@ public record PartSink(OutputFolder folder, OutputFormat format, List<String> ke
     public List<Part> take(Workspace workspace, String select, List<Column> columns, int partition)
             throws SQLException, IOException {
         Path written = workspace.newFile("");
-        if (Copy.ofParts(format, keys, columns).run(workspace, select, columns, written) == 0) {
+        if (workspace.produced(Copy.ofParts(format, keys, columns).run(workspace, select, columns, written)) == 0) {
             return List.of();
         }
         if (keys.isEmpty()) {

@@ -1,5 +1,8 @@
 package io.akkord.core.supervisor.status;
 
+import io.akkord.core.supervisor.state.TaskTable;
+import io.akkord.core.graph.QueryLine;
+import io.akkord.core.admin.ListedGraph;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.admin.Condition;
 import io.akkord.core.admin.GraphSummary;
@@ -13,7 +16,9 @@ import java.util.stream.IntStream;
 /** Describes a graph to an operator. Takes time in proportion to its tasks while it runs. */
 public final class Summaries {
 
-    private Summaries() {}
+    private static final int LISTED_QUERY_LENGTH = 500;
+
+private Summaries() {}
 
     /** Without the time of its submission, which only the journal has. */
     public static GraphSummary of(GraphView state, GraphStatus status, Condition condition, String node) {
@@ -27,7 +32,12 @@ public final class Summaries {
                 state.isEnded() ? List.of() : shares(state));
     }
 
-    /** Empty while the graph has no task, or if its client has not said. */
+    public static ListedGraph.Details details(GraphView state) {
+long failed = state.counts().failed() == 0 ? 0 : IntStream.range(0, state.tasks().count()).filter(task -> state.halt(task) == TaskTable.FAILED).count();
+return new ListedGraph.Details(state.isSubmitted() ? state.submittedMillis() : 0, (int) failed, QueryLine.of(state.graph()).map(label -> label.abbreviated(LISTED_QUERY_LENGTH)));
+}
+
+/** Empty while the graph has no task, or if its client has not said. */
     public static Optional<Provenance> provenance(GraphView state) {
         return state.graph().operationCount() == 0
                 ? Optional.empty()

@@ -1,0 +1,97 @@
+package io.akkord.table.query;
+
+import io.akkord.api.internal.Redaction;
+import io.akkord.api.internal.QueryLabel;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
+import java.util.UUID;
+import java.util.TreeMap;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import java.util.Map;
+/**
+ * Labels the graphs of queries for the console. An action is parsed, planned and run by several graphs in one thread. They
+ * get the same id, and the next query begins when that thread plans again after a run. Safe for use by several threads.
+ */
+public final class QueryLabels {
+    private static final int LONGEST_TEXT = 8_000;
+    private static final int DEEPEST = 20;
+    private static final String RUN = "run";
+
+    /** A name, and the string that is assigned to it. */
+    private static final Pattern ASSIGNMENT = Pattern.compile("\\b(\\w++)(['\"]?\\s*+(?::=|=>|:)\\s*+)(?:'[^']*+')++");
+
+    @SuppressWarnings("ThreadLocalUsage") // Each statement has its own series of queries.
+    private final ThreadLocal<@Nullable QueryLabel> last = new ThreadLocal<>();
+
+    /** The texts that the user wrote, by the texts in which the parser has replaced the names of files. */
+    private final Map<String, String> written = new ConcurrentHashMap<>();
+
+    public QueryLabel parsing(String text) {
+        return next("parse", text);
+    }
+
+    /** Shows a parsed statement as the user wrote it from now on. */
+    public void parsed(String text, String rewritten) {
+        written.put(rewritten, text);
+    }
+
+    public QueryLabel planning(Relation relation) {
+        StringBuilder text = new StringBuilder();
+        append(relation, 0, text);
+        return next("plan", text.toString());
+    }
+
+    /** The label of a further graph of the query that this thread has planned last. */
+    public QueryLabel step(String step) {
+        QueryLabel planned = Objects.requireNonNullElseGet(last.get(), () -> next(step, ""));
+        return new QueryLabel(planned.id(), step, planned.text());
+    }
+
+    public QueryLabel running() {
+        QueryLabel label = step(RUN);
+        last.set(label);
+        return label;
+    }
+
+    private QueryLabel next(String step, String text) {
+        QueryLabel before = last.get();
+        String id = before == null || before.step().equals(RUN)
+                ? "q" + Long.toUnsignedString(UUID.randomUUID().getLeastSignificantBits(), Character.MAX_RADIX) : before.id();
+        QueryLabel label = new QueryLabel(id, step, redacted(text.strip())).abbreviated(LONGEST_TEXT);
+        last.set(label);
+        return label;
+    }
+
+    /** Removes the secrets from an SQL text. */
+    public static String redacted(String sql) {
+        return Redaction.message(ASSIGNMENT.matcher(sql).replaceAll(found -> Redaction.namesSecret(found.group(1)) ? "$1$2" + Redaction.MASK : "$0"));
+    }
+
+    private void append(Relation relation, int depth, StringBuilder text) {
+        if (depth > DEEPEST || text.length() > LONGEST_TEXT) {
+            text.append("…");
+        } else if (relation instanceof Relation.Select select) {
+            Map<String, Relation> inputs = new TreeMap<>(select.tables());
+            String own = written.getOrDefault(select.sql(), select.sql());
+            // The text that the user wrote names its files itself.
+            inputs.values().removeIf(input -> input instanceof Relation.Scan && written.containsKey(select.sql()));
+            append(own, inputs, depth, text);
+        } else if (relation instanceof Relation.EachPartition each) {
+            append(each.sql(), Map.of("input", each.input()), depth, text);
+        } else {
+            text.append(relation instanceof Relation.Scan ? "/* files */" : "/* rows */");
+        }
+    }
+
+    private void append(String sql, Map<String, Relation> inputs, int depth, StringBuilder text) {
+        String separator = "WITH ";
+        for (Map.Entry<String, Relation> input : inputs.entrySet()) {
+            text.append(separator).append(input.getKey()).append(" AS (");
+            append(input.getValue(), depth + 1, text);
+            text.append(")\n");
+            separator = ", ";
+        }
+        text.append(sql);
+    }
+}
