@@ -55,19 +55,20 @@ public final class EventRenderer<E> {
 
     /** Number, time, type, size and what is short enough to be read in passing. */
     public String line(StoredEvent<E> stored) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        flatten("", schema.fields(stored.body()), false, fields);
-        String rest = fields.entrySet().stream()
-                .map(field -> field.getKey() + "=" + readable(field.getKey(), field.getValue()))
-                .collect(Collectors.joining(" "));
         return String.format(
                 "%8d  %s  %-17s %9d B  %s",
                 stored.number(),
                 Instant.ofEpochMilli(stored.wallMillis()),
                 stored.body().type(),
                 stored.size(),
-                rest);
-    }
+                fields(stored)); }
+
+/** The end of a {@link #line}: each field as {@code name=value}. */
+public String fields(StoredEvent<E> stored) {
+Map<String, Object> fields = new LinkedHashMap<>();
+flatten("", schema.fields(stored.body()), false, fields);
+return fields.entrySet().stream().map(field -> field.getKey() + "=" + readable(field.getKey(), field.getValue())).collect(Collectors.joining(" "));
+}
 
     private static Object readable(String name, Object value) {
         return name.equals(WALL_TIME) && value instanceof Long millis ? Instant.ofEpochMilli(millis) : value;

@@ -1,5 +1,6 @@
 package io.akkord.api.internal;
 
+import java.util.Objects;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
@@ -32,10 +33,7 @@ public record StreamDetails(long stateBytes, long losses, String waitsFor) {
 
     private static StreamDetails of(Session session, GraphStatus round) {
         try {
-            Map<?, ?> output =
-                    (Map<?, ?>) Results.await(session.attach(round.id()).result(OUTPUT));
-            return new StreamDetails(
-                    number(output, "stateBytes"), number(output, "losses"), String.valueOf(output.get("waitsFor")));
+            return ofOutput((Map<?, ?>) Results.await(session.attach(round.id()).result(OUTPUT)));
         } catch (GraphNotFoundException noSuchOutput) {
             // A round of cluster version 2 has none. If the round itself is gone, this throws again.
             Results.await(session.attach(round.id()).status());
@@ -43,7 +41,11 @@ public record StreamDetails(long stateBytes, long losses, String waitsFor) {
         }
     }
 
-    private static long number(Map<?, ?> output, String name) {
+    public static StreamDetails ofOutput(Map<?, ?> output) {
+return new StreamDetails(number(output, "stateBytes"), number(output, "losses"), Objects.toString(output.get("waitsFor"), ""));
+}
+
+private static long number(Map<?, ?> output, String name) {
         return output.get(name) instanceof Long value ? value : 0;
     }
 

@@ -1,5 +1,6 @@
 package io.akkord.core.history;
 
+import io.akkord.core.supervisor.status.Summaries;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.explain.EventSink;
@@ -14,14 +15,14 @@ import java.util.List;
 /** One life of a graph, from its events. A moment costs time in proportion to the tasks, however many events lie before it. */
 public final class RunHistory implements EventSink {
 
-    private record Entry(long wallMillis, GraphStatus status, int changes) {}
+    private record Entry(long wallMillis, GraphStatus status, String word, int changes) {}
 
     /**
      * The graph after an event.
      *
      * @param phases of each task that it had by then, as ordinals of {@link Phase}
      */
-    public record Moment(long event, long wallMillis, GraphStatus status, byte[] phases) {}
+    public record Moment(long event, long wallMillis, GraphStatus status, String word, byte[] phases) {}
 
     private final GraphId id;
     private final GraphState past = new GraphState();
@@ -43,7 +44,8 @@ public final class RunHistory implements EventSink {
         past.apply(event);
         shape.grow();
         runs.accept(number, wallMillis, event);
-        entries.add(new Entry(wallMillis, past.status(id, 1), phases.after(event)));
+        GraphStatus status = past.status(id, 1);
+entries.add(new Entry(wallMillis, status, Summaries.recorded(state, status).word(), phases.after(event)));
     }
 
     /** Above 1 if older events were deleted; 0 if there is none. */
@@ -62,8 +64,7 @@ public final class RunHistory implements EventSink {
         return new Moment(
                 event,
                 entry.wallMillis(),
-                entry.status(),
-                phases.replay(entry.changes(), entry.status().tasks()));
+                entry.status(), entry.word(), phases.replay(entry.changes(), entry.status().tasks()));
     }
 
     /** For people. */
@@ -80,7 +81,9 @@ public final class RunHistory implements EventSink {
         return state.graph();
     }
 
-    public WorkerTable workers() {
+    public GraphView state() { return state; }
+
+public WorkerTable workers() {
         return state.workers();
     }
 

@@ -1,5 +1,7 @@
 package io.akkord.cluster.console;
 
+import io.akkord.cluster.console.page.Site;
+import io.akkord.core.admin.GraphQuery;
 import io.akkord.api.SettingsException;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.JournalSource;
@@ -37,6 +39,9 @@ final class ConsoleCommand implements Callable<Integer> {
     @Option(names = "--images", paramLabel = "DIR", description = "Show the newest small PNG and JPEG files in here.")
     private @Nullable Path images;
 
+@Option(names = "--full-access", description = "Let the printed key also read values and logs, and act on graphs with the rights of this command.")
+private boolean fullAccess;
+
     ConsoleCommand(CommandContext context) {
         this.context = context;
     }
@@ -49,19 +54,16 @@ final class ConsoleCommand implements Callable<Integer> {
         return journal.use(
                 context,
                 () -> serve(new ClosedJournal(
-                        journal.options().open(), journal.options().measurements(""))),
+                        journal.options().open(), journal.options().measurements(""), () -> journal.options().checkpoints(""))),
                 access -> serve(RunningCluster.of(access.session())));
     }
 
     /** A source that refuses does so here, not in the browser. */
     private int serve(GraphSource opened) {
         try (GraphSource source = opened) {
-            int graphs = source.graphs().size();
+            int graphs = source.search(GraphQuery.of(GraphQuery.Scope.ALL), "", 1).total();
             try (ConsoleServer server = new ConsoleServer(
-                    source,
-                    Optional.ofNullable(images),
-                    port,
-                    Runtime.getRuntime().maxMemory() / 2)) {
+                    new Site(source, Optional.ofNullable(images), Runtime.getRuntime().maxMemory() / 2, fullAccess), port)) {
                 String address = server.address().toString();
                 context.terminal()
                         .say("The console shows " + graphs + (graphs == 1 ? " graph" : " graphs")

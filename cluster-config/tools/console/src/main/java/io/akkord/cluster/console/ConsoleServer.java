@@ -23,8 +23,8 @@ public final class ConsoleServer implements AutoCloseable {
      * @param port 0 for any free one
      * @throws IOException if it cannot listen
      */
-    ConsoleServer(GraphSource source, Optional<Path> images, int port, long mostBytes) throws IOException {
-        this.site = new Site(source, images, mostBytes);
+    ConsoleServer(Site site, int port) throws IOException {
+        this.site = site;
         InetAddress loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
         this.server =
                 Server.start(new HttpSettings(new InetSocketAddress(loopback, port), Optional.empty()), site.routes());
@@ -32,12 +32,12 @@ public final class ConsoleServer implements AutoCloseable {
 
     /** Shows the cluster of a program, on any free port. Closing it leaves the session open. */
     public static ConsoleServer of(Session session) throws IOException {
-        return new ConsoleServer(RunningCluster.of(session), Optional.empty(), 0, Site.bytesOfGuest());
+        return new ConsoleServer(Site.asGuest(RunningCluster.of(session), Optional.empty()), 0);
     }
 
     /** As {@link #of(Session)}, with the newest images of a folder. */
     public static ConsoleServer of(Session session, Path images) throws IOException {
-        return new ConsoleServer(RunningCluster.of(session), Optional.of(images), 0, Site.bytesOfGuest());
+        return new ConsoleServer(Site.asGuest(RunningCluster.of(session), Optional.of(images)), 0);
     }
 
     /** With the key that lets its holder in. */

@@ -16,6 +16,6 @@ public final class CoordinatorConsole implements ConsoleRoutes.Provider {
                 .orElseThrow(() -> new ClusterUnavailableException("this coordinator is in no cluster now"))
                 .runtime()
                 .session());
-        return new Site(cluster, Optional.empty(), Site.bytesOfGuest());
+        return Site.asGuest(cluster, Optional.empty());
     }
 }

@@ -1,5 +1,8 @@
 package io.akkord.cluster.console;
 
+import io.akkord.core.admin.ListedGraph;
+import io.akkord.cluster.console.run.RunningCluster;
+import io.akkord.core.admin.GraphQuery;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphStatus;
@@ -26,24 +29,22 @@ final class TopView {
     private static final int MOST_LISTED = 10_000;
 
     private final ClusterAccess access;
-    private final int rows;
+    private final RunningCluster cluster;
+private final int rows;
     private Map<GraphId, Integer> recorded = Map.of();
     private long nanos;
 
     TopView(ClusterAccess access, int rows) {
         this.access = access;
-        this.rows = rows;
+        this.cluster = RunningCluster.of(access.session());
+this.rows = rows;
     }
 
     String next() {
         List<NodeReport> nodes = access.admin().nodes();
-        List<GraphStatus> open = Answers.of(access.graphs()).stream()
-                .filter(graph -> !graph.state().isFinal())
-                .sorted(Comparator.comparingInt(GraphStatus::dispatched)
-                        .reversed()
-                        .thenComparing(GraphStatus::id))
-                .toList();
-        List<GraphStatus> shown = open.stream().limit(rows).toList();
+        List<GraphSummary> open = cluster.searchAll(GraphQuery.of(GraphQuery.Scope.OPEN)).graphs().stream().map(ListedGraph::summary)
+.sorted(Comparator.comparing(GraphSummary::status, Comparator.comparingInt(GraphStatus::dispatched).reversed().thenComparing(GraphStatus::id))).toList();
+List<GraphSummary> shown = open.stream().limit(rows).toList();
         return String.join(
                 System.lineSeparator().repeat(2),
                 String.format(
@@ -56,13 +57,13 @@ final class TopView {
                                 .flatMap(node -> node.worker().stream())
                                 .mapToInt(WorkerInfo::slots)
                                 .sum()),
-                graphs(access.admin().describe(shown)).toString(),
+                graphs(shown).toString(),
                 NodesCommand.table(nodes.stream()
                                 .sorted(Comparator.comparingInt(TopView::busy).reversed())
                                 .limit(rows)
                                 .toList())
                         .toString(),
-                running(shown).toString());
+                running(shown.stream().map(GraphSummary::status).toList()).toString());
     }
 
     private static int busy(NodeReport node) {

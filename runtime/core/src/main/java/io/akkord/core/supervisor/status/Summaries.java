@@ -32,7 +32,14 @@ private Summaries() {}
                 state.isEnded() ? List.of() : shares(state));
     }
 
-    public static ListedGraph.Details details(GraphView state) {
+    /** What the journal alone says of a graph. It knows that a graph waits only once the graph is passivated. */
+public static GraphSummary recorded(GraphView state, GraphStatus status) {
+Condition told = GraphSummary.of(status).condition();
+boolean waits = told == Condition.NONE && status.state() == GraphStatus.State.RUNNING && state.passivation().isPresent();
+return new GraphSummary(status, waits ? Condition.WAITING : told, provenance(state), 0, state.endedMillis(), "", List.of());
+}
+
+public static ListedGraph.Details details(GraphView state) {
 long failed = state.counts().failed() == 0 ? 0 : IntStream.range(0, state.tasks().count()).filter(task -> state.halt(task) == TaskTable.FAILED).count();
 return new ListedGraph.Details(state.isSubmitted() ? state.submittedMillis() : 0, (int) failed, QueryLine.of(state.graph()).map(label -> label.abbreviated(LISTED_QUERY_LENGTH)));
 }

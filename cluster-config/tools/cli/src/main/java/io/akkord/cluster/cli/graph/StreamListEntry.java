@@ -1,5 +1,6 @@
 package io.akkord.cluster.cli.graph;
 
+import java.util.function.Supplier;
 import io.akkord.api.AkkordException;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
@@ -38,14 +39,14 @@ public record StreamListEntry(
         graphs.forEach(
                 graph -> StandingGraphs.streamOf(graph.id().value()).ifPresent(name -> listed.put(name, graph.id())));
         Map<GraphId, StreamListEntry> entries = new LinkedHashMap<>();
-        listed.forEach((name, graph) -> of(name, access.session()).ifPresent(entry -> entries.put(graph, entry)));
+        listed.forEach((name, graph) -> of(name, access.session(), () -> StandingGraphs.rounds(access.session(), name)).ifPresent(entry -> entries.put(graph, entry)));
         return entries;
     }
 
     /** Empty if this user may not read it, or its graph was deleted in this moment. */
-    private static Optional<StreamListEntry> of(String name, Session session) {
+    public static Optional<StreamListEntry> of(String name, Session session, Supplier<List<GraphStatus>> oldestFirst) {
         try {
-            List<GraphStatus> rounds = StandingGraphs.rounds(session, name);
+            List<GraphStatus> rounds = oldestFirst.get();
             StreamFigures figures = StreamFigures.of(session, rounds);
             StreamDetails details = StreamDetails.of(session, rounds);
             return rounds.stream()

@@ -1,5 +1,7 @@
 package io.akkord.cluster.cli.journal;
 
+import io.akkord.core.admin.ListedGraph;
+import io.akkord.core.supervisor.status.Summaries;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.cluster.cli.command.JournalOptions;
@@ -22,9 +24,9 @@ import java.util.concurrent.atomic.AtomicLong;
  * @param events how many those are; 0 if the graph was deleted, and only the record of that is left
  * @param damage why there are not more
  */
-public record GraphPast(GraphStatus status, long events, Optional<Damage> damage) {
+public record GraphPast(GraphStatus status, long events, Optional<Damage> damage, ListedGraph listed) {
 
-    /** All graphs of a journal but those that are deleted, by their ids. */
+/** All graphs of a journal but those that are deleted, by their ids. */
     public static List<GraphPast> all(GraphJournal journal) {
         List<GraphPast> all = new ArrayList<>();
         for (String graph : JournalOptions.graphs(journal)) {
@@ -47,7 +49,8 @@ public record GraphPast(GraphStatus status, long events, Optional<Damage> damage
             last.set(stored.event() instanceof GraphEvent.GraphPruned ? 0 : stored.number());
         });
         GraphStatus status = offline(state, new GraphId(JournalOptions.graphOf(persistenceId)));
-        return new GraphPast(damage.map(found -> damaged(status, found)).orElse(status), last.get(), damage);
+        GraphStatus shown = damage.map(found -> damaged(status, found)).orElse(status);
+return new GraphPast(shown, last.get(), damage, ListedGraph.of(Summaries.recorded(state.view(), shown), Summaries.details(state.view())));
     }
 
     /** The state without the advice that only a running cluster can use. */

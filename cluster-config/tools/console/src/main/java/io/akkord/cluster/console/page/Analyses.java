@@ -30,27 +30,18 @@ import java.util.stream.IntStream;
 /** Answers that are those of commands, made by their code from the events up to a moment. */
 final class Analyses {
 
-    static final int EVENTS_A_PAGE = 50;
+    
     static final int CAUSES_A_PAGE = 50;
 
     private static final int SPEEDUPS = 8;
     private static final int MOST_SIMULATED = 100_000;
     private static final int MOST_WORKERS = 1_000;
     private static final int MOST_MEGABITS = 1_000_000;
-    private static final EventRenderer<GraphEvent> RENDERER = new EventRenderer<>(GraphEventSchema.INSTANCE);
+    
 
     private Analyses() {}
 
-    /** As {@code akkord journal show --json}. Page 0 has the numbers from 1 on. */
-    static Json events(Run run, Query query) {
-        long first = query.number("page", 0, 0, run.history().lastEvent()) * EVENTS_A_PAGE + 1;
-        return Json.object()
-                .putRaw(
-                        "events",
-                        run.events(first, first + EVENTS_A_PAGE - 1).stream()
-                                .map(stored -> RENDERER.json(stored, false))
-                                .collect(Collectors.joining(",", "[", "]")));
-    }
+    
 
     /** As {@code akkord explain GRAPH --json}, with what the slowest operations could gain. */
     static Json profile(Run run, Query query) {
@@ -123,7 +114,9 @@ final class Analyses {
         run.events(0, at).forEach(stored -> {
             if (stored.event() instanceof GraphEvent.TaskFailed failed && failed.task() == found.task()) {
                 json.put("failure", thrown(failed.failure()));
-            }
+            } else if (stored.event() instanceof GraphEvent.RetryScheduled retry && retry.task() == found.task()) {
+json.put("failure", thrown(retry.failure()));
+}
         });
         return json;
     }

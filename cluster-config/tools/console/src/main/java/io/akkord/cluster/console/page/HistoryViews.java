@@ -28,7 +28,7 @@ final class HistoryViews {
         int[][] counts = shape.count(moment.phases());
         List<Shape.Group> groups = shape.groups();
         return StatusView.counts(moment.status())
-                .put("at", moment.event())
+                .put("condition", moment.word()).put("at", moment.event())
                 .put("storedMillis", moment.wallMillis())
                 .put("message", moment.status().message())
                 .put(
@@ -86,10 +86,10 @@ final class HistoryViews {
     }
 
     private static Json node(RunHistory history, int task) {
-        String key = history.graph().key(task);
+        
         return Json.object()
                 .put("task", task)
-                .put("key", UnicodeText.abbreviate(key, LONGEST_KEY, "…"))
+                .put("key", shortKey(history.graph(), task))
                 .put("depth", history.shape().depthOf(task));
     }
 
@@ -104,4 +104,6 @@ final class HistoryViews {
                                 .mapToObj(task -> Byte.toString(phases[task]))
                                 .collect(Collectors.joining()));
     }
+
+static String shortKey(CompiledGraph graph, int task) { return UnicodeText.abbreviate(graph.key(task), LONGEST_KEY, "…"); }
 }

@@ -168,7 +168,7 @@ final class Measurements {
         return only(all, kind).collect(Collectors.toMap(M::node, each -> each, (first, next) -> next, TreeMap::new));
     }
 
-    private static <M extends Measurement> Stream<M> only(List<Measurement> all, Class<M> kind) {
+    static <M extends Measurement> Stream<M> only(List<Measurement> all, Class<M> kind) {
         return all.stream().filter(kind::isInstance).map(kind::cast);
     }
 }

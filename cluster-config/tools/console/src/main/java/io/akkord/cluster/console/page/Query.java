@@ -1,5 +1,7 @@
 package io.akkord.cluster.console.page;
 
+import io.akkord.api.GraphId;
+import java.util.Optional;
 import io.akkord.api.SettingsException;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,7 +26,12 @@ record Query(Map<String, String> parameters) {
         return value;
     }
 
-    /** The nearest within the range. */
+    /** Empty if it is missing or has no characters. */
+Optional<String> optional(String name) { return Optional.ofNullable(parameters.get(name)).filter(value -> !value.isEmpty()); }
+
+GraphId graph() { return GraphId.of(text("graph")); }
+
+/** The nearest within the range. */
     long number(String name, long otherwise, long low, long high) {
         try {
             long value = parameters.containsKey(name) ? Long.parseLong(text(name)) : otherwise;

@@ -1,5 +1,9 @@
 package io.akkord.cluster.console.page;
 
+import io.akkord.core.supervisor.status.Summaries;
+import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.graph.QueryLine;
+import io.akkord.api.StandingGraphs;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.console.run.Run;
 import java.util.Locale;
@@ -12,7 +16,8 @@ enum Question {
     PHASES(HistoryViews::phases),
     TIMELINE(TimelinePicture::of),
     LOAD(Measurements::load),
-    EVENTS(Analyses::events),
+    EVENTS(Events::page),
+PLAN(QueryPlan::of),
     PROFILE(Analyses::profile),
     FAILURES(Analyses::failures),
     TASK(Analyses::task),
@@ -29,7 +34,7 @@ enum Question {
     }
 
     boolean needsMeasurements() {
-        return this == TIMELINE || this == LOAD;
+        return this == TIMELINE || this == LOAD || this == PLAN;
     }
 
     String word() {
@@ -42,11 +47,13 @@ enum Question {
         return query.number("at", last, run.history().firstEvent(), last);
     }
 
-    /** Which events there are. */
-    static Json extent(Run run) {
-        return Json.object()
-                .put("graph", run.id().value())
-                .put("first", run.history().firstEvent())
-                .put("last", run.history().lastEvent());
-    }
+    /** Which events there are, and what holds at all of them. */
+static Json extent(Run run) {
+GraphView state = run.history().state();
+Json json = Json.object().put("graph", run.id().value()).put("first", run.history().firstEvent()).put("last", run.history().lastEvent())
+.put("submittedMillis", state.submittedMillis()).put("stream", StandingGraphs.streamOf(run.id().value()));
+Summaries.provenance(state).ifPresent(from -> json.put("owner", from.owner()).put("program", from.program()));
+QueryLine.of(state.graph()).ifPresent(label -> json.put("query", Search.json(label)));
+return json;
+}
 }

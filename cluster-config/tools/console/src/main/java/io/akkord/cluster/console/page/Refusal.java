@@ -1,5 +1,7 @@
 package io.akkord.cluster.console.page;
 
+import io.akkord.api.GraphRejectedException;
+import io.akkord.api.ClusterVersionException;
 import io.akkord.api.AkkordException;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.SettingsException;
@@ -14,7 +16,9 @@ record Refusal(int status, String message) {
         String message = String.valueOf(cause.getMessage());
         if (cause instanceof GraphNotFoundException) {
             return new Refusal(404, message);
-        } else if (cause instanceof SettingsException || cause instanceof IllegalArgumentException) {
+        } else if (cause instanceof GraphRejectedException) {
+return new Refusal(403, message);
+} else if (cause instanceof SettingsException || cause instanceof ClusterVersionException || cause instanceof IllegalArgumentException) {
             return new Refusal(400, message);
         } else if (cause instanceof AkkordException) {
             return new Refusal(503, message);

@@ -50,7 +50,7 @@ public final class Report {
         Stream.of(
                         Question.TASKS,
                         Question.TIMELINE,
-                        Question.LOAD,
+                        Question.LOAD, Question.PLAN,
                         Question.PROFILE,
                         Question.FAILURES,
                         Question.FORECAST)
@@ -59,7 +59,7 @@ public final class Report {
         for (long stop : stops) {
             add(Question.MOMENT, Query.NONE.with("at", stop));
             add(Question.PHASES, Query.NONE.with("at", stop));
-            add(Question.EVENTS, Query.NONE.with("page", (stop - 1) / Analyses.EVENTS_A_PAGE));
+            add(Question.EVENTS, Query.NONE.with("page", (stop - 1) / Events.A_PAGE));
         }
         explained().forEach(task -> add(Question.TASK, Query.NONE.with("task", task)));
         return answers;

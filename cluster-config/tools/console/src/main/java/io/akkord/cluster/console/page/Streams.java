@@ -1,5 +1,6 @@
 package io.akkord.cluster.console.page;
 
+import java.util.function.Function;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.internal.DaemonThreads;
 import io.akkord.cluster.cli.output.Json;
@@ -23,7 +24,7 @@ import java.util.stream.Stream;
 final class Streams implements AutoCloseable {
 
     private static final int MOST_LISTENERS = 200;
-    private static final Duration PAUSE = Duration.ofMillis(500);
+    
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(3);
 
     /** The pause is so many times as long as the last answer took. */
@@ -32,18 +33,20 @@ final class Streams implements AutoCloseable {
     /** After so long a question is said to have no answer, and a listener is sent something, which shows whether it is there. */
     private static final Duration SILENCE = Duration.ofSeconds(8);
 
-    private record Event(String text, CountDownLatch replaced) {}
+    /** A stream ends after this time. The page connects again, and so its token is checked again. */
+private static final Duration LIFETIME = Duration.ofMinutes(5);
+
+/** A question, and the shortest pause between two answers. Listeners to equal subjects share the answers. */
+record Subject(Function<Query, Json> question, Query query, Duration pause) {}
+
+private record Event(String text, CountDownLatch replaced) {}
 
     private final class Topic {
-        final String name;
-        final Supplier<Json> question;
+        final Subject subject;
         volatile Event latest = new Event("retry: 1000\n\n", new CountDownLatch(1));
         int listeners;
 
-        Topic(String name, Supplier<Json> question) {
-            this.name = name;
-            this.question = question;
-        }
+        Topic(Subject subject) { this.subject = subject; }
 
         void ask() {
             while (isWanted(this)) {
@@ -56,14 +59,14 @@ final class Streams implements AutoCloseable {
                 String text = answer();
                 answered.complete(true);
                 publish(text);
-                long pause = Math.max(PAUSE.toNanos(), THRIFT * (System.nanoTime() - began));
+                long pause = Math.max(subject.pause().toNanos(), THRIFT * (System.nanoTime() - began));
                 LockSupport.parkNanos(Math.min(pause, LONGEST_PAUSE.toNanos()));
             }
         }
 
         String answer() {
             try {
-                return "data: " + question.get() + "\n\n";
+                return "data: " + subject.question().apply(subject.query()) + "\n\n";
             } catch (RuntimeException e) {
                 return trouble(e);
             }
@@ -78,21 +81,17 @@ final class Streams implements AutoCloseable {
         }
     }
 
-    private final Map<String, Topic> topics = new HashMap<>();
+    private final Map<Subject, Topic> topics = new HashMap<>();
     private int listeners;
     private volatile boolean closed;
 
-    /**
-     * Returns at once.
-     *
-     * @param name equal for equal questions
-     */
-    synchronized void add(String name, Supplier<Json> question, Exchange exchange) {
+    /** Returns at once. */
+synchronized void add(Subject subject, Exchange exchange) {
         if (listeners == MOST_LISTENERS) {
             throw new ClusterUnavailableException(MOST_LISTENERS + " pages are open already; close some");
         }
-        Topic topic = topics.computeIfAbsent(name, first -> {
-            Topic fresh = new Topic(name, question);
+        Topic topic = topics.computeIfAbsent(subject, first -> {
+            Topic fresh = new Topic(subject);
             DaemonThreads.start("akkord-console", fresh::ask);
             return fresh;
         });
@@ -102,10 +101,11 @@ final class Streams implements AutoCloseable {
     }
 
     private void serve(Topic topic, Exchange exchange) {
+long began = System.nanoTime();
         try {
             exchange.stream(
                     "text/event-stream",
-                    Stream.iterate(topic.latest, event -> !closed, event -> after(event, topic))
+                    Stream.iterate(topic.latest, event -> !closed && System.nanoTime() - began < LIFETIME.toNanos(), event -> after(event, topic))
                             .map(Event::text)
                             .iterator());
         } catch (IOException gone) {
@@ -138,7 +138,7 @@ final class Streams implements AutoCloseable {
 
     private synchronized boolean isWanted(Topic topic) {
         if (closed || topic.listeners == 0) {
-            topics.remove(topic.name);
+            topics.remove(topic.subject);
             return false;
         }
         return true;

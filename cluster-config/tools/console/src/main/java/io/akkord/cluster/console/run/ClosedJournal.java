@@ -1,5 +1,17 @@
 package io.akkord.cluster.console.run;
 
+import io.akkord.core.admin.GraphPage;
+import io.akkord.core.admin.GraphQuery;
+import io.akkord.api.internal.StreamDetails;
+import java.util.Map;
+import io.akkord.persistence.store.StoreLocation;
+import io.akkord.cluster.cli.graph.StreamListEntry;
+import io.akkord.api.GraphStatus;
+import io.akkord.api.StreamFigures;
+import io.akkord.persistence.checkpoint.CheckpointStore;
+import java.util.function.Supplier;
+import io.akkord.core.admin.GraphListing;
+import io.akkord.actors.client.ClusterSession;
 import io.akkord.actors.measure.MeasurementFiles;
 import io.akkord.api.GraphId;
 import io.akkord.cluster.cli.command.JournalOptions;
@@ -20,31 +32,47 @@ public final class ClosedJournal implements GraphSource {
 
     private final GraphJournal journal;
     private final MeasurementCache measured;
-    private volatile @Nullable List<Json> graphs;
+    private final Supplier<StoreLocation> checkpoints;
+private @Nullable GraphListing graphs;
 
     /** @param journal is closed with this */
-    public ClosedJournal(GraphJournal journal, MeasurementFiles measurements) {
+    public ClosedJournal(GraphJournal journal, MeasurementFiles measurements, Supplier<StoreLocation> checkpoints) {
+this.checkpoints = checkpoints;
         this.journal = journal;
         this.measured = new MeasurementCache(measurements::read);
     }
 
     @Override
-    public boolean isLive() {
-        return false;
-    }
+    public Optional<ClusterSession> session() { return Optional.empty(); }
 
-    /** The first call reads all of them. */
-    @Override
-    public List<Json> graphs() {
-        List<Json> known = graphs;
-        return known != null ? known : readGraphs();
-    }
+/** The first search reads all graphs. */
+@Override
+public synchronized GraphPage search(GraphQuery query, String cursor, int limit) {
+if (graphs == null) {
+GraphListing all = new GraphListing();
+GraphPast.all(journal).forEach(past -> all.put(past.listed()));
+graphs = all;
+}
+return graphs.search(query, cursor, limit);
+}
 
-    private synchronized List<Json> readGraphs() {
-        List<Json> all = GraphPast.all(journal).stream().map(GraphPast::json).toList();
-        graphs = all;
-        return all;
-    }
+@Override
+public Optional<StreamListEntry> stream(String name, List<GraphStatus> rounds) {
+GraphStatus newest = rounds.get(rounds.size() - 1);
+Optional<GraphId> completed = rounds.stream().filter(round -> round.state() == GraphStatus.State.COMPLETED).map(GraphStatus::id).reduce((older, newer) -> newer);
+StreamDetails details = StreamDetails.ofOutput(completed.flatMap(round -> output(round, StreamDetails.OUTPUT)).orElse("") instanceof Map<?, ?> map ? map : Map.of());
+return completed.flatMap(round -> output(round, StreamFigures.OUTPUT)).filter(StreamFigures.class::isInstance).map(StreamFigures.class::cast)
+.map(figures -> new StreamListEntry(name, figures.stateWith(newest), figures, details.stateBytes(), details.losses(), newest.message().or(details::message)));
+}
+
+private Optional<Object> output(GraphId graph, String name) {
+Follower follower = new Follower(this, graph, Long.MAX_VALUE);
+follower.readOn();
+return follower.look(run -> StoredValue.ofOutput(run, name)).bytes().apply(this).map(ValueText.CODEC::decode);
+}
+
+@Override
+public Optional<byte[]> storedResult(GraphId graph, int task) { return new CheckpointStore(checkpoints.get()).read(graph, task); }
 
     @Override
     public List<Json> nodes() {

@@ -1,5 +1,9 @@
 package io.akkord.cluster.console.run;
 
+import io.akkord.core.admin.GraphPage;
+import io.akkord.cluster.cli.graph.StreamListEntry;
+import io.akkord.api.GraphStatus;
+import io.akkord.actors.client.ClusterSession;
 import io.akkord.api.GraphId;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -10,7 +14,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The journal or cluster from which the console reads graphs. Safe for use by several threads, which may wait. */
-public interface GraphSource extends AutoCloseable {
+public interface GraphSource extends GraphPage.Source, AutoCloseable {
 
     /** The events of one graph, verified, from the first on. For one thread at a time. */
     interface Feed {
@@ -23,11 +27,17 @@ public interface GraphSource extends AutoCloseable {
         Optional<Damage> readOn(Consumer<StoredEvent<GraphEvent>> each);
     }
 
-    /** Whether more may come. */
-    boolean isLive();
+    /** The session on the cluster; empty for a closed journal. */
+Optional<ClusterSession> session();
 
-    /** As {@code akkord list --json}, or {@code journal list}. */
-    List<Json> graphs();
+/** Whether more may come. */
+default boolean isLive() { return session().isPresent(); }
+
+/** The state of the stream with these rounds, of which the oldest comes first. It is empty if they cannot be read now. */
+Optional<StreamListEntry> stream(String name, List<GraphStatus> rounds);
+
+/** An encoded result from the checkpoint store; empty if it is not there intact. */
+Optional<byte[]> storedResult(GraphId graph, int task);
 
     /** As {@code akkord nodes --json}; none of a closed journal. */
     List<Json> nodes();

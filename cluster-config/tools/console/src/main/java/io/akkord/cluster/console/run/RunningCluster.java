@@ -1,5 +1,11 @@
 package io.akkord.cluster.console.run;
 
+import io.akkord.core.admin.GraphPage;
+import io.akkord.core.admin.GraphQuery;
+import io.akkord.api.ClusterVersionException;
+import io.akkord.cluster.cli.graph.StreamListEntry;
+import io.akkord.api.GraphStatus;
+import java.util.Optional;
 import io.akkord.actors.client.ClusterAdmin;
 import io.akkord.actors.client.ClusterSession;
 import io.akkord.api.GraphId;
@@ -22,7 +28,7 @@ import java.util.function.Supplier;
 public final class RunningCluster implements GraphSource {
 
     private final Supplier<ClusterSession> session;
-    private final GraphList graphs = new GraphList();
+    private final UnindexedGraphs unindexed = new UnindexedGraphs();
     private final MeasurementCache measured =
             new MeasurementCache((file, offset) -> admin().measurements(file, offset));
 
@@ -49,14 +55,24 @@ public final class RunningCluster implements GraphSource {
     }
 
     @Override
-    public boolean isLive() {
-        return true;
-    }
+    public Optional<ClusterSession> session() { return Optional.of(session.get()); }
 
-    @Override
-    public List<Json> graphs() {
-        return graphs.now(session.get()).stream().map(ListCommand::json).toList();
-    }
+@Override
+public GraphPage search(GraphQuery query, String cursor, int limit) {
+try {
+return admin().search(query, cursor, limit);
+} catch (ClusterVersionException withoutIndex) {
+return unindexed.search(admin(), query, cursor, limit);
+}
+}
+
+@Override
+public Optional<StreamListEntry> stream(String name, List<GraphStatus> rounds) {
+return StreamListEntry.of(name, session.get(), () -> rounds);
+}
+
+@Override
+public Optional<byte[]> storedResult(GraphId graph, int task) { return admin().storedResult(graph, task); }
 
     @Override
     public List<Json> nodes() {
