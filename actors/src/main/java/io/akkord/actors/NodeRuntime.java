@@ -115,14 +115,7 @@ public final class NodeRuntime implements AutoCloseable {
         Supervisors.get(system).start(environment(directory, host));
         LocalAccessCheck inspection = new LocalAccessCheck(system, settings.access());
         AdminEndpoint.start(
-                system,
-                new AdminEndpoint.Node(
-                        settings,
-                        directory,
-                        () -> host.map(WorkerHost::figures),
-                        transferPort(host),
-                        inspection,
-                        index));
+                system, new AdminEndpoint.Node(settings, directory, host, transferPort(host), inspection, index));
         ActorRef<GatewayCommand> gateway = startGateway(directory, inspection);
 
         before.ifPresent(earlier -> earlier.session.moveTo(system, gateway));

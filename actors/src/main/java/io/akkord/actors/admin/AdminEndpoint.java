@@ -17,6 +17,7 @@ import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
 import io.akkord.actors.protocol.DirectoryCommand;
 import io.akkord.actors.statistics.WorkerMetrics;
+import io.akkord.actors.worker.WorkerHost;
 import io.akkord.api.Results;
 import io.akkord.core.admin.NodeReport;
 import io.akkord.persistence.checkpoint.StateFiles;
@@ -34,17 +35,21 @@ public final class AdminEndpoint {
     /**
      * What the endpoint needs of its node.
      *
-     * @param worker tells the load of its worker; empty if it has none
+     * @param host its worker; empty if it has none
      * @param transferPort where stored results are served
      * @param index of the journal; empty unless the node is a coordinator
      */
     public record Node(
             NodeSettings settings,
             ActorRef<DirectoryCommand> directory,
-            Supplier<Optional<WorkerMetrics>> worker,
+            Optional<WorkerHost> host,
             int transferPort,
             LocalAccessCheck inspection,
-            Optional<GraphIndex> index) {}
+            Optional<GraphIndex> index) {
+        Supplier<Optional<WorkerMetrics>> worker() {
+            return () -> host.map(WorkerHost::figures);
+        }
+    }
 
     private final ActorContext<AdminCommand> context;
     private final Node node;
@@ -90,6 +95,10 @@ public final class AdminEndpoint {
         LiveJournal journal = new LiveJournal(system, node.settings().storage().backend());
         if (command instanceof AdminCommand.GetNodes) {
             return new NodeSurvey(system).nodes(node.directory());
+        } else if (command instanceof AdminCommand.GetActivity get) {
+            return new WorkerQuestions(system, node.directory(), node.host()).activity(get);
+        } else if (command instanceof AdminCommand.ConvertSignal signal) {
+            return new WorkerQuestions(system, node.directory(), node.host()).convert(signal);
         } else if (command instanceof AdminCommand.RaiseVersion) {
             return new NodeSurvey(system).raiseVersion(node.directory());
         } else if (command instanceof AdminCommand.GetCoordinators) {

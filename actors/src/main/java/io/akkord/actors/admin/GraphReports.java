@@ -11,14 +11,19 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.admin.Condition;
 import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.admin.WorkerActivity;
 import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.state.RetryReport;
+import io.akkord.core.supervisor.status.PendingReport;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.JournalBackend;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /** What a supervisor tells operators: a summary when asked, and in the log when its graph begins and ends to wait. For its thread. */
 public final class GraphReports {
@@ -59,6 +64,14 @@ public final class GraphReports {
                                     : Optional.of(state.graph().operationAt(0).program())));
             return true;
         }
+        if (command instanceof GraphCommand.GetPending get) {
+            get.replyTo().tell(new ClientReply.Pending(PendingReport.of(state)));
+            return true;
+        }
+        if (command instanceof GraphCommand.NameTasks name) {
+            name.replyTo().tell(keys(name));
+            return true;
+        }
         if (!(command instanceof GraphCommand.DescribeGraph describe)) {
             return false;
         }
@@ -68,6 +81,21 @@ public final class GraphReports {
                 : journal.beganMillis(history).exceptionally(unreadable -> 0L);
         began.thenAccept(millis -> describe.replyTo().tell(new ClientReply.Described(summary.submittedAt(millis))));
         return true;
+    }
+
+    private ClientReply keys(GraphCommand.NameTasks wanted) {
+        int[] tasks = IntStream.concat(
+                        Arrays.stream(wanted.tasks()),
+                        wanted.names().stream().mapToInt(state.graph()::findNamedOrNumbered))
+                .filter(task -> task >= 0 && task < state.tasks().count())
+                .limit(WorkerActivity.MOST_RUNNING)
+                .toArray();
+        return new ClientReply.TaskKeys(
+                state.life(),
+                tasks,
+                Arrays.stream(tasks)
+                        .mapToObj(task -> RetryReport.key(state, task))
+                        .toList());
     }
 
     /** Answers an operator about a graph that has a history and no supervisor. */

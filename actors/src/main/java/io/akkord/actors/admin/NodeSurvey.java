@@ -30,6 +30,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Asks all nodes of a coordinator's cluster at once. One that does not answer costs a few seconds, and is told as such. */
@@ -86,8 +87,7 @@ record NodeSurvey(ActorSystem<?> system) {
         Map<String, Known> known = new TreeMap<>();
         for (NodeReport.Lease lease : leases) {
             WorkerInfo worker = lease.worker();
-            Address address =
-                    ActorPaths.fromString(worker.path().replaceFirst("#.*", "")).address();
+            Address address = address(worker);
             byNode.put(worker.node(), lease);
             known.put(worker.node(), new Known(address, worker.roles(), MemberStatus.up(), Optional.of(lease)));
         }
@@ -110,10 +110,27 @@ record NodeSurvey(ActorSystem<?> system) {
                 .exceptionally(silent -> Optional.empty());
     }
 
-    private CompletionStage<Optional<NodeReport.Load>> load(Address node) {
+    /** The addresses of the registered workers. */
+    CompletionStage<List<Address>> workers(ActorRef<DirectoryCommand> directory) {
+        return leases(directory).thenApply(leases -> leases.stream()
+                .map(lease -> address(lease.worker()))
+                .distinct()
+                .toList());
+    }
+
+    private static Address address(WorkerInfo worker) {
+        return ActorPaths.fromString(worker.path().replaceFirst("#.*", "")).address();
+    }
+
+    /** Fails if the node does not answer, or is of a release without an endpoint. */
+    CompletionStage<AdminReply> ask(Address node, Function<ActorRef<AdminReply>, AdminCommand> question) {
         return AdminLookup.of(system, node)
                 .thenCompose(endpoint -> AskPattern.<AdminCommand, AdminReply>ask(
-                        endpoint.orElseThrow(), AdminCommand.GetLoad::new, PATIENCE, system.scheduler()))
+                        endpoint.orElseThrow(), question::apply, PATIENCE, system.scheduler()));
+    }
+
+    private CompletionStage<Optional<NodeReport.Load>> load(Address node) {
+        return ask(node, AdminCommand.GetLoad::new)
                 .handle((reply, olderOrBusy) ->
                         reply instanceof AdminReply.Load told ? Optional.of(told.load()) : Optional.empty());
     }

@@ -10,8 +10,10 @@ import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
 import io.akkord.actors.protocol.ClientReply;
+import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.AkkordException;
 import io.akkord.api.ClusterVersionException;
+import io.akkord.api.GraphId;
 import io.akkord.api.Results;
 import io.akkord.core.graph.ClusterVersion;
 import java.time.Duration;
@@ -57,6 +59,23 @@ final class AdminChannel {
             isNewest = gateway.version().isKnownAsNewest() || askVersions().contains(ClusterVersion.NEWEST);
         }
         return isNewest;
+    }
+
+    void requireNewestVersion() {
+        if (!hasNewestVersion()) {
+            throw new ClusterVersionException(ClusterVersion.lacking("this request"));
+        }
+    }
+
+    /** Sends a supervisor a command that needs the newest version. */
+    <R extends ClientReply> R askGraph(
+            Class<R> kind, GraphId graph, Function<ActorRef<ClientReply>, GraphCommand> command) {
+        requireNewestVersion();
+        ClientReply reply = Results.await(gateway.ask(graph.value(), command));
+        if (!kind.isInstance(reply)) {
+            throw ResultFetcher.exception(reply);
+        }
+        return kind.cast(reply);
     }
 
     private List<Integer> askVersions() {

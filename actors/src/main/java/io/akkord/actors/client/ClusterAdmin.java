@@ -21,6 +21,12 @@ public interface ClusterAdmin {
     /** All members and registered workers, in the order of their addresses. Takes some seconds if one does not answer. */
     List<NodeReport> nodes();
 
+    /** What tasks do now: which run, wait or are being retried, their logs and their stacks. */
+    LiveTasks tasks();
+
+    /** Pauses, unpauses, retries and signals graphs. */
+    OperatorRequests requests();
+
     /**
      * What the graphs of all coordinators ask for, and which workers have nothing to do. A coordinator without an HTTP port begins
      * to look at its graphs when it is first asked, so its first answer has no slots.

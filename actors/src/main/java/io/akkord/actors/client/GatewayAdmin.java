@@ -42,6 +42,16 @@ final class GatewayAdmin implements ClusterAdmin {
     }
 
     @Override
+    public LiveTasks tasks() {
+        return new LiveTasks(gateway, channel);
+    }
+
+    @Override
+    public OperatorRequests requests() {
+        return new OperatorRequests(gateway, channel);
+    }
+
+    @Override
     public List<NodeReport> nodes() {
         return channel.ask(AdminReply.Nodes.class, AdminCommand.GetNodes::new).nodes();
     }

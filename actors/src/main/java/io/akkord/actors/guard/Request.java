@@ -38,6 +38,11 @@ record Request(Action action, String target, Optional<ActorRef<?>> asker) {
             Map.entry(GraphCommand.SendSignal.class, Action.SIGNAL),
             Map.entry(GraphCommand.CancelGraph.class, Action.CANCEL),
             Map.entry(GraphCommand.RequestCancel.class, Action.CANCEL),
+            Map.entry(GraphCommand.PauseGraph.class, Action.PAUSE),
+            Map.entry(GraphCommand.UnpauseGraph.class, Action.RESUME),
+            Map.entry(GraphCommand.RetryNow.class, Action.RETRY_TASK),
+            Map.entry(GraphCommand.GetPending.class, Action.VIEW),
+            Map.entry(GraphCommand.NameTasks.class, Action.VIEW),
             Map.entry(GraphCommand.RetryGraph.class, Action.RETRY_TASK),
             Map.entry(GraphCommand.ReplaceCode.class, Action.ACCEPT_CODE),
             Map.entry(GraphCommand.CancelTask.class, Action.CANCEL_TASK),
@@ -80,6 +85,9 @@ record Request(Action action, String target, Optional<ActorRef<?>> asker) {
     }
 
     static Request of(AdminCommand command) {
+        if (command instanceof AdminCommand.ConvertSignal) {
+            return new Request(Action.CONVERT_SIGNAL, "", command.replyTo());
+        }
         if (command instanceof AdminCommand.RaiseVersion) {
             return new Request(Action.UPGRADE, "the cluster", command.replyTo());
         }

@@ -117,6 +117,7 @@ public record NodeSettings(
      * @param workingMemory bytes that running operations may fill before they spill
      * @param allowedFiles absolute folders and URLs that tables and bags may reach; {@code *} for all
      * @param runTasks false for a worker that acknowledges tasks without running them, to measure everything else
+     * @param captureOutput whether it keeps what tasks print
      */
     public record Worker(
             int slots,
@@ -136,7 +137,8 @@ public record NodeSettings(
             long memoryLimit,
             long workingMemory,
             List<String> allowedFiles,
-            boolean runTasks) {
+            boolean runTasks,
+            boolean captureOutput) {
 
         public Worker {
             resources.keySet().forEach(name -> UnicodeText.requireWellFormed("the worker's resource", name));

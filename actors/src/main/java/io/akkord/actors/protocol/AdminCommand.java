@@ -4,6 +4,8 @@ import akka.actor.typed.ActorRef;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.akkord.actors.access.Pass;
+import io.akkord.core.admin.WorkerActivity;
+import io.akkord.core.graph.ProgramCode;
 
 /** What operators ask a node. Releases before this protocol have no actor for it, which askers find out first. */
 public sealed interface AdminCommand {
@@ -20,6 +22,18 @@ public sealed interface AdminCommand {
      * @param ofAll of the whole cluster, which a coordinator is asked; else of the node alone
      */
     record GetWorkload(long targetMillis, boolean ofAll, ActorRef<AdminReply> replyTo) implements AdminCommand {}
+
+    /** In a cluster of the newest version, with {@code ofAll} as in {@link GetWorkload}. Answer: {@link AdminReply.Activity}. */
+    record GetActivity(WorkerActivity.Query query, boolean ofAll, ActorRef<AdminReply> replyTo)
+            implements AdminCommand {}
+
+    /**
+     * In a cluster of the newest version: makes a value of a program's class from text. Answer: {@link AdminReply.Converted}, or Refused.
+     *
+     * @param anywhere whether the node, a coordinator, is to find a worker that has the class
+     */
+    record ConvertSignal(ProgramCode program, String type, String text, boolean anywhere, ActorRef<AdminReply> replyTo)
+            implements AdminCommand {}
 
     /** To a coordinator, as are all that follow. Answer: {@link AdminReply.Nodes}. */
     record GetNodes(ActorRef<AdminReply> replyTo) implements AdminCommand {}
@@ -68,6 +82,8 @@ public sealed interface AdminCommand {
             @JsonTypeInfo(use = JsonTypeInfo.Id.NAME)
                     @JsonSubTypes({
                         @JsonSubTypes.Type(value = GetLoad.class, name = "GetLoad"),
+                        @JsonSubTypes.Type(value = GetActivity.class, name = "GetActivity"),
+                        @JsonSubTypes.Type(value = ConvertSignal.class, name = "ConvertSignal"),
                         @JsonSubTypes.Type(value = GetWorkload.class, name = "GetWorkload"),
                         @JsonSubTypes.Type(value = RaiseVersion.class, name = "RaiseVersion"),
                         @JsonSubTypes.Type(value = GetNodes.class, name = "GetNodes"),

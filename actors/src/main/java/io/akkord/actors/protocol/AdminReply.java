@@ -1,6 +1,7 @@
 package io.akkord.actors.protocol;
 
 import io.akkord.core.admin.NodeReport;
+import io.akkord.core.admin.WorkerActivity;
 import io.akkord.persistence.store.StoredName;
 import java.util.List;
 import java.util.Optional;
@@ -9,6 +10,11 @@ import java.util.Optional;
 public sealed interface AdminReply {
 
     record Load(NodeReport.Load load) implements AdminReply {}
+
+    record Activity(WorkerActivity activity) implements AdminReply {}
+
+    /** @param types names of the value's class and of all that this extends */
+    record Converted(byte[] value, List<String> types) implements AdminReply {}
 
     /** In the order of their addresses. */
     record Nodes(List<NodeReport> nodes) implements AdminReply {}

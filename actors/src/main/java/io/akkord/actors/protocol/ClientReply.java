@@ -4,6 +4,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.TaskStatus;
 import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.admin.PendingTasks;
 import io.akkord.core.coordination.Reply;
 import io.akkord.core.explain.Explanation;
 import io.akkord.core.graph.ProgramCode;
@@ -92,4 +93,13 @@ public sealed interface ClientReply {
 
     /** What the arbiter has for an asker. */
     record Coordinated(Reply reply) implements ClientReply {}
+
+    record Pending(PendingTasks tasks) implements ClientReply {}
+
+    /**
+     * The numbers and names of those of the tasks that the graph has.
+     *
+     * @param life as in {@link io.akkord.core.graph.GraphIncarnation}
+     */
+    record TaskKeys(long life, int[] tasks, List<String> keys) implements ClientReply {}
 }

@@ -21,6 +21,11 @@ import java.util.List;
     @JsonSubTypes.Type(value = GraphCommand.RequestCancel.class, name = "RequestCancel"),
     @JsonSubTypes.Type(value = GraphCommand.RetryGraph.class, name = "RetryGraph"),
     @JsonSubTypes.Type(value = GraphCommand.GetExposed.class, name = "GetExposed"),
+    @JsonSubTypes.Type(value = GraphCommand.PauseGraph.class, name = "PauseGraph"),
+    @JsonSubTypes.Type(value = GraphCommand.UnpauseGraph.class, name = "UnpauseGraph"),
+    @JsonSubTypes.Type(value = GraphCommand.RetryNow.class, name = "RetryNow"),
+    @JsonSubTypes.Type(value = GraphCommand.GetPending.class, name = "GetPending"),
+    @JsonSubTypes.Type(value = GraphCommand.NameTasks.class, name = "NameTasks"),
     @JsonSubTypes.Type(value = GraphCommand.ReplaceCode.class, name = "ReplaceCode"),
     @JsonSubTypes.Type(value = GraphCommand.GetStatus.class, name = "GetStatus"),
     @JsonSubTypes.Type(value = GraphCommand.DescribeGraph.class, name = "DescribeGraph"),
@@ -119,6 +124,22 @@ public sealed interface GraphCommand {
 
     /** From a client. Answer: {@link ClientReply.ResultInline}, or {@link ClientReply.Status} if nothing is exposed under the name. */
     record GetExposed(String name, ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
+
+    /** From an operator, in a cluster of the newest version: pause the graph. Answer as for {@link SubmitGraph}. */
+    record PauseGraph(String by, String reason, ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
+
+    /** From an operator, in a cluster of the newest version: end the pause. Answer as for {@link SubmitGraph}. */
+    record UnpauseGraph(String by, ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
+
+    /** From an operator, in a cluster of the newest version: all retries are due at once. Answer as for {@link SubmitGraph}. */
+    record RetryNow(String by, ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
+
+    /** From an operator, in a cluster of the newest version: what waits or is being retried. Answer: {@link ClientReply.Pending}. */
+    record GetPending(ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
+
+    /** From an operator, in a cluster of the newest version: the tasks with these numbers and names. Answer: {@link ClientReply.TaskKeys}. */
+    record NameTasks(int[] tasks, List<String> names, ActorRef<ClientReply> replyTo)
+            implements GraphCommand, OfClient {}
 
     /** From a client. Answer: {@link ClientReply.Status}. */
     record GetStatus(ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}

@@ -94,7 +94,7 @@ final class ClientRequests {
                     explain.replyTo());
             return true;
         }
-        if (question(command) || submission(command) || change(command) || ofOneTask(command)) {
+        if (question(command) || submission(command) || change(command) || pausing(command) || ofOneTask(command)) {
             clients.seen(AwakeClock.nanoTime());
             entry.used();
             return true;
@@ -203,6 +203,20 @@ final class ClientRequests {
                             .divergences()
                             .resolve(resolve.resolution(), resolve.by(), System.currentTimeMillis())),
                     resolve.replyTo());
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    private boolean pausing(GraphCommand command) {
+        if (command instanceof GraphCommand.PauseGraph pause) {
+            answer(scheduler.pausing().pause(pause.by(), pause.reason(), System.currentTimeMillis()), pause.replyTo());
+        } else if (command instanceof GraphCommand.UnpauseGraph unpause) {
+            scheduler.pausing().unpause(unpause.by(), System.currentTimeMillis());
+            afterRecord(() -> accept(unpause.replyTo()));
+        } else if (command instanceof GraphCommand.RetryNow retry) {
+            answer(scheduler.pausing().retryNow(retry.by(), System.currentTimeMillis()), retry.replyTo());
         } else {
             return false;
         }

@@ -78,6 +78,8 @@ final class Dormancy {
                 || command instanceof GraphCommand.GetOutputs
                 || command instanceof GraphCommand.GetExposed
                 || command instanceof GraphCommand.GetTasks
+                || command instanceof GraphCommand.GetPending
+                || command instanceof GraphCommand.NameTasks
                 || command instanceof GraphCommand.ExplainTask
                 || command instanceof GraphCommand.PruneGraph);
     }

@@ -8,6 +8,7 @@ import io.akkord.core.worker.WorkerCore;
 import io.akkord.core.worker.slots.Bundle;
 import io.akkord.core.worker.state.BodyWait;
 import io.akkord.core.worker.state.Outcome;
+import io.akkord.core.worker.state.TaskRow;
 import io.akkord.execution.allow.NotAllowedException;
 import io.akkord.execution.call.SuspendedException;
 import io.akkord.execution.operation.OperationMissingException;
@@ -69,7 +70,15 @@ final class BodyEnds {
             boolean retriable = !(thrown instanceof NotAllowedException
                     || thrown instanceof OperationMissingException
                     || UndecodableException.dependsOnCode(thrown));
-            core.failed(run.row(), failureOf(run, thrown), retriable && isCovered(run, thrown.getClass()));
+            fail(run.row(), failureOf(run, thrown), retriable && isCovered(run, thrown.getClass()));
+        }
+    }
+
+    private void fail(TaskRow row, Failure failure, boolean retriable) {
+        int before = row.tries;
+        core.failed(row, failure, retriable);
+        if (row.tries > before) {
+            host.monitor().failed(row, failure);
         }
     }
 
@@ -101,7 +110,7 @@ final class BodyEnds {
     private void late(BodyRun run) {
         TimeoutException late = new TimeoutException(deadline(run) + " passed and the task was interrupted");
         late.setStackTrace(new StackTraceElement[0]);
-        core.failed(run.row(), Failures.of(late), isCovered(run, TimeoutException.class));
+        fail(run.row(), Failures.of(late), isCovered(run, TimeoutException.class));
     }
 
     private static boolean isCovered(BodyRun run, Class<? extends Throwable> thrown) {
@@ -126,7 +135,7 @@ final class BodyEnds {
         StackTraceElement[] stack = run.stack();
         StuckBody body = host.stuck().add(run, node);
         host.supply().assignment().runs().remove(run);
-        core.failed(run.row(), failure(run, body, stack), isCovered(run, TimeoutException.class));
+        fail(run.row(), failure(run, body, stack), isCovered(run, TimeoutException.class));
         return body;
     }
 

@@ -11,6 +11,7 @@ import io.akkord.core.worker.state.Outcome;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.execution.call.SuspendedException;
 import io.akkord.execution.executing.ExecutingFile;
+import io.akkord.execution.log.TaskOutput;
 import io.akkord.execution.result.ResultSnapshot;
 import io.akkord.execution.result.ResultStore;
 import io.akkord.execution.task.SlotExecutor;
@@ -89,7 +90,8 @@ public final class BodyRun extends TaskRun {
     @Override
     protected @Nullable Object run() throws Throwable {
         try (CurrentSession bound = CurrentSession.bind(calls::session);
-                TaskEnvironment.Binding given = host.environment().bind(blobs)) {
+                TaskEnvironment.Binding given = host.environment().bind(blobs);
+                TaskOutput.Binding output = host.monitor().watch(this)) {
             runTasks();
         }
         return null;

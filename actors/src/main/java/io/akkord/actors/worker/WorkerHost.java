@@ -26,6 +26,7 @@ import io.akkord.execution.code.WorkerCode;
 import io.akkord.execution.executing.ExecutingFile;
 import io.akkord.execution.executing.ExecutingFiles;
 import io.akkord.execution.instance.GatedTasks;
+import io.akkord.execution.log.TaskOutput;
 import io.akkord.execution.result.ResultStore;
 import io.akkord.execution.task.SlotExecutor;
 import io.akkord.execution.task.TaskBodies;
@@ -61,6 +62,7 @@ public final class WorkerHost implements AutoCloseable {
     private final OuterSessions sessions = new OuterSessions();
     private final PermitSource permits = new PermitSource();
     private final TransferTally transfers = new TransferTally();
+    private final TaskMonitor monitor = new TaskMonitor(this);
     private final ResultStore results;
     private final CheckpointStore checkpoints;
     private final SpaceGauge space;
@@ -140,6 +142,9 @@ public final class WorkerHost implements AutoCloseable {
 
     /** Starts slots, store and transfer server; the actors come with {@link #attach}. */
     public static WorkerHost start(NodeSettings settings, ClassLoader userClasses) {
+        if (settings.worker().captureOutput()) {
+            TaskOutput.capture();
+        }
         return new WorkerHost(settings, userClasses);
     }
 
@@ -161,6 +166,15 @@ public final class WorkerHost implements AutoCloseable {
     ValueCodec codec(String graph) {
         TaskBodies known = bodies.get(graph);
         return known == null ? codec : known.code().codec();
+    }
+
+    /** Makes values of the program's classes. */
+    public ValueCodec codec(ProgramCode program) {
+        return code.of(program).codec();
+    }
+
+    public TaskMonitor monitor() {
+        return monitor;
     }
 
     ResultStore results() {

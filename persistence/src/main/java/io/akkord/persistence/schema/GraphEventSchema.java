@@ -30,6 +30,7 @@ public final class GraphEventSchema {
         WaitFactsV1.addTo(table);
         ReplayFactsV1.addTo(table);
         WorkflowFactsV1.addTo(table);
+        PauseFactsV1.addTo(table);
         WorkerFactsV1.addTo(table);
         DeathFactsV1.addTo(table);
         return table;

@@ -83,6 +83,7 @@ public final class SettingTable {
     static final Size MEMORY_LIMIT = new Size("akkord.worker.memory-limit", 16 * MIB, 1024 * GIB, true);
     static final Size WORKING_MEMORY = new Size("akkord.worker.working-memory", 16 * MIB, 1024 * GIB, true);
     static final Switch RUN_TASKS = new Switch("akkord.worker.run-tasks");
+    static final Switch CAPTURE_OUTPUT = new Switch("akkord.worker.capture-output");
 
     static final Text TRANSFER_HOST = new Text("akkord.transfer.host", ADDRESS);
     static final Count TRANSFER_PORT = count("transfer.port", 0, 65_535);
@@ -185,6 +186,7 @@ public final class SettingTable {
             MEMORY_LIMIT,
             WORKING_MEMORY,
             RUN_TASKS,
+            CAPTURE_OUTPUT,
             TRANSFER_HOST,
             TRANSFER_PORT,
             STORAGE_JOURNAL,

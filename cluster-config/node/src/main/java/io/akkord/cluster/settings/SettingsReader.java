@@ -280,7 +280,8 @@ public final class SettingsReader {
                 memory == 0 ? (long) (machine.maxMemory() * SHARE_OF_HEAP) : memory,
                 working == 0 ? Provisions.Limits.defaultMemory() : working,
                 AllowedFiles.read(checked),
-                checked.on(SettingTable.RUN_TASKS));
+                checked.on(SettingTable.RUN_TASKS),
+                checked.on(SettingTable.CAPTURE_OUTPUT));
     }
 
     private static GraphOrdering graphOrdering(String name) {

@@ -7,6 +7,7 @@ public enum Action {
     VIEW(Right.VIEWER, "look at graphs and nodes"),
     READ_JOURNAL(Right.VIEWER, "read the journal"),
     COORDINATE(Right.SUBMITTER, "use locks and shared values"),
+    CONVERT_SIGNAL(Right.SUBMITTER, "send signals"),
     SEND_CODE(Right.SUBMITTER, "send code"),
     SUBMIT(Right.SUBMITTER, "submit"),
     EXTEND(Right.SUBMITTER, "add to"),
@@ -15,6 +16,8 @@ public enum Action {
     CANCEL(Right.SUBMITTER, "cancel"),
     CANCEL_TASK(Right.SUBMITTER, "cancel a task of"),
     RETRY_TASK(Right.SUBMITTER, "retry a task of"),
+    PAUSE(Right.SUBMITTER, "pause"),
+    RESUME(Right.SUBMITTER, "resume"),
     ACCEPT_CODE(Right.SUBMITTER, "accept changed code for"),
     RESOLVE_DIVERGENCE(Right.SUBMITTER, "resolve a divergence of"),
     DELETE(Right.SUBMITTER, "delete"),
@@ -46,7 +49,7 @@ public enum Action {
 
     /** Whether the audit trail has it also when it is allowed. The others come many times a second. */
     public boolean isAudited() {
-        return this != VIEW && this != COORDINATE && this != EXTEND && this != CANCEL_TASK;
+        return this != VIEW && this != COORDINATE && this != CONVERT_SIGNAL && this != EXTEND && this != CANCEL_TASK;
     }
 
     /** As the audit trail writes it. */

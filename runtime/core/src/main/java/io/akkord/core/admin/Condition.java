@@ -8,7 +8,7 @@ public enum Condition {
     NONE,
     /** Tasks wait for a time, a signal, another graph or a limit, as the program wants, and none is with a worker. */
     WAITING,
-    /** No task is dispatched: a coordinator's disk is full, or the program that was its cluster has ended. */
+    /** No task is dispatched: an operator has paused it, a coordinator's disk is full, or the program that was its cluster has ended. */
     PAUSED,
     /** The workers have other code than it was submitted with. */
     WAITS_FOR_CODE,

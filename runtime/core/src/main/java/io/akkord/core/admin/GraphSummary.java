@@ -21,6 +21,9 @@ public record GraphSummary(
         String coordinator,
         List<Share> shares) {
 
+    /** The {@link #word} of a graph with a task that has failed and will be tried again. */
+    public static final String RETRYING = "RETRYING";
+
     public GraphSummary {
         shares = List.copyOf(shares);
     }
@@ -36,15 +39,24 @@ public record GraphSummary(
 
     /** Of a graph of which nothing else is known. */
     public static GraphSummary of(GraphStatus status) {
-        return new GraphSummary(status, Condition.NONE, Optional.empty(), 0, 0, "", List.of());
+        return new GraphSummary(
+                status,
+                StatusPrefix.isPaused(status) ? Condition.PAUSED : Condition.NONE,
+                Optional.empty(),
+                0,
+                0,
+                "",
+                List.of());
     }
 
     public GraphSummary submittedAt(long millis) {
         return new GraphSummary(status, condition, provenance, millis, endedMillis, coordinator, shares);
     }
 
-    /** Its condition if it has one, else its state. */
+    /** The one word by which commands and the console call its state. */
     public String word() {
-        return condition.orElse(status.state());
+        return !condition.needsAttention() && StatusPrefix.retryingSince(status).isPresent()
+                ? RETRYING
+                : condition.orElse(status.state());
     }
 }

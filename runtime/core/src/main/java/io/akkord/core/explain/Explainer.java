@@ -182,6 +182,10 @@ public final class Explainer implements EventSink {
                                     .toList())
                     + (missing > NEAR ? ", …" : "");
         }
+        Optional<String> delay = past.retryOrPause(task);
+        if (delay.isPresent()) {
+            return delay.get();
+        }
         if (state == State.DISPATCHED) {
             return "all its inputs are recorded; it runs at its worker, or waits for a slot there";
         }

@@ -60,13 +60,10 @@ public final class FailureAnalysis implements EventSink {
         }
     }
 
-    /** Frames are {@code class|method|file|line}. */
     private static String placeOf(Failure failure) {
-        return failure.stack().stream()
+        return failure.frames().stream()
                 .filter(frame -> !OF_JDK.matcher(frame).matches())
-                .map(frame -> frame.split("\\|", -1))
-                .filter(frame -> frame.length == 4)
-                .map(frame -> frame[0] + "." + frame[1] + "(" + frame[2] + ":" + frame[3] + ")")
+                .map(Failure::displayFrame)
                 .findFirst()
                 .orElse("");
     }

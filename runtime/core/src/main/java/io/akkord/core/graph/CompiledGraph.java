@@ -293,4 +293,11 @@ public final class CompiledGraph {
         }
         return bottomLevels;
     }
+
+    /** As {@link #findNamed}, but a name that no task has may also be the number of one. */
+    public int findNamedOrNumbered(String name) {
+        int task = findNamed(name);
+        boolean isNumber = task < 0 && name.matches("\\d{1,9}") && Integer.parseInt(name) < taskCount();
+        return isNumber ? Integer.parseInt(name) : task;
+    }
 }

@@ -1,5 +1,6 @@
 package io.akkord.core.message;
 
+import io.akkord.api.internal.Redaction;
 import io.akkord.api.internal.UnicodeText;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,8 @@ import java.util.stream.Stream;
  * @param causes the cause if there is one, as a list of at most one
  */
 public record Failure(String type, String message, List<String> stack, List<Failure> causes) {
+
+    private static final int SUMMARY_CHARS = 500;
 
     /** What a failure says beside its exception. Notes are stored among the frames, where every build keeps them. */
     public enum Note {
@@ -64,6 +67,23 @@ public record Failure(String type, String message, List<String> stack, List<Fail
                 message,
                 Stream.concat(stack.stream(), Stream.of(note.prefix + text)).toList(),
                 causes);
+    }
+
+    /** An entry of {@link #frames} as a stack trace prints it. */
+    public static String displayFrame(String frame) {
+        String[] parts = frame.split("\\|", -1);
+        return parts.length == 4 ? parts[0] + "." + parts[1] + "(" + parts[2] + ":" + parts[3] + ")" : frame;
+    }
+
+    /** The exception and its root cause on one short line, without secrets. */
+    public String summary() {
+        Failure root = this;
+        while (!root.causes.isEmpty()) {
+            root = root.causes.get(0);
+        }
+        String text = toString().contains(root.toString()) ? toString() : this + ", caused by " + root;
+        return UnicodeText.abbreviate(Redaction.message(text), SUMMARY_CHARS, "…")
+                .replaceAll("\\s+", " ");
     }
 
     @Override

@@ -32,7 +32,8 @@ public sealed interface ToWorker
                 ToWorker.CloseGraph,
                 ToWorker.Answer,
                 ToWorker.UseVersion,
-                ToWorker.EarlierTries {
+                ToWorker.EarlierTries,
+                ToWorker.Recall {
 
     /** The input's value is in the journal: ask the supervisor for it. */
     int FROM_JOURNAL = -1;
@@ -164,4 +165,7 @@ public sealed interface ToWorker
      * @param check how the replay is checked against these calls
      */
     record EarlierTries(int task, int failures, List<EarlierCall> calls, ReplayCheck check) implements ToWorker {}
+
+    /** The graph is paused, so everything that has not started is wanted back. The answer is {@link ToSupervisor.Retracted}. */
+    record Recall() implements ToWorker {}
 }

@@ -4,6 +4,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.admin.Condition;
 import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.admin.StatusPrefix;
 import io.akkord.core.graph.Provenance;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
@@ -44,7 +45,7 @@ public record RestingGraph(GraphStatus status, long wakeMillis, long endedMillis
      * @param pause why the graph does not go on if it has not ended; empty if it goes on when it is due
      */
     public GraphSummary summary(String coordinator, Optional<String> pause) {
-        Condition condition = pause.isPresent() ? Condition.PAUSED : Condition.WAITING;
+        Condition condition = pause.isPresent() || StatusPrefix.isPaused(status) ? Condition.PAUSED : Condition.WAITING;
         return new GraphSummary(
                 pause.filter(any -> !status.state().isFinal())
                         .map(this::pausedBy)

@@ -1,5 +1,7 @@
 package io.akkord.core.replay;
 
+import io.akkord.api.RetryPolicy;
+import io.akkord.core.message.Failure;
 import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
 import java.util.Collections;
@@ -13,9 +15,14 @@ public final class RetryTable {
     /**
      * @param failures how many tries have failed
      * @param dueMillis the wall time before which the next one does not begin; 0 once it has begun
-     * @param cause the class of what the last one threw
+     * @param cause what the last one threw
+     * @param sinceMillis the wall time at which the first retry was recorded
      */
-    public record Retry(int failures, long dueMillis, String cause) {}
+    public record Retry(int failures, long dueMillis, String cause, long sinceMillis) {
+        Retry dueAt(long millis) {
+            return new Retry(failures, millis, cause, sinceMillis);
+        }
+    }
 
     private final Map<Integer, Retry> byTask = new TreeMap<>();
 
@@ -29,8 +36,15 @@ public final class RetryTable {
     }
 
     /** So many more tries of a task have failed. */
-    public void add(int task, int tries, long dueMillis, String cause) {
-        byTask.put(task, new Retry(failures(task) + tries, dueMillis, cause));
+    public void add(int task, int tries, long dueMillis, Failure failure, RetryPolicy policy) {
+        Retry before = byTask.get(task);
+        long since = before == null ? dueMillis - policy.backoffAfter(tries).toMillis() : before.sinceMillis();
+        byTask.put(task, new Retry(failures(task) + tries, dueMillis, failure.summary(), since));
+    }
+
+    /** No pause lasts longer than until this wall time. */
+    public void expedite(long wallMillis) {
+        byTask.replaceAll((task, retry) -> retry.dueAt(Math.min(retry.dueMillis(), wallMillis)));
     }
 
     /** Whether the last try of a task has failed, and the next one has not been dispatched. */
@@ -40,7 +54,7 @@ public final class RetryTable {
 
     public void dispatched(int task) {
         if (!byTask.isEmpty()) {
-            byTask.computeIfPresent(task, (same, retry) -> new Retry(retry.failures(), 0, retry.cause()));
+            byTask.computeIfPresent(task, (same, retry) -> retry.dueAt(0));
         }
     }
 
@@ -62,7 +76,19 @@ public final class RetryTable {
     /** Makes an empty table the one that was written. */
     public void readFrom(PackedReader in) {
         for (int n = in.unsignedInt(); n > 0; n--) {
-            byTask.put(in.unsignedInt(), new Retry(in.unsignedInt(), in.signed(), in.text()));
+            int task = in.unsignedInt();
+            int failures = in.unsignedInt();
+            long due = in.signed();
+            byTask.put(task, new Retry(failures, due, in.text(), due));
         }
+    }
+
+    /** The times of the first retries are in an optional section of a snapshot. */
+    public void writeTimesTo(PackedWriter out) {
+        byTask.values().forEach(retry -> out.signed(retry.sinceMillis()));
+    }
+
+    public void readTimesFrom(PackedReader in) {
+        byTask.replaceAll((task, retry) -> new Retry(retry.failures(), retry.dueMillis(), retry.cause(), in.signed()));
     }
 }

@@ -35,7 +35,8 @@ record GraphBlockers(
         if (!pause.isEmpty()) {
             return Optional.of(new Hindrance(Condition.PAUSED, pause));
         }
-        return as(Condition.WAITING, state.passivation().map(GraphEvent.GraphPassivated::waitsFor))
+        return as(Condition.PAUSED, state.pause())
+                .or(() -> as(Condition.WAITING, state.passivation().map(GraphEvent.GraphPassivated::waitsFor)))
                 .or(() -> as(Condition.WAITS_FOR_WORKERS, stall.reason(missing.waitedFor())))
                 .or(() -> as(Condition.WAITS_FOR_CODE, changedCode.message().or(divergences::message)))
                 .or(() -> as(Condition.WAITS_FOR_WORKERS, dispatcher.lackOfWorkers()))
@@ -46,6 +47,9 @@ record GraphBlockers(
 
     /** Only a graph that counts as running has one; tasks that wait as the program wants hold up no others. */
     Condition condition(GraphStatus status, String pause) {
+        if (state.pause().isPresent()) {
+            return Condition.PAUSED;
+        }
         Condition found = first(pause).map(Hindrance::condition).orElse(Condition.NONE);
         boolean othersRun = found == Condition.WAITING && status.dispatched() > 0;
         return status.state() != GraphStatus.State.RUNNING || othersRun ? Condition.NONE : found;

@@ -34,6 +34,7 @@ import io.akkord.core.supervisor.status.StallReason;
 import io.akkord.core.supervisor.status.Summaries;
 import io.akkord.core.supervisor.status.TaskProgress;
 import io.akkord.core.supervisor.status.UninterruptibleBodies;
+import io.akkord.core.supervisor.waits.GraphPause;
 import io.akkord.core.supervisor.waits.Passivation;
 import io.akkord.core.supervisor.waits.ScheduleRuns;
 import io.akkord.core.supervisor.waits.WaitGate;
@@ -89,6 +90,7 @@ public final class GraphScheduler {
     private final WaitGate waits;
     private final ScheduleRuns runs;
     private final Passivation passivation;
+    private final GraphPause pausing;
     private final Epochs epochs;
     private final Interventions interventions;
     private final List<WorkerDeath> deaths = new ArrayList<>();
@@ -112,6 +114,7 @@ public final class GraphScheduler {
         this.changedCode = new ChangedCode(state, sessions, recorder);
         this.limits = new LimitGate(state, sessions, reports);
         this.waits = new WaitGate(state, recorder, reports);
+        this.pausing = new GraphPause(state, recorder, waits.retries());
         this.runs = new ScheduleRuns(state, recorder);
         this.passivation = new Passivation(state, recorder, arrivals, waits);
         this.dispatcher = new Dispatcher(
@@ -311,7 +314,7 @@ public final class GraphScheduler {
         for (int task : truth.pending().drainIrreplaceable()) {
             reports.irreplaceable(task);
         }
-        dispatcher.failUnsatisfiable(nowNanos);
+        dispatcher.failUnsatisfiable(nowNanos, isPaused());
         limits.advance(dispatcher, nowNanos);
         waits.advance(wallMillis);
         runs.advance(wallMillis);
@@ -319,7 +322,8 @@ public final class GraphScheduler {
         leaving.advance(nowNanos);
         ending.end(wallMillis);
         ending.settle();
-        if (pause.isEmpty()) {
+        pausing.advance();
+        if (!isPaused()) {
             dispatcher.dispatch(nowNanos);
             if (changedCode.advance(deploys, wallMillis)) {
                 dispatcher.dispatch(nowNanos);
@@ -331,6 +335,10 @@ public final class GraphScheduler {
         }
         ending.settle();
         passivation.advance(wallMillis);
+    }
+
+    private boolean isPaused() {
+        return !pause.isEmpty() || state.pause().isPresent();
     }
 
     /** Decides what follows from the tasks that have ended, until nothing more does. */
@@ -361,6 +369,11 @@ public final class GraphScheduler {
     /** Cancels or resumes the whole graph, and changes its code. */
     public Interventions interventions() {
         return interventions;
+    }
+
+    /** Pauses and unpauses the graph, and ends the pauses between tries. */
+    public GraphPause pausing() {
+        return pausing;
     }
 
     /** Takes what operators decide about replays that have stopped. */

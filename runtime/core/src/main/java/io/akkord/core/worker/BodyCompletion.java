@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 /** What follows when the body of a task has ended, and when the journal holds how. */
 final class BodyCompletion {
 
-    private static final Duration LONG_PAUSE = Duration.ofSeconds(5);
+    /** A task is retried here for so long before the journal, and so an operator, hears of it. */
+    private static final Duration UNTIL_FIRST_RECORD = Duration.ofSeconds(5);
+
+    private static final Duration BETWEEN_RECORDS = Duration.ofSeconds(1);
 
     private final WorkerPort port;
     private final InputFlow inputs;
@@ -67,6 +70,8 @@ final class BodyCompletion {
         row.waited = null;
         RetryPolicy policy = row.options().retry();
         boolean retries = retriable && row.failures() < policy.maxTries();
+        row.retryTime =
+                row.retryTime.plusNanos(port.nanos() - row.readyNanos).plus(policy.backoffAfter(row.failures()));
         if (retries && !mustRecordRetry(row)) {
             row.state = TaskRow.State.BACKING_OFF;
             port.retryLater(row, policy.backoffAfter(row.failures()).toMillis());
@@ -89,7 +94,8 @@ final class BodyCompletion {
         return row.version >= ClusterVersion.CHECKED_REPLAY
                 && (row.isImpure()
                         || row.hasCalled
-                        || row.options().retry().backoffAfter(row.failures()).compareTo(LONG_PAUSE) >= 0);
+                        || row.retryTime.compareTo(row.failures() > row.tries ? BETWEEN_RECORDS : UNTIL_FIRST_RECORD)
+                                >= 0);
     }
 
     /**

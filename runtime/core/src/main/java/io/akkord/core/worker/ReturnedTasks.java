@@ -53,6 +53,11 @@ final class ReturnedTasks {
     /** This worker is about to leave. Not what has begun to be tried here: it goes on, and is waited for. */
     void handBack(WorkerGraph graph) {
         graph.isHandedBack = true;
+        recall(graph);
+    }
+
+    /** Gives back all tasks that have not been tried here. */
+    void recall(WorkerGraph graph) {
         IntList tasks = new IntList();
         IntList attempts = new IntList();
         takeOut(graph, row -> !hasBegun(row), tasks, attempts);

@@ -107,6 +107,8 @@ public final class WorkerCore {
             givingBack.retract(graph, retract.most());
         } else if (message instanceof ToWorker.HandBack) {
             givingBack.handBack(graph);
+        } else if (message instanceof ToWorker.Recall) {
+            givingBack.recall(graph);
         } else if (message instanceof ToWorker.KeepResults wanted) {
             keeping.keep(graph, wanted);
         } else if (message instanceof ToWorker.MayLeave) {

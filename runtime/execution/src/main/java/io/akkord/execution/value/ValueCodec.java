@@ -129,6 +129,11 @@ public final class ValueCodec {
         return classes.loader();
     }
 
+    /** See {@link ClassFinder#find}. */
+    public Class<?> valueClass(String name) {
+        return classes.find(name);
+    }
+
     private ValueWriter withLayouts(ValueWriter out) {
         return out.with(writesLayouts ? ValueWriter.Layouts.AT_FIRST_USE : ValueWriter.Layouts.NOWHERE);
     }

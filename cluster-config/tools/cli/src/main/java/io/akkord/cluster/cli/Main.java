@@ -7,10 +7,14 @@ import io.akkord.cluster.cli.graph.DeleteCommand;
 import io.akkord.cluster.cli.graph.ExplainCommand;
 import io.akkord.cluster.cli.graph.FailuresCommand;
 import io.akkord.cluster.cli.graph.ListCommand;
+import io.akkord.cluster.cli.graph.PauseCommand;
 import io.akkord.cluster.cli.graph.ResultCommand;
 import io.akkord.cluster.cli.graph.ResumeCommand;
+import io.akkord.cluster.cli.graph.RetryCommand;
+import io.akkord.cluster.cli.graph.SignalCommand;
 import io.akkord.cluster.cli.graph.StatusCommand;
 import io.akkord.cluster.cli.graph.SubmitCommand;
+import io.akkord.cluster.cli.graph.TaskCommand;
 import io.akkord.cluster.cli.graph.WaitCommand;
 import io.akkord.cluster.cli.journal.DiffCommand;
 import io.akkord.cluster.cli.journal.JournalCommand;
@@ -63,6 +67,11 @@ public final class Main {
                 .add("list", () -> new ListCommand(context))
                 .add("status", () -> new StatusCommand(context))
                 .add("wait", () -> new WaitCommand(context))
+                .add("logs", () -> new TaskCommand.Logs(context))
+                .add("stack", () -> new TaskCommand.Stacks(context))
+                .add("signal", () -> new SignalCommand(context))
+                .add("retry", () -> new RetryCommand(context))
+                .add("pause", () -> new PauseCommand(context))
                 .add("cancel", () -> new CancelCommand(context))
                 .add("delete", () -> new DeleteCommand(context))
                 .add("resume", () -> new ResumeCommand(context))

@@ -30,6 +30,9 @@ public final class WorkerSession {
     final BitSet introduced = new BitSet();
     /** It was asked to give tasks back and has not answered. */
     public boolean retracting;
+
+    /** It was asked for the tasks that have not started, because the graph is paused. */
+    public boolean recalled;
     /** How many of its tasks could run when it last answered; while it is as many, it is not asked again. */
     public int readyAtAnswer = -1;
 

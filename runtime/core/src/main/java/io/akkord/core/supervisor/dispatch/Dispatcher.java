@@ -111,9 +111,11 @@ public final class Dispatcher {
         return share;
     }
 
-    /** Fails what no worker may run, when it has waited long enough. */
-    public void failUnsatisfiable(long nowNanos) {
-        if (policy != null) {
+    /** Fails what no worker may run, when it has waited long enough. The time of a pause does not count. */
+    public void failUnsatisfiable(long nowNanos, boolean isPaused) {
+        if (isPaused) {
+            unplaceable.restart(nowNanos);
+        } else if (policy != null) {
             unplaceable.fail(policy, nowNanos);
         }
     }

@@ -15,6 +15,7 @@ import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.event.GraphEvent.TasksDispatched;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.state.RetryReport;
 import io.akkord.core.supervisor.state.StateWatcher;
 import io.akkord.core.supervisor.state.TaskTable;
 import io.akkord.core.supervisor.state.WorkerTable;
@@ -218,11 +219,7 @@ public final class PlacementReplay {
 
     /** The task of an output name, a key, a derived key or a number; -1 if there is none. */
     public int find(String name) {
-        int task = state.graph().findNamed(name);
-        boolean isNumber = task < 0
-                && name.matches("\\d{1,9}")
-                && Integer.parseInt(name) < state.tasks().count();
-        return isNumber ? Integer.parseInt(name) : task;
+        return state.graph().findNamedOrNumbered(name);
     }
 
     /** Names of outputs and keys of tasks, the first of each. */
@@ -305,5 +302,20 @@ public final class PlacementReplay {
     /** The task whose failure or cancellation holds this one up; empty if there is none. */
     public OptionalInt origin(int task) {
         return FailureOrigin.of(state, task);
+    }
+
+    /** Describes the retries of a task and the pause of the graph; empty if there is neither. */
+    public Optional<String> retryOrPause(int task) {
+        Optional<String> retries = RetryReport.isRetrying(state, task)
+                ? Optional.of("it " + RetryReport.of(state, task).describe())
+                : Optional.empty();
+        return Stream.concat(
+                        retries.stream(),
+                        state
+                                .pause()
+                                .filter(any -> !isDispatched(task))
+                                .map(pause -> "the graph was " + pause)
+                                .stream())
+                .reduce((first, second) -> first + "; " + second);
     }
 }

@@ -67,6 +67,15 @@ final class UnplaceableTasks {
         }
     }
 
+    /** The tasks have their whole time again. */
+    void restart(long nowNanos) {
+        for (int row : found.sortedKeys()) {
+            int task = Objects.requireNonNull(found.get(row)).task();
+            found.remove(row);
+            add(task, nowNanos);
+        }
+    }
+
     private void failAll(int[] tasks) {
         for (int task : tasks) {
             if (!state.tasks().has(task, TaskTable.FAILED | TaskTable.BARRED | TaskTable.DISPATCHED)) {

@@ -163,7 +163,7 @@ public sealed interface GraphEvent {
      */
     record TaskFailed(int task, int attempt, int worker, int tries, Failure failure) implements GraphEvent {
 
-        /** The try that was the last, counted over all attempts. */
+        /** The try that was the last, if each earlier attempt counts as one try. */
         public int lastTry() {
             return attempt + Math.max(0, tries - 1);
         }
@@ -253,6 +253,28 @@ public sealed interface GraphEvent {
     /** The graph had failed, and it runs again. {@link TasksRevived} follows. */
     record GraphResumed(String by, long wallMillis) implements GraphEvent {
         public GraphResumed {
+            by = UnicodeText.replaceLoneSurrogates(by);
+        }
+    }
+
+    /** An operator has paused the graph: no task is dispatched until it is unpaused or cancelled. */
+    record GraphPaused(String by, String reason, long wallMillis) implements GraphEvent {
+        public GraphPaused {
+            by = UnicodeText.replaceLoneSurrogates(by);
+            reason = UnicodeText.replaceLoneSurrogates(reason);
+        }
+    }
+
+    /** An operator has ended the pause. */
+    record GraphUnpaused(String by, long wallMillis) implements GraphEvent {
+        public GraphUnpaused {
+            by = UnicodeText.replaceLoneSurrogates(by);
+        }
+    }
+
+    /** An operator has made all retries due at once. */
+    record RetriesExpedited(String by, long wallMillis) implements GraphEvent {
+        public RetriesExpedited {
             by = UnicodeText.replaceLoneSurrogates(by);
         }
     }

@@ -74,7 +74,10 @@ final class EventAppliers {
                 GraphEvent.CallInterrupted.class,
                 told -> truth.cleanUps.interrupt(
                         told.call(), truth.calls().id(told.call()).task()));
-        onChecked(GraphEvent.CancelRequested.class, request -> truth.cleanUps.cancel(request.reason()));
+        onChecked(GraphEvent.CancelRequested.class, lifecycle::cancelRequested);
+        onChecked(GraphEvent.GraphPaused.class, lifecycle::paused);
+        onChecked(GraphEvent.GraphUnpaused.class, unpaused -> lifecycle.unpaused());
+        onChecked(GraphEvent.RetriesExpedited.class, expedited -> truth.retries.expedite(expedited.wallMillis()));
         onChecked(GraphEvent.CodeReplaced.class, replaced -> {
             truth.code.replace(truth.graph, replaced.hash());
             truth.workers.forgetBefore(truth.workers.count());

@@ -28,7 +28,8 @@ final class FailurePropagation {
     void fail(TaskFailed failure, Lineage lineage) {
         int task = failure.task();
         String node = failure.worker() < 0 ? "" : truth.workers.node(failure.worker());
-        keep(task, new TaskFailures.Entry(failure.lastTry(), node, failure.failure()));
+        int lastTry = Math.max(failure.lastTry(), truth.retries.failures(task) + failure.tries());
+        keep(task, new TaskFailures.Entry(lastTry, node, failure.failure()));
         end(task, TaskTable.FAILED, failure.worker(), lineage);
         truth.noteEnd(task);
         barDependents(task, lineage);

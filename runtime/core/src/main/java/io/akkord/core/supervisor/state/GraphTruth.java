@@ -70,6 +70,7 @@ final class GraphTruth implements GraphView {
     GraphStatus.@Nullable State outcome;
     String message = "";
     Optional<GraphEvent.GraphPassivated> passivation = Optional.empty();
+    String pause = "";
     long submittedMillis;
     long endedMillis;
 
@@ -208,6 +209,11 @@ final class GraphTruth implements GraphView {
     @Override
     public Optional<GraphEvent.GraphPassivated> passivation() {
         return passivation;
+    }
+
+    @Override
+    public Optional<String> pause() {
+        return pause.isEmpty() ? Optional.empty() : Optional.of(pause);
     }
 
     @Override

@@ -89,6 +89,9 @@ public interface GraphView extends Vertices {
     /** Empty unless the graph is passivated now. */
     Optional<GraphEvent.GraphPassivated> passivation();
 
+    /** Who has paused the graph and why, for people; empty if it is not paused. */
+    Optional<String> pause();
+
     /** Number of the last event. */
     long eventNumber();
 

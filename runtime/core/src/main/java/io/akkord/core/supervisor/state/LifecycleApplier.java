@@ -1,6 +1,8 @@
 package io.akkord.core.supervisor.state;
 
+import io.akkord.core.admin.StatusPrefix;
 import io.akkord.core.supervisor.event.GraphEvent;
+import java.time.Instant;
 import java.util.Optional;
 
 /** Applies what happens to the graph as a whole: lives of its supervisor, its end, and that it is given up. */
@@ -31,7 +33,23 @@ final class LifecycleApplier {
         truth.message = cancelled.reason();
     }
 
+    void paused(GraphEvent.GraphPaused paused) {
+        truth.pause = StatusPrefix.paused(paused.by()) + " at " + Instant.ofEpochSecond(paused.wallMillis() / 1000)
+                + (paused.reason().isEmpty() ? "" : " (" + paused.reason() + ")") + "; akkord resume continues it";
+    }
+
+    void unpaused() {
+        truth.pause = "";
+    }
+
+    /** The clean-up must be able to run. */
+    void cancelRequested(GraphEvent.CancelRequested request) {
+        unpaused();
+        truth.cleanUps.cancel(request.reason());
+    }
+
     void ended(GraphEvent.GraphCompleted completed) {
+        unpaused();
         truth.outcome = completed.outcome();
         truth.endedEpoch = truth.epoch;
         truth.message = completed.message().isEmpty() ? truth.message : completed.message();

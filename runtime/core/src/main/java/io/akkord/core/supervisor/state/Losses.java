@@ -60,7 +60,11 @@ final class Losses {
     /** A try has failed, and the task waits for the next one. */
     void retry(GraphEvent.RetryScheduled retry) {
         truth.retries.add(
-                retry.task(), retry.tries(), retry.dueMillis(), retry.failure().type());
+                retry.task(),
+                retry.tries(),
+                retry.dueMillis(),
+                retry.failure(),
+                truth.graph.options(retry.task()).retry());
         if (locations.loseAttempt(retry.task(), retry.worker())) {
             locations.queue(retry.task());
         }

@@ -48,6 +48,9 @@ final class SnapshotTail {
             out.text(truth.code.replacement()).unsigned(truth.workers.firstKnown());
             out.unsigned(truth.failures.contained.size());
             truth.failures.contained.forEach((task, entry) -> write(out.unsigned(task), entry));
+            if (!truth.pause.isEmpty() || !truth.retries.byTask().isEmpty()) {
+                truth.retries.writeTimesTo(out.text(truth.pause));
+            }
         }
     }
 
@@ -108,6 +111,10 @@ final class SnapshotTail {
             truth.workers.forgetBefore(in.unsignedInt());
             for (int n = in.unsignedInt(); n > 0; n--) {
                 truth.failures.contained.put(in.unsignedInt(), failure(in));
+            }
+            if (!in.atEnd()) {
+                truth.pause = in.text();
+                truth.retries.readTimesFrom(in);
             }
         }
     }

@@ -43,8 +43,15 @@ public final class StatusReport {
                         "it was cancelled (" + reason + ") and is cleaning up, which akkord cancel --force would stop");
         Optional<String> unread =
                 state.isEnded() || waits.isPresent() ? state.waits().unreadSignals() : Optional.empty();
-        return Stream.of(Optional.of(state.message()).filter(text -> !text.isEmpty()), cleaning, waits, unread)
+        return Stream.of(
+                        state.pause(),
+                        RetryReport.message(state),
+                        Optional.of(state.message()).filter(text -> !text.isEmpty()),
+                        cleaning,
+                        waits,
+                        unread)
                 .flatMap(Optional::stream)
+                .distinct()
                 .reduce((first, second) -> first + "; " + second);
     }
 

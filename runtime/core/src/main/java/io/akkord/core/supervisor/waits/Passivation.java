@@ -43,7 +43,7 @@ public final class Passivation {
         leastMillis = -1;
         if (isWorthIt && lookedAt != state.eventNumber() && isNothingUnderWay()) {
             lookedAt = state.eventNumber();
-            waits.waitsFor().filter(any -> onlyWaits()).ifPresent(this::passivate);
+            state.pause().or(waits::waitsFor).filter(any -> onlyWaits()).ifPresent(this::passivate);
         }
     }
 
@@ -64,7 +64,7 @@ public final class Passivation {
         boolean isNotDue = !tasks.has(task, TaskTable.QUEUED) && (tasks.isFinal(task) || tasks.openInputs(task) > 0);
         return !tasks.has(task, TaskTable.DISPATCHED)
                 && tasks.place(task) != TaskTable.PLACE_HELD
-                && (isNotDue || waits.waitsIdly(task));
+                && (isNotDue || waits.waitsIdly(task) || (state.pause().isPresent() && !waits.holds(task)));
     }
 
     /** What workers hold is durable; given up now, nobody waits for them in the next life. */

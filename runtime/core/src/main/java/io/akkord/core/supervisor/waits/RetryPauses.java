@@ -1,13 +1,14 @@
 package io.akkord.core.supervisor.waits;
 
+import io.akkord.core.admin.PendingTasks;
 import io.akkord.core.message.ToSupervisor;
-import io.akkord.core.replay.RetryTable;
+import io.akkord.core.supervisor.decision.Instruction;
 import io.akkord.core.supervisor.decision.Recorder;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.state.RetryReport;
 import io.akkord.core.supervisor.state.TaskTable;
 import io.akkord.core.supervisor.workers.TaskReports;
-import java.time.Instant;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.Objects;
@@ -19,12 +20,15 @@ public final class RetryPauses implements Deadlines {
 
     private record Pause(long dueMillis, int task) {}
 
+    private static final long MILLIS_BETWEEN_WARNINGS = 60_000;
+
     private final GraphView state;
     private final Recorder recorder;
     private final TaskReports reports;
     private final TreeSet<Pause> pauses =
             new TreeSet<>(Comparator.comparingLong(Pause::dueMillis).thenComparingInt(Pause::task));
     private final BitSet pausing = new BitSet();
+    private long nextWarningMillis;
 
     public RetryPauses(GraphView state, Recorder recorder, TaskReports reports) {
         this.state = state;
@@ -42,6 +46,15 @@ public final class RetryPauses implements Deadlines {
             recorder.record(new GraphEvent.RetryScheduled(
                     task, failed.attempt(), worker, failed.tries(), failed.failure(), due));
             pause(task, due);
+            warn(task, wallMillis);
+        }
+    }
+
+    private void warn(int task, long wallMillis) {
+        if (wallMillis >= nextWarningMillis) {
+            nextWarningMillis = wallMillis + MILLIS_BETWEEN_WARNINGS;
+            PendingTasks.Retrying retrying = RetryReport.of(state, task);
+            recorder.instruct(new Instruction.Warn("task " + retrying.key() + " " + retrying.describe()));
         }
     }
 
@@ -66,18 +79,19 @@ public final class RetryPauses implements Deadlines {
         }
     }
 
-    /** Describes the pause that ends first, for people; empty if there is none. */
-    public Optional<String> status() {
-        return pauses.stream()
-                .filter(pause -> state.tasks().has(pause.task(), TaskTable.QUEUED))
-                .findFirst()
-                .map(pause -> describe(pause.task()));
+    /** Ends all pauses. */
+    public void expedite(String by, long wallMillis) {
+        if (!pauses.isEmpty()) {
+            recorder.record(new GraphEvent.RetriesExpedited(by, wallMillis));
+            pauses.clear();
+            pausing.clear();
+        }
     }
 
-    private String describe(int task) {
-        RetryTable.Retry retry = Objects.requireNonNull(state.retries().byTask().get(task));
-        return "task " + state.graph().key(task) + " waits until " + Instant.ofEpochMilli(retry.dueMillis())
-                + " for try " + (retry.failures() + 1) + " of "
-                + state.graph().options(task).retry().maxTries() + ", after " + retry.cause();
+    /** Describes the retries, for people; empty unless a task waits for its next try. */
+    public Optional<String> status() {
+        return pauses.stream().anyMatch(pause -> state.tasks().has(pause.task(), TaskTable.QUEUED))
+                ? RetryReport.message(state)
+                : Optional.empty();
     }
 }

@@ -49,7 +49,9 @@ public final class ScheduleRuns {
 
     public void advance(long wallMillis) {
         ScheduleState schedule = state.schedule();
-        schedule.dueAt(wallMillis).ifPresent(due -> recorder.record(new GraphEvent.RunDue(due)));
+        schedule.dueAt(wallMillis)
+                .filter(any -> state.pause().isEmpty())
+                .ifPresent(due -> recorder.record(new GraphEvent.RunDue(due)));
         if (!asked && schedule.submitting().isPresent()) {
             asked = true;
             recorder.instruct(new Instruction.SubmitRun(schedule.submitting().get(), schedule.run()));

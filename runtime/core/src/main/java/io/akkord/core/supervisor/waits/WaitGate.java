@@ -120,7 +120,9 @@ public final class WaitGate implements Gate {
         if (state.isEnded()) {
             return Long.MAX_VALUE;
         }
-        long due = Math.min(waiters.nextDueMillis(), state.schedule().nextDueMillis());
+        long due = Math.min(
+                waiters.nextDueMillis(),
+                state.pause().isEmpty() ? state.schedule().nextDueMillis() : Long.MAX_VALUE);
         for (Deadlines each : deadlines) {
             due = Math.min(due, each.nextDueMillis());
         }

@@ -8,6 +8,7 @@ import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.GraphIncarnation;
 import io.akkord.core.graph.PartColumn;
 import io.akkord.core.message.ToWorker;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** A task that was dispatched to this worker and has not ended. At most a window of them exists. */
@@ -62,6 +63,9 @@ public final class TaskRow {
     public long chargedMicros;
     /** Tries that failed. */
     public int tries;
+
+    /** How long these tries and the pauses after them take. */
+    public Duration retryTime = Duration.ZERO;
     /** The {@link ClusterVersion} by whose rules it runs. */
     public int version = ClusterVersion.OLDEST;
 

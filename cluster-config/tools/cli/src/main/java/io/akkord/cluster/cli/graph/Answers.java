@@ -7,6 +7,7 @@ import io.akkord.api.GraphStatus;
 import io.akkord.cluster.cli.output.ErrorReport;
 import io.akkord.cluster.internal.message.SpellingSuggestion;
 import io.akkord.cluster.node.ClusterAccess;
+import io.akkord.core.admin.GraphSummary;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -60,5 +61,13 @@ public final class Answers {
                             .map(near -> "Maybe you mean " + near + "; \"akkord list\" shows all")
                             .orElse("It has none"));
         }
+    }
+
+    /** As {@link #status}, with the graph's condition. */
+    static GraphSummary summary(ClusterAccess access, GraphId id) {
+        GraphStatus status = status(access, id);
+        return status.state().isFinal()
+                ? GraphSummary.of(status)
+                : access.admin().describe(id).orElseGet(() -> GraphSummary.of(status));
     }
 }

@@ -1,10 +1,10 @@
 package io.akkord.cluster.cli.graph;
 
 import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
-import io.akkord.cluster.cli.command.ClusterOptions;
+import io.akkord.cluster.cli.action.GraphActions;
 import io.akkord.cluster.cli.command.CommandContext;
-import io.akkord.cluster.cli.command.GraphArgument;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.node.ClusterAccess;
 import java.util.concurrent.Callable;
@@ -12,16 +12,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-@Command(name = "cancel", description = "Cancel a graph. Its running tasks are interrupted, and its clean-up runs.")
+@Command(name = "cancel", description = "Cancel graphs. Their running tasks are interrupted, and their clean-up runs.")
 public final class CancelCommand implements Callable<Integer> {
 
     private final CommandContext context;
 
     @Mixin
-    private final ClusterOptions cluster = new ClusterOptions();
-
-    @Mixin
-    private final GraphArgument graph = new GraphArgument();
+    private final ActionTarget target = new ActionTarget();
 
     @Option(names = "--reason", defaultValue = "by akkord cancel", description = "Why; the journal keeps it.")
     @SuppressWarnings("NullAway.Init") // set by picocli
@@ -36,11 +33,18 @@ public final class CancelCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        try (ClusterAccess access = cluster.connect(context)) {
-            Answers.status(access, graph.id());
-            GraphHandle<?> handle = access.session().attach(graph.id());
+        return target.single()
+                .map(this::cancel)
+                .orElseGet(() -> target.apply(context, GraphActions.cancel(reason, force)));
+    }
+
+    /** A graph that is named may have ended already, or be the round of a stream. */
+    private int cancel(GraphId id) {
+        try (ClusterAccess access = target.cluster.connect(context)) {
+            Answers.status(access, id);
+            GraphHandle<?> handle = access.session().attach(id);
             GraphStatus status = Answers.of(force ? handle.terminate(reason) : handle.cancel(reason));
-            StatusView.print(status, cluster.json(), context.terminal());
+            StatusView.print(status, target.cluster.json(), context.terminal());
             return ExitCode.OK;
         }
     }

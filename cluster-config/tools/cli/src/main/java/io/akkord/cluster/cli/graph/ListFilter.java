@@ -18,7 +18,7 @@ import picocli.CommandLine.TypeConversionException;
 /** Which graphs are listed. With any of these options all that the cluster keeps are looked at. */
 final class ListFilter {
 
-    @Option(names = "--all", description = "All graphs that have ended and are kept, not only the last 20.")
+    @Option(names = "--all", description = "All graphs that the cluster keeps.")
     private boolean all;
 
     @Option(
@@ -61,9 +61,11 @@ final class ListFilter {
     }
 
     private static Stream<String> conditions() {
-        return Stream.of(Condition.values())
-                .filter(each -> each != Condition.NONE)
-                .map(Condition::word);
+        return Stream.concat(
+                Stream.of(Condition.values())
+                        .filter(each -> each != Condition.NONE)
+                        .map(Condition::word),
+                Stream.of(GraphSummary.RETRYING));
     }
 
     boolean isGiven() {

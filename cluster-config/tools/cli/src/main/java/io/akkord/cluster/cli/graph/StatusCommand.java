@@ -1,16 +1,25 @@
 package io.akkord.cluster.cli.graph;
 
+import io.akkord.actors.client.ClusterAdmin;
+import io.akkord.api.ClusterVersionException;
 import io.akkord.api.GraphStatus;
 import io.akkord.cluster.cli.command.ClusterOptions;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.GraphArgument;
 import io.akkord.cluster.cli.output.ExitCode;
+import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.node.ClusterAccess;
+import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.admin.PendingTasks;
+import io.akkord.core.admin.WorkerActivity;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-@Command(name = "status", description = "Show the state of a graph, and the standings of a search.")
+@Command(
+        name = "status",
+        description =
+                "Show the state of a graph, its tasks that run, wait or are being retried, and the standings of a search.")
 public final class StatusCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -30,12 +39,31 @@ public final class StatusCommand implements Callable<Integer> {
         try (ClusterAccess access = cluster.connect(context)) {
             GraphStatus status = Answers.status(access, graph.id());
             Standings standings = Standings.of(status, access.session().attach(graph.id()), context.terminal());
-            context.terminal()
-                    .data(
-                            cluster.json()
-                                    ? standings.addTo(StatusView.json(status))
-                                    : StatusView.text(status) + standings.text());
+            Json json = standings.addTo(StatusView.json(status));
+            String text = StatusView.text(status);
+            if (!status.state().isFinal()) {
+                try {
+                    text = withActivity(access.admin(), status, json);
+                } catch (ClusterVersionException older) {
+                    context.terminal().say("Running and waiting tasks are left out: " + older.getMessage());
+                }
+            }
+            context.terminal().data(cluster.json() ? json : text + standings.text());
             return ExitCode.OK;
         }
+    }
+
+    /** Adds the condition and the tasks to the JSON, and returns the whole as text. */
+    private String withActivity(ClusterAdmin admin, GraphStatus status, Json json) {
+        PendingTasks pending = admin.tasks().pending(status.id());
+        WorkerActivity activity =
+                status.dispatched() == 0 ? WorkerActivity.NONE : admin.tasks().running(status.id());
+        String word = admin.describe(status.id())
+                .filter(now -> now.status().state() == status.state())
+                .orElseGet(() -> GraphSummary.of(status))
+                .word();
+        ActivityView.addTo(ActivityView.addTo(json.put("condition", word), pending), activity);
+        ActivityView.saySilent(activity, context.terminal());
+        return StatusView.text(status, word) + ActivityView.text(pending, activity);
     }
 }

@@ -4,6 +4,7 @@ import io.akkord.api.GraphStatus;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.Terminal;
+import io.akkord.core.admin.GraphSummary;
 import java.util.Locale;
 
 /** The state of a graph as JSON and as text. */
@@ -34,6 +35,11 @@ public final class StatusView {
     }
 
     public static String text(GraphStatus status) {
+        return text(status, GraphSummary.of(status).word());
+    }
+
+    /** @param word as in {@link GraphSummary#word} */
+    static String text(GraphStatus status, String word) {
         String message =
                 status.message().map(text -> "\nmessage        " + text).orElse("");
         return String.format(
@@ -41,7 +47,7 @@ public final class StatusView {
                 "graph          %s%nstate          %s%nrecorded       %,d of %,d tasks%ndispatched     %,d%n"
                         + "failed         %,d%nrecomputed     %,d%nattempts lost  %,d%nepoch          %d%s",
                 status.id(),
-                status.state(),
+                word,
                 status.recorded(),
                 status.tasks(),
                 status.dispatched(),

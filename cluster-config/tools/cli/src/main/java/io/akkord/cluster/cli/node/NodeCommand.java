@@ -1,5 +1,6 @@
 package io.akkord.cluster.cli.node;
 
+import com.typesafe.config.Config;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
@@ -7,6 +8,7 @@ import io.akkord.cluster.cli.output.Version;
 import io.akkord.cluster.node.AkkordNode;
 import io.akkord.cluster.settings.Role;
 import io.akkord.execution.log.LogFields;
+import io.akkord.execution.log.TaskOutput;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
@@ -57,7 +59,13 @@ public final class NodeCommand implements Callable<Integer> {
         if (options.jsonLogs()) {
             System.setProperty(LogFields.FORMAT, "json");
         }
-        AkkordNode node = AkkordNode.start(options.config(), options.userClasses());
+        Config config = options.config();
+        // No program has a claim to the streams of this process, so the default is another than in a library.
+        if ("reference.conf"
+                .equals(config.getValue("akkord.worker.capture-output").origin().resource())) {
+            TaskOutput.capture();
+        }
+        AkkordNode node = AkkordNode.start(config, options.userClasses());
         announce(node);
         node.ended().toCompletableFuture().get();
         node.close();

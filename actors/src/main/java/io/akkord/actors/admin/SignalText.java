@@ -1,0 +1,74 @@
+package io.akkord.actors.admin;
+
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.PropertyAccessor;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.util.LRUMap;
+import com.fasterxml.jackson.databind.util.LookupCache;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import com.fasterxml.jackson.module.paramnames.ParameterNamesModule;
+import io.akkord.actors.protocol.AdminReply;
+import io.akkord.execution.allow.NotAllowedException;
+import io.akkord.execution.value.ValueCodec;
+import io.akkord.execution.value.type.Supertypes;
+import io.akkord.execution.value.type.UndecodableException;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Makes the value of a signal from the text that an operator has typed. It guesses nothing, because a signal cannot be taken back. */
+final class SignalText {
+    private static final ObjectMapper STRICT = JsonMapper.builder()
+            .addModules(new Jdk8Module(), new JavaTimeModule(), new ParameterNamesModule())
+            .visibility(PropertyAccessor.FIELD, JsonAutoDetect.Visibility.ANY)
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .enable(
+                    DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES,
+                            DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES,
+                    DeserializationFeature.FAIL_ON_NUMBERS_FOR_ENUMS, DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .disable(
+                    DeserializationFeature.ACCEPT_FLOAT_AS_INT,
+                    DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
+            .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
+            .build();
+
+    private static final Pattern JSON =
+            Pattern.compile("(?s)[\\[{\"].*|true|false|null|-?\\d+(\\.\\d+)?([eE][-+]?\\d+)?");
+
+    private SignalText() {}
+
+    /**
+     * A string is the text as it is. Everything else is JSON, in which a single string, such as a date, needs no quotes.
+     *
+     * @return Refused if the text is wrong, and Failed if the codec does not have the class
+     */
+    static AdminReply convert(ValueCodec codec, String type, String text) {
+        try {
+            Class<?> wanted = codec.valueClass(type);
+            Object value = wanted == String.class ? text : parse(text.strip(), wanted);
+            return value == null
+                    ? new AdminReply.Refused("a signal cannot be null or empty; give a " + type)
+                    : new AdminReply.Converted(codec.encode(value), Supertypes.of(value));
+        } catch (JsonProcessingException wrong) {
+            return new AdminReply.Refused("the value is not a " + type + ": "
+                    + wrong.getOriginalMessage()
+                            .replaceAll("(; | \\(but | \\(set |\\. Set )[^;]*(Feature|CoercionConfig).*", ""));
+        } catch (NotAllowedException | UndecodableException missing) {
+            return new AdminReply.Failed(String.valueOf(missing.getMessage()));
+        }
+    }
+
+    /** The caches of a shared mapper would keep the class loaders of sent code. */
+    private static @Nullable Object parse(String text, Class<?> type) throws JsonProcessingException {
+        ObjectMapper mapper = STRICT.copy();
+        mapper.setTypeFactory(mapper.getTypeFactory()
+                .withCache((LookupCache<Object, JavaType>) new LRUMap<Object, JavaType>(16, 200)));
+        return mapper.readValue(JSON.matcher(text).matches() ? text : mapper.writeValueAsString(text), type);
+    }
+}

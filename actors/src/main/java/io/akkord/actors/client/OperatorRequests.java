@@ -1,0 +1,87 @@
+package io.akkord.actors.client;
+
+import akka.actor.typed.ActorRef;
+import io.akkord.actors.access.Pass;
+import io.akkord.actors.protocol.AdminCommand;
+import io.akkord.actors.protocol.AdminReply;
+import io.akkord.actors.protocol.ClientReply;
+import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.api.ClusterVersionException;
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphRejectedException;
+import io.akkord.api.GraphStatus;
+import io.akkord.api.Session;
+import io.akkord.core.await.OutsideValues;
+import io.akkord.core.graph.ProgramCode;
+import io.akkord.core.graph.SegmentCodec;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * What operators do to a graph beyond what its handle offers. Methods return when the journal holds the change. They throw a {@link
+ * ClusterVersionException} unless the cluster has the newest version. Safe for use by several threads.
+ */
+public final class OperatorRequests {
+    private static final int MOST_SIGNAL_CHARS = 16 * 1024;
+
+    private final GatewayClient gateway;
+    private final AdminChannel channel;
+
+    OperatorRequests(GatewayClient gateway, AdminChannel channel) {
+        this.gateway = gateway;
+        this.channel = channel;
+    }
+
+    /** The name that the session proves by a token or a certificate. */
+    public Optional<String> user() {
+        return gateway.pass().map(Pass::name);
+    }
+
+    public GraphStatus pause(GraphId graph, String by, String reason) {
+        return change(graph, asker -> new GraphCommand.PauseGraph(by, reason, asker));
+    }
+
+    public GraphStatus unpause(GraphId graph, String by) {
+        return change(graph, asker -> new GraphCommand.UnpauseGraph(by, asker));
+    }
+
+    /** Starts the next tries of the tasks that are being retried without waiting for their back-off. */
+    public GraphStatus retryNow(GraphId graph, String by) {
+        return change(graph, asker -> new GraphCommand.RetryNow(by, asker));
+    }
+
+    /**
+     * Has the cluster make a value of one of the graph's classes, which the caller need not have. It changes nothing.
+     *
+     * @param text a string as it is, or JSON for any other type
+     * @throws GraphRejectedException if the text is not such a value
+     */
+    public AdminReply.Converted convert(GraphId graph, String type, String text) {
+        if (text.length() > MOST_SIGNAL_CHARS) {
+            throw new GraphRejectedException(
+                    "the value has more than " + MOST_SIGNAL_CHARS + " characters; send it from a program");
+        }
+        ProgramCode program = channel.askGraph(ClientReply.Program.class, graph, GraphCommand.GetProgram::new)
+                .code()
+                .orElse(ProgramCode.NONE);
+        return channel.ask(
+                AdminReply.Converted.class, asker -> new AdminCommand.ConvertSignal(program, type, text, true, asker));
+    }
+
+    /** As {@link Session#signal(GraphId, String, Object, String)}, with a value from {@link #convert}. */
+    public GraphStatus signal(GraphId graph, String name, AdminReply.Converted value, Optional<String> idempotencyKey) {
+        long id = idempotencyKey.map(key -> OutsideValues.signalId(name, key)).orElseGet(GraphNames::unique);
+        long digest = SegmentCodec.digest(value.value());
+        return change(
+                graph, asker -> new GraphCommand.SendSignal(id, name, value.types(), 1, digest, value.value(), asker));
+    }
+
+    private GraphStatus change(GraphId graph, Function<ActorRef<ClientReply>, GraphCommand> command) {
+        GraphStatus status =
+                channel.askGraph(ClientReply.Accepted.class, graph, command).status();
+        if (status.epoch() == 0) {
+            throw ResultFetcher.unknown(graph);
+        }
+        return status;
+    }
+}

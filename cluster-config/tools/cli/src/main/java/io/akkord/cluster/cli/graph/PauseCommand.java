@@ -1,0 +1,31 @@
+package io.akkord.cluster.cli.graph;
+
+import io.akkord.cluster.cli.action.GraphActions;
+import io.akkord.cluster.cli.command.CommandContext;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+@Command(
+        name = "pause",
+        description =
+                "Pause graphs until akkord resume. Tasks that have started run to their end, and no others start.")
+public final class PauseCommand implements Callable<Integer> {
+    private final CommandContext context;
+
+    @Mixin
+    private final ActionTarget target = new ActionTarget();
+
+    @Option(names = "--reason", paramLabel = "TEXT", description = "Why; the status shows it.")
+    private String reason = "";
+
+    public PauseCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() {
+        return target.apply(context, GraphActions.pause(reason));
+    }
+}
