@@ -1,14 +1,18 @@
 import type { ComponentType } from "preact";
 import { useEffect } from "preact/hooks";
-import { type Address, pageHref, wholeNumber } from "./address";
+import { GraphActions } from "./Actions";
+import { type Address, href, pageHref, wholeNumber } from "./address";
 import type { Run } from "./answers";
+import { second } from "./format";
 import { CriticalPath } from "./pages/CriticalPath";
 import { Failures } from "./pages/Failures";
 import { Journal } from "./pages/Journal";
+import { Log } from "./pages/Log";
 import { Overview } from "./pages/Overview";
 import { Structure } from "./pages/Structure";
 import { Task } from "./pages/Task";
 import { Timeline } from "./pages/Timeline";
+import { Values } from "./pages/Values";
 import { WhatIf } from "./pages/WhatIf";
 import { Workers } from "./pages/Workers";
 import { Alert, Await, State } from "./parts";
@@ -17,6 +21,7 @@ import { isReport } from "./source";
 import { useAnswer } from "./useAnswer";
 import { usePushed } from "./usePushed";
 import type { View } from "./view";
+import { useVisitor } from "./visitor";
 
 interface Page {
   title: string;
@@ -28,6 +33,8 @@ const OVERVIEW: Page = { title: "Overview", Body: Overview };
 
 const PAGES = new Map<string, Page>([
   ["overview", OVERVIEW],
+  ["values", { title: "Values", Body: Values }],
+  ["log", { title: "Log", Body: Log }],
   ["graph", { title: "Graph", Body: Structure }],
   ["timeline", { title: "Timeline", Body: Timeline }],
   ["workers", { title: "Workers", Body: Workers, isAnalysis: true }],
@@ -57,30 +64,61 @@ function chosen(run: Run, text: string | undefined): number {
 }
 
 function AtMoment({ address, run }: { address: Address; run: Run }) {
-  const page = PAGES.get(address.page ?? "") ?? OVERVIEW;
+  const { live } = useVisitor();
+  const pages = new Map([...PAGES].filter(([name]) => (name !== "log" || live) && (name !== "values" || !isReport)));
+  const page = pages.get(address.page ?? "") ?? OVERVIEW;
   const at = chosen(run, address.at);
   const asked = useAnswer("moment", { graph: run.graph, at });
+  const follows = live && address.at === undefined;
+  const present = usePushed("activity", { graph: run.graph }, follows);
+  const activity = follows && !present.trouble ? present.answer : undefined;
+  const word = activity?.condition ?? (present.isStale ? undefined : asked.answer?.condition);
   useEffect(() => {
     document.title = `${run.graph}: ${page.title}`;
   }, [run.graph, page]);
   return (
     <>
-      <h1>
-        {run.graph} {asked.answer && <State state={asked.answer.state} />}
-      </h1>
+      <div class="heading" aria-busy={present.isStale}>
+        <div>
+          <h1>
+            {run.query && "Query "}
+            {run.graph} {word && <State state={word} />}
+          </h1>
+          <Origin run={run} />
+        </div>
+        {follows && present.answer && !run.stream && <GraphActions activity={present.answer} />}
+      </div>
       {run.damage && <Alert>{run.damage}</Alert>}
-      <Slider run={run} at={at} follows={address.at === undefined} millis={asked.answer?.storedMillis} />
+
       <nav aria-label="Pages of the graph" class="tabs">
-        {[...PAGES].map(([name, each]) => (
+        {[...pages].map(([name, each]) => (
           <a key={name} href={pageHref(name)} aria-current={each === page ? "page" : undefined}>
             {each.title}
           </a>
         ))}
       </nav>
+      <Slider run={run} at={at} follows={address.at === undefined} millis={asked.answer?.storedMillis} />
+      {follows && present.trouble && <Alert>What runs now is unknown: {present.trouble.message}.</Alert>}
       {isReport && page.isAnalysis && at < run.last && (
         <p class="quiet">A report has this page only as of the last event.</p>
       )}
-      <Await asked={asked}>{(moment) => <page.Body address={address} run={run} moment={moment} />}</Await>
+      <Await asked={asked}>
+        {(moment) => <page.Body address={address} run={run} moment={moment} activity={activity} />}
+      </Await>
     </>
+  );
+}
+
+function Origin({ run }: { run: Run }) {
+  return (
+    <p class="quiet">
+      {run.submittedMillis > 0 && `Submitted ${second(run.submittedMillis)}`}
+      {run.owner && ` by ${run.owner} with ${run.program}`}
+      {run.stream && !isReport && (
+        <>
+          , as a round of the stream <a href={href({ page: "streams", stream: run.stream })}>{run.stream}</a>
+        </>
+      )}
+    </p>
   );
 }

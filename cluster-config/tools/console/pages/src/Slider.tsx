@@ -35,7 +35,7 @@ export function Slider({ run, at, follows, millis }: { run: Run; at: number; fol
   return (
     <div class="slider">
       <button type="button" onClick={toggle}>
-        {plays ? "Pause" : "Play"}
+        {plays ? "Stop" : "Play"}
       </button>
       <input
         type="range"

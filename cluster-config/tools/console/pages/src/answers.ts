@@ -1,5 +1,7 @@
 /** What the server answers, and a report carries. Times are microseconds unless their names say otherwise. */
 
+import type { Activity, Found, Log, NamedTask, RunningTasks, Stream, ValueSection, Visitor } from "./present";
+
 /** In the order of `Phase` in the core. */
 export const PHASES = ["recorded", "failed", "cancelled", "skipped", "dispatched", "waiting"] as const;
 
@@ -16,16 +18,25 @@ export interface Counts {
   message?: string;
 }
 
-export interface Listed extends Counts {
-  condition?: string;
-  owner?: string;
-  submittedMillis?: number;
+export interface QueryLabel {
+  id: string;
+  step: string;
+  text: string;
 }
+
+/** What the tasks of a group have done. `counted` of them have told their rows. */
+export type GroupWork = Record<"tasks" | "counted" | "rows" | "bytes" | "runMicros" | "longestMicros", number>;
 
 export interface Run {
   graph: string;
   first: number;
   last: number;
+  submittedMillis: number;
+  owner?: string;
+  program?: string;
+  query?: QueryLabel;
+  /** The stream of which the graph is a round. */
+  stream?: string;
   behind?: boolean;
   damage?: string;
   hasImages?: boolean;
@@ -48,6 +59,7 @@ export interface Edge {
 }
 
 export interface Moment extends Counts {
+  condition: string;
   at: number;
   storedMillis: number;
   groups: Group[];
@@ -216,7 +228,11 @@ export interface Node {
 
 /** What comes again whenever it changes. */
 export interface Pushed {
-  graphs: { live: boolean; graphs: Listed[] };
+  graphs: Found;
+  streams: { streams: Stream[] };
+  running: RunningTasks;
+  activity: Activity;
+  log: Log;
   nodes: { nodes: Node[] };
   cluster: { views: NodeView[]; changes: { millis: number; node: string; member: string; what: string }[] };
   version: { version: number };
@@ -229,7 +245,14 @@ export interface Answers {
   tasks: { total: number; tasks: { task: number; key: string; depth: number }[]; edges: Edge[]; hasAllEdges: boolean };
   phases: { phases: string };
   timeline: Timeline;
-  events: { events: ({ number: number; type: string; storedMillis: number } & Record<string, unknown>)[] };
+  events: {
+    events: { number: number; type: string; storedMillis: number }[];
+    details: { fields: string; taskCount: number; tasks: NamedTask[] }[];
+  };
+  plan: { groups: GroupWork[] };
+  visitor: Visitor;
+  values: { sections: ValueSection[] };
+  matches: { graphs: string[] };
   profile: Profile;
   failures: Failures;
   task: Explanation;

@@ -1,7 +1,7 @@
 /** Draws a timeline on a canvas, and finds what lies under a point of it. */
 
 import type { Timeline, Transfer } from "./answers";
-import { duration } from "./format";
+import { roundDuration } from "./format";
 
 export interface Span {
   from: number;
@@ -23,6 +23,28 @@ const COLOURS = ["#0072b2", "#e69f00", "#009e73", "#cc79a7", "#56b4e9", "#f0e442
 export const WAYS = { FETCH: "#8c8c8c", LOAD: "#56b4e9", STORE: "#cc79a7" };
 const AXIS = 22;
 const TICK_PIXELS = 110;
+
+/** The distances of ticks from 10 s to a day, in seconds. */
+const CLOCK_STEPS = [15, 30, 60, 120, 300, 600, 900, 1800, 3600, 7200, 10_800, 21_600, 43_200, 86_400];
+const DAY = 86_400e6;
+
+/** The times and labels of an axis. Where whole labels would look alike, they count from the first tick. */
+export function ticks(span: Span, leastMicros: number): [number, string][] {
+  const unit = leastMicros > DAY ? DAY : 1;
+  const power = unit * 10 ** Math.floor(Math.log10(Math.max(1, leastMicros / unit)));
+  const steps =
+    leastMicros > 10e6 && unit === 1
+      ? CLOCK_STEPS.map((seconds) => seconds * 1e6)
+      : [1, 2, 5, 10].map((times) => times * power);
+  const step = steps.find((each) => each >= leastMicros) ?? leastMicros;
+  const first = Math.ceil(span.from / step) * step;
+  const times = Array.from({ length: Math.ceil((span.to - first) / step) }, (_, index) => first + index * step);
+  const areDistinct = new Set(times.map(roundDuration)).size === times.length;
+  return times.map((time) => [
+    time,
+    areDistinct || time === first ? roundDuration(time) : `+${roundDuration(time - first)}`,
+  ]);
+}
 
 export function colour(group: number): string {
   return COLOURS[group % COLOURS.length] ?? "";
@@ -118,13 +140,9 @@ export class Gantt {
   }
 
   private drawAxis(pen: CanvasRenderingContext2D): void {
-    const least = this.microsAt(TICK_PIXELS) - this.span.from;
-    const power = 10 ** Math.floor(Math.log10(least));
-    const step = [1, 2, 5, 10].map((times) => times * power).find((each) => each >= least) ?? least;
-    const first = Math.ceil(this.span.from / step) * step;
-    for (let tick = first; tick < this.span.to; tick += step) {
+    for (const [tick, label] of ticks(this.span, this.microsAt(TICK_PIXELS) - this.span.from)) {
       pen.fillRect(this.x(tick), 4, 1, AXIS - 6);
-      pen.fillText(tick === first ? duration(tick) : `+${duration(tick - first)}`, this.x(tick) + 4, 14);
+      pen.fillText(label, this.x(tick) + 4, 14);
     }
   }
 

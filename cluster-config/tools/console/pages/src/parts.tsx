@@ -3,8 +3,9 @@
 import type { ComponentChildren } from "preact";
 import { pageHref } from "./address";
 import { PHASES } from "./answers";
-import { count, shorten, sum } from "./format";
+import { count, readable, sentence, shorten, sum } from "./format";
 import type { Asked } from "./useAnswer";
+import { useVisitor } from "./visitor";
 
 export function Alert({ children }: { children: ComponentChildren }) {
   return (
@@ -21,7 +22,7 @@ export function Await<T>({ asked, children }: { asked: Asked<T>; children: (answ
     <div aria-busy={asked.isStale}>
       {trouble && (
         <Alert>
-          {trouble.passes ? `Nothing new: ${trouble.message}. This page goes on by itself.` : trouble.message}
+          {trouble.passes ? `Nothing new: ${trouble.message}. This page goes on by itself.` : sentence(trouble.message)}
         </Alert>
       )}
       {answer === undefined ? !trouble && <p class="quiet">Reading…</p> : children(answer)}
@@ -55,8 +56,8 @@ export function Table<Row>(props: {
           {props.rows.map((row, index) => (
             <tr key={index} aria-current={props.marked?.(row) || undefined}>
               {props.columns.map(([heading, cell]) => (
-                <td key={heading} class={kind(heading)}>
-                  {cell(row)}
+                <td key={heading} class={kind(heading)} data-label={heading.replace(">", "")}>
+                  <div>{cell(row)}</div>
                 </td>
               ))}
             </tr>
@@ -108,7 +109,7 @@ export function Notes({ notes }: { notes: string[] }) {
 export function State({ state }: { state: string }) {
   return (
     <span class="state" data-state={state}>
-      {state}
+      {state === "BARRED" ? "SKIPPED" : state}
     </span>
   );
 }
@@ -142,7 +143,28 @@ export function Legend() {
 export function TaskLink({ name, task }: { name: string; task?: number }) {
   return (
     <a href={pageHref("task", { task: task ?? name })} title={name}>
-      {shorten(name, 60)}
+      {shorten(readable(name), 60)}
     </a>
+  );
+}
+
+export function Meter({ share, label }: { share: number; label: string }) {
+  return (
+    <div class="meter">
+      <span>{label}</span>
+      <i style={{ width: `${share * 60}%` }} />
+    </div>
+  );
+}
+
+/** Shows its children to visitors with full access, and tells the others how to get it. */
+export function Restricted({ what, children }: { what: string; children: ComponentChildren }) {
+  const { hasFullAccess, live } = useVisitor();
+  return hasFullAccess ? (
+    children
+  ) : (
+    <p class="empty">
+      To see {what}, {live && "sign in with a token or "}run <code>akkord console --full-access</code>.
+    </p>
   );
 }

@@ -1,6 +1,8 @@
 /** Where answers come from: the server, or the report that this page is. */
 
 import type { Answers, Pushed } from "./answers";
+import { token } from "./credentials";
+import type { Outcome } from "./present";
 
 export type Parameters = Record<string, string | number | undefined>;
 
@@ -30,7 +32,7 @@ export function given(parameters: Parameters): string[][] {
 }
 
 export function ask<Q extends keyof Answers>(question: Q, parameters: Parameters): Promise<Answers[Q]> {
-  return (isReport ? lookUp(question, parameters) : request(question, parameters)) as Promise<Answers[Q]>;
+  return (isReport ? lookUp(question, parameters) : request(question, parameters).then(json)) as Promise<Answers[Q]>;
 }
 
 /** By the key that `Query` makes. */
@@ -50,33 +52,80 @@ function url(question: string, parameters: Parameters): string {
   return `api/${question}?${new URLSearchParams(given({ ...parameters, key }))}`;
 }
 
-/** Hands over each new answer until the function that it returns is called. The browser connects again by itself. */
+const RECONNECT_MILLIS = 1000;
+
+/** Hands over each new answer until the function that it returns is called. `EventSource` could not send the token. */
 export function listen<Q extends keyof Pushed>(
   question: Q,
   parameters: Parameters,
   each: (news: Pushed[Q] | Trouble) => void,
 ): () => void {
-  const events = new EventSource(url(question, parameters));
-  events.onmessage = (event) => each(JSON.parse(event.data));
-  events.addEventListener("trouble", (event) => {
-    const { status, message } = JSON.parse(event.data);
-    each(new Trouble(message, status === 503));
-  });
-  events.onerror = () =>
-    each(
-      events.readyState === EventSource.CLOSED
-        ? new Trouble("The console refuses this page. Open the address that it has printed last.", false)
-        : SILENT,
-    );
-  return () => events.close();
+  const end = new AbortController();
+  async function connect() {
+    try {
+      for await (const event of events(await request(question, parameters, { signal: end.signal }))) {
+        const start = event.indexOf("data: ");
+        if (start >= 0 && !end.signal.aborted) {
+          const data = JSON.parse(event.slice(start + "data: ".length));
+          each(event.startsWith("event: trouble") ? new Trouble(data.message, data.status === 503) : data);
+        }
+      }
+    } catch (error) {
+      if (end.signal.aborted) {
+        return;
+      }
+      const trouble = error instanceof Trouble ? error : SILENT;
+      each(trouble);
+      if (!trouble.passes) {
+        return;
+      }
+    }
+    setTimeout(connect, RECONNECT_MILLIS);
+  }
+  connect();
+  return () => end.abort();
 }
 
-async function request(question: string, parameters: Parameters): Promise<unknown> {
-  const response = await fetch(url(question, parameters)).catch(() => {
+async function* events(response: Response): AsyncGenerator<string> {
+  const reader = response.body?.pipeThrough(new TextDecoderStream()).getReader();
+  let rest = "";
+  for (let read = await reader?.read(); read && !read.done; read = await reader?.read()) {
+    const parts = (rest + read.value).split("\n\n");
+    rest = parts.pop() ?? "";
+    yield* parts;
+  }
+}
+
+export function checkToken(candidate: string): Promise<unknown> {
+  return request("visitor", {}, {}, candidate);
+}
+
+export async function act(body: {
+  action: string;
+  graphs: string[];
+  dryRun: boolean;
+  fields: object;
+}): Promise<Outcome[]> {
+  const init = { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) };
+  return (await request("act", {}, init).then(json)).entries;
+}
+
+function json(response: Response) {
+  return response.json();
+}
+
+async function request(
+  question: string,
+  parameters: Parameters,
+  init: RequestInit = {},
+  bearer = token(),
+): Promise<Response> {
+  const headers = { ...init.headers, ...(bearer === null ? {} : { Authorization: `Bearer ${bearer}` }) };
+  const response = await fetch(url(question, parameters), { ...init, headers, cache: "no-store" }).catch(() => {
     throw SILENT;
   });
   if (!response.ok) {
-    throw new Trouble((await response.text()).trim(), response.status === 503);
+    throw new Trouble((await response.text()).trim(), response.status >= 502);
   }
-  return response.json();
+  return response;
 }

@@ -1,6 +1,8 @@
 import io.akkord.Akkord;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
@@ -34,13 +36,14 @@ public class Readings {
         return Task.reduce(days, 4, Integer::sum);
     }
 
-    public static void main(String[] arguments) {
+    public static void main(String[] arguments) throws IOException {
         try (Session akkord = Akkord.connect()) {
             if (arguments.length == 0) {
                 akkord.compute("yesterday", graph(20, Task.literal(true)));
                 akkord.submit("readings", graph(0, Task.awaiting("go", Boolean.class)));
             } else {
                 akkord.signal("readings", "go", true);
+                Orders.submit(akkord, Path.of(arguments[0]), Integer.parseInt(arguments[1]));
             }
         }
     }

@@ -1,14 +1,15 @@
 /** Akkord's processes, by the launcher of a checkout that is built. */
 
 import { type ChildProcess, execFile, spawn } from "node:child_process";
+import { createHash, randomBytes } from "node:crypto";
 import { once } from "node:events";
-import { mkdtempSync, rmSync, statSync } from "node:fs";
+import { mkdtempSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import { promisify } from "node:util";
 
-const LAUNCHER = resolve("../../../../akkord");
+const LAUNCHER = process.env.LAUNCHER ?? resolve("../../../../akkord");
 
 /** Markup, unless the pictures of the manual are made. */
 export const ODD_TEXT = process.env.SCREENSHOTS ? "reading-" : "<img src=x onerror=alert(1)></script>";
@@ -23,6 +24,20 @@ export async function akkord(...words: string[]): Promise<string> {
   return (await promisify(execFile)(LAUNCHER, words, { env })).stdout;
 }
 
+export const TOKENS = {
+  olga: `olga:${randomBytes(32).toString("hex")}`,
+  vic: `vic:${randomBytes(32).toString("hex")}`,
+};
+
+/** Writes the settings that list an operator and a viewer, as `akkord token` prints them, and returns the file. */
+export function users(): string {
+  const line = (name: keyof typeof TOKENS, right: string) =>
+    `akkord.access.users.${name} { right = ${right}, tokens += "${createHash("sha256").update(TOKENS[name]).digest("hex")}" }`;
+  const file = join(directory, "users.conf");
+  writeFileSync(file, [line("olga", "operator"), line("vic", "viewer"), "akkord.access.unnamed = operator"].join("\n"));
+  return file;
+}
+
 export const classes = join(directory, "classes");
 
 export async function compile(): Promise<void> {
@@ -33,6 +48,7 @@ export async function compile(): Promise<void> {
     "-d",
     classes,
     "test/Million.java",
+    "test/Orders.java",
     "test/Readings.java",
   ]);
 }

@@ -1,10 +1,7 @@
 import type { Pushed } from "../answers";
-import { bytes, instant } from "../format";
+import { bytes, instant, told } from "../format";
 import { Await, State, Table } from "../parts";
 import { usePushed } from "../usePushed";
-
-/** What a node does not tell stays empty. */
-const told = (value: number | undefined, text: (value: number) => string) => (value === undefined ? "" : text(value));
 
 export function Cluster() {
   const asked = usePushed("nodes");
@@ -20,7 +17,7 @@ export function Cluster() {
             </p>
           ) : (
             <Table
-              title="Nodes, as a coordinator sees them now"
+              title="Nodes"
               rows={nodes}
               columns={[
                 ["address", (node) => node.address],
@@ -49,12 +46,12 @@ function Measured({ views, changes }: Pushed["cluster"]) {
   return (
     <>
       <Table
-        title="Who sees whom, by the last word of each"
+        title="Connections, as each node last reported them"
         rows={views}
         columns={[
           ["node", (view) => view.node],
           ["at", (view) => <time>{instant(view.millis)}</time>],
-          ["does not reach", (view) => view.unreachable.join(", ") || <span class="quiet">it misses nobody</span>],
+          ["unreachable nodes", (view) => view.unreachable.join(", ") || <span class="quiet">none</span>],
         ]}
       />
       <Table
@@ -63,7 +60,7 @@ function Measured({ views, changes }: Pushed["cluster"]) {
         columns={[
           ["time", (change) => <time>{instant(change.millis)}</time>],
           ["what", (change) => `${change.member} ${change.what}`],
-          ["says", (change) => change.node],
+          ["reported by", (change) => change.node],
         ]}
       />
       <Table

@@ -3,6 +3,7 @@ import { count } from "../format";
 import { Await, Figures, Table, TaskLink } from "../parts";
 import { useAnswer } from "../useAnswer";
 import { analysed, type View } from "../view";
+import { Pending } from "./Pending";
 
 /** As in `Analyses`. */
 const CAUSES_A_PAGE = 50;
@@ -18,9 +19,11 @@ export function Failures(view: View) {
             figures={{
               causes: count(failures.causeCount),
               cancelled: count(failures.cancelled),
-              "do not run because of them": count(failures.skipped),
+              skipped: count(failures.skipped),
             }}
           />
+          {view.activity && view.activity.retryingCount > 0 && <Pending activity={view.activity} />}
+          {failures.causeCount === 0 && <p class="empty">No task has failed for good.</p>}
           {failures.lostWorkers.length > 0 && (
             <p>Attempts were lost with the workers at {failures.lostWorkers.join(", ")}.</p>
           )}

@@ -1,20 +1,11 @@
 import { pageHref } from "../address";
 import { count, instant, shorten } from "../format";
-import { Await, Table } from "../parts";
+import { Await, Table, TaskLink } from "../parts";
 import { useAnswer } from "../useAnswer";
 import type { View } from "../view";
 
-/** As in `Analyses`. */
+/** As in `Events`. */
 const EVENTS_A_PAGE = 50;
-
-const OF_EVERY_EVENT = ["number", "type", "version", "size", "storedMillis", "wallMillis"];
-
-function fields(event: Record<string, unknown>): string {
-  return Object.entries(event)
-    .filter(([name]) => !OF_EVERY_EVENT.includes(name))
-    .map(([name, value]) => `${name}=${shorten(typeof value === "string" ? value : JSON.stringify(value), 200)}`)
-    .join("  ");
-}
 
 export function Journal({ run, moment }: View) {
   const page = Math.floor((moment.at - 1) / EVENTS_A_PAGE);
@@ -23,7 +14,7 @@ export function Journal({ run, moment }: View) {
   const next = run.stops?.find((stop) => stop > last) ?? last + 1;
   return (
     <Await asked={asked}>
-      {({ events }) => (
+      {({ events, details }) => (
         <>
           <p class="tools">
             {first > run.first && <a href={pageHref("journal", { at: first - 1 })}>Earlier</a>}
@@ -31,13 +22,25 @@ export function Journal({ run, moment }: View) {
           </p>
           <Table
             title="Events"
-            rows={events}
+            rows={events.map((event, index) => ({ ...event, ...details[index] }))}
             marked={(event) => event.number === moment.at}
             columns={[
               [">number", (event) => <a href={pageHref("journal", { at: event.number })}>{count(event.number)}</a>],
               ["stored", (event) => <time>{instant(event.storedMillis)}</time>],
               ["type", (event) => event.type],
-              ["fields", (event) => <code>{fields(event)}</code>],
+              [
+                "tasks",
+                ({ tasks = [], taskCount = 0 }) =>
+                  taskCount > 0 && (
+                    <div class="links">
+                      {tasks.map(({ task, key }) => (
+                        <TaskLink key={task} name={key} task={task} />
+                      ))}
+                      {taskCount > tasks.length && `and ${count(taskCount - tasks.length)} more`}
+                    </div>
+                  ),
+              ],
+              ["fields", (event) => <code>{shorten(event.fields ?? "", 1000)}</code>],
             ]}
           />
         </>

@@ -1,32 +1,46 @@
 import { pageHref } from "../address";
-import { type Group, type Moment, PHASES } from "../answers";
-import { count, sum } from "../format";
+import { type Group, PHASES } from "../answers";
+import { count, readable, sentence, sum } from "../format";
 import { Alert, type Column, Figures, Legend, Progress, Table } from "../parts";
+import { isReport } from "../source";
 import { usePushed } from "../usePushed";
 import type { View } from "../view";
+import { Pending } from "./Pending";
+import { Plan, QuerySteps } from "./Plan";
 
-export function Overview({ moment, run }: View) {
+export function Overview(view: View) {
+  const { moment, run, activity } = view;
+  const message = (activity ?? moment).message;
+  const inPhase = (phase: (typeof PHASES)[number]) =>
+    sum(moment.groups.map((group) => group.counts[PHASES.indexOf(phase)] ?? 0));
+  const ifAny = (name: string, value: number) => (value > 0 ? { [name]: count(value) } : {});
   const groups = moment.groups.filter((group) => sum(group.counts) > 0);
   const byPhase = PHASES.map(
     (phase, index): Column<Group> => [`>${phase}`, (group) => (group.counts[index] ? count(group.counts[index]) : "")],
   );
   return (
     <>
+      {run.query && <pre class="sql">{run.query.text}</pre>}
+      {message && <p class="message">{sentence(message)}</p>}
       <Figures
         figures={{
           tasks: count(moment.tasks),
           recorded: count(moment.recorded),
           dispatched: count(moment.dispatched),
-          failed: count(moment.failed),
-          recomputed: count(moment.recomputed),
-          "attempts lost": count(moment.attemptsLost),
+          ...(activity && !activity.note
+            ? { running: count(activity.runningCount), retrying: count(activity.retryingCount) }
+            : {}),
+          failed: count(inPhase("failed")),
+          skipped: count(inPhase("skipped")),
+          ...ifAny("cancelled", inPhase("cancelled")),
+          ...ifAny("recomputed", moment.recomputed),
+          ...ifAny("attempts lost", moment.attemptsLost),
           epoch: moment.epoch,
         }}
       />
-      {moment.message && <p>{moment.message}</p>}
-      {moment.failed > 0 && (
+      {inPhase("failed") > 0 && (
         <Alert>
-          Tasks have failed, or do not run because of others: <a href={pageHref("failures")}>see why</a>.
+          Tasks have failed: <a href={pageHref("failures")}>see why</a>.
         </Alert>
       )}
       {moment.attemptsLost > 0 && (
@@ -34,35 +48,22 @@ export function Overview({ moment, run }: View) {
           Attempts were lost, and begun again elsewhere: <a href={pageHref("timeline")}>see when</a>.
         </p>
       )}
+      {run.hasImages && <Images />}
+      {activity && <Pending activity={activity} />}
+      {groups.some((group) => group.plan) && <Plan {...view} />}
       <Table
         title="Progress by operation"
         rows={groups}
         columns={[
-          ["operation", (group) => group.name],
+          ["operation", (group) => readable(group.name)],
           ["progress", (group) => <Progress counts={group.counts} />],
           ...byPhase,
         ]}
       />
       <Legend />
-      <Table
-        title="The plan, by stage"
-        rows={groups.filter((group) => group.plan)}
-        columns={[
-          ["stage", (group) => group.name],
-          ["reads", (group) => readBy(group, moment)],
-          ["does", (group) => <code>{group.plan}</code>],
-        ]}
-      />
-      {run.hasImages && <Images />}
+      {run.query && !isReport && <QuerySteps query={run.query} />}
     </>
   );
-}
-
-function readBy(group: Group, { groups, flows }: Moment): string {
-  return flows
-    .filter((flow) => groups[flow.to] === group)
-    .map((flow) => groups[flow.from]?.name)
-    .join(", ");
 }
 
 function Images() {

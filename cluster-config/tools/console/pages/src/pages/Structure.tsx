@@ -2,7 +2,7 @@ import type { ComponentChildren } from "preact";
 import { useMemo } from "preact/hooks";
 import { pageHref, wholeNumber } from "../address";
 import { type Answers, type Edge, PHASES } from "../answers";
-import { count, shorten, sum } from "../format";
+import { count, readable, shorten, sum } from "../format";
 import { layOut, type Point } from "../layout";
 import { Await, Legend, Progress, Scrolling } from "../parts";
 import { isReport } from "../source";
@@ -16,7 +16,7 @@ interface Grid {
 }
 
 const OF_GROUPS: Grid = { size: { x: 200, y: 62 }, step: { x: 250, y: 76 } };
-const OF_TASKS: Grid = { size: { x: 24, y: 24 }, step: { x: 110, y: 28 } };
+const OF_TASKS: Grid = { size: { x: 200, y: 26 }, step: { x: 250, y: 32 } };
 
 export function Structure({ address, run, moment }: View) {
   const around = isReport ? undefined : wholeNumber(address.around);
@@ -32,7 +32,7 @@ export function Structure({ address, run, moment }: View) {
       >
         {moment.groups.map((group) => (
           <a key={group.name} class="group" title={group.name} href={pageHref("graph", { around: group.firstTask })}>
-            <span>{shorten(group.name, 60)}</span>
+            <span>{shorten(readable(group.name), 60)}</span>
             <Progress counts={group.counts} />
             <small>
               {count(group.counts[0] ?? 0)} of {count(sum(group.counts))}
@@ -61,8 +61,9 @@ function Tasks({ shown, phases }: { shown: Answers["tasks"]; phases: string }) {
         {shown.tasks.map(({ task, key }, index) => {
           const phase = PHASES[Number(phases[index])] ?? "absent";
           return (
-            <a key={task} class={`task ${phase}`} href={pageHref("task", { task })} title={`${key}: ${phase}`}>
-              <span class="unseen">{key}</span>
+            <a key={task} class="task" href={pageHref("task", { task })} title={`${key}: ${phase}`}>
+              <i class={phase} />
+              <span>{readable(key)}</span>
             </a>
           );
         })}

@@ -1,9 +1,13 @@
 import { pageHref } from "../address";
 import type { Attempt, Explanation, Thrown } from "../answers";
-import { count, duration, word } from "../format";
+import { count, duration, readable, sentence, word } from "../format";
 import { Await, Figures, Notes, State, Table, TaskLink } from "../parts";
+import { isReport } from "../source";
 import { useAnswer } from "../useAnswer";
 import { analysed, type View } from "../view";
+import { useVisitor } from "../visitor";
+import { Log } from "./Log";
+import { Values } from "./Values";
 
 const NOT_THE_USERS = /^(java|javax|jdk|sun|com\.sun|akka|scala|io\.akkord\.(api|core|execution|actors))\./;
 
@@ -19,14 +23,18 @@ export function Task(view: View) {
         <input type="search" name="task" aria-label="Task" placeholder="key, output or number" required />
         <button type="submit">Explain</button>
       </form>
-      {name !== undefined && <Named key={name} name={name} view={view} />}
+      {name === undefined ? (
+        <p class="empty">Enter a task, or click one on another page.</p>
+      ) : (
+        <Named key={name} name={name} view={view} />
+      )}
     </>
   );
 }
 
 function Named({ name, view }: { name: string; view: View }) {
   const asked = useAnswer("task", { ...analysed(view), task: name });
-  return <Await asked={asked}>{(task) => <Explained task={task} graph={view.run.graph} />}</Await>;
+  return <Await asked={asked}>{(task) => <Explained task={task} view={view} />}</Await>;
 }
 
 /** For a shell, which must not take a key for code. */
@@ -34,22 +42,34 @@ function quoted(text: string): string {
   return `'${text.replaceAll("'", `'\\''`)}'`;
 }
 
-function Explained({ task, graph }: { task: Explanation; graph: string }) {
+function Explained({ task, view }: { task: Explanation; view: View }) {
+  const { live } = useVisitor();
+  const runs = view.activity?.running.find((each) => each.task === task.task);
+  const isRetrying = view.activity?.retrying.some((each) => each.task === task.task);
   const placed = task.attempts.findLast((attempt) => attempt.end === "COMPLETED") ?? task.attempts.at(-1);
   const times =
     task.recordedEvent > 0 ? { "waited for a slot": duration(task.waitMicros), ran: duration(task.runMicros) } : {};
   return (
     <>
       <h2>
-        {task.key} <State state={task.state} />
+        {readable(task.key)} <State state={isRetrying ? "RETRYING" : runs ? "RUNNING" : task.state} />
       </h2>
-      <Figures figures={{ operation: task.operation, number: task.task, inputs: count(task.inputCount), ...times }} />
-      {task.reason && <p>{task.reason}</p>}
+      <Figures
+        figures={{ operation: readable(task.operation), number: task.task, inputs: count(task.inputCount), ...times }}
+      />
+      {task.reason && <p class="message">{runs && !isRetrying ? `It runs on ${runs.node}.` : sentence(task.reason)}</p>}
       {task.restrictions && <p>It needs {task.restrictions}.</p>}
       <p>
         <a href={pageHref("graph", { around: task.task })}>Show it in the graph</a>
       </p>
-      {task.failure && <Trace thrown={task.failure} />}
+      {task.failure && (
+        <>
+          <h2>The last exception</h2>
+          <Trace thrown={task.failure} />
+        </>
+      )}
+      {live && <Log {...view} task={task.task} />}
+      {!isReport && <Values {...view} task={task.task} />}
       <Table
         title="Attempts"
         rows={task.attempts}
@@ -74,7 +94,7 @@ function Explained({ task, graph }: { task: Explanation; graph: string }) {
         ]}
       />
       <Table
-        title="Inputs"
+        title="The tasks that it reads"
         rows={task.inputs}
         columns={[
           ["task", (input) => <TaskLink name={input.key} task={input.task} />],
@@ -84,7 +104,7 @@ function Explained({ task, graph }: { task: Explanation; graph: string }) {
       />
       <h2>To run it again here, from a closed journal</h2>
       <pre>
-        akkord rerun {graph} --task {quoted(task.key)} --directory DIR --classpath JAR
+        akkord rerun {quoted(view.run.graph)} --task {quoted(task.key)} --directory DIR --classpath JAR
       </pre>
       <Notes notes={task.notes} />
     </>

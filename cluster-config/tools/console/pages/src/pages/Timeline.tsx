@@ -7,12 +7,13 @@ import { Await, Table } from "../parts";
 import { isReport } from "../source";
 import { useAnswer } from "../useAnswer";
 import type { View } from "../view";
+import { RunningTable } from "./Running";
 
 const SHORTEST_MICROS = 20;
 const AT_REST_MILLIS = 150;
 
 /** What is there is drawn at once; the server's finer picture of the same span follows when the zoom rests. */
-export function Timeline({ address, run, moment }: View) {
+export function Timeline({ address, run, moment, activity }: View) {
   const [from, to] = [wholeNumber(address.from), wholeNumber(address.to)];
   const chosen = from !== undefined && to !== undefined && from < to ? { from, to } : undefined;
   const [settled, setSettled] = useState(chosen);
@@ -23,20 +24,23 @@ export function Timeline({ address, run, moment }: View) {
   const asked = useAnswer("timeline", { graph: run.graph, ...(isReport ? {} : settled) }, { version: run.last });
   const isBusy = asked.isStale || settled?.from !== chosen?.from || settled?.to !== chosen?.to;
   return (
-    <Await asked={asked}>
-      {(timeline) =>
-        timeline.lanes.length === 0 ? (
-          <p>No task has been recorded yet.</p>
-        ) : (
-          <Chart
-            timeline={timeline}
-            moment={moment}
-            isBusy={isBusy}
-            span={chosen ?? { from: 0, to: Math.max(1, timeline.lengthMicros) }}
-          />
-        )
-      }
-    </Await>
+    <>
+      <Await asked={asked}>
+        {(timeline) =>
+          timeline.lanes.length === 0 ? (
+            <p class="quiet">The chart begins when the first task has completed.</p>
+          ) : (
+            <Chart
+              timeline={timeline}
+              moment={moment}
+              isBusy={isBusy}
+              span={chosen ?? { from: 0, to: Math.max(1, timeline.lengthMicros) }}
+            />
+          )
+        }
+      </Await>
+      {activity && <RunningTable tasks={activity} />}
+    </>
   );
 }
 

@@ -1,4 +1,5 @@
 import type { Gauge, Load } from "../answers";
+import { Sparkline } from "../Chart";
 import { bytes, count, duration, percent } from "../format";
 import { Await, type Column, Figures, Notes, Table } from "../parts";
 import { useAnswer } from "../useAnswer";
@@ -59,19 +60,6 @@ function Measured({ load }: { load: Load }) {
   );
 }
 
-/** Both numbers of a point are from 0 to 1. */
-function Sparkline({ points, label }: { points: [number, number][]; label: string }) {
-  const line = points.map(([x, y]) => `${2 + 136 * x} ${34 - 32 * y}`);
-  return (
-    <div class="sparkline">
-      <svg width="140" height="36" aria-hidden="true">
-        <path d={`M${line[0]}L${line.join("L")}`} />
-      </svg>
-      <small>{label}</small>
-    </div>
-  );
-}
-
 function Work(view: View) {
   const asked = useAnswer("profile", analysed(view));
   return (
@@ -86,7 +74,7 @@ function Work(view: View) {
             }}
           />
           <Table
-            title="What each did for this graph"
+            title="Work for this graph"
             rows={profile.workers}
             columns={[
               ["node", (worker) => worker.node],

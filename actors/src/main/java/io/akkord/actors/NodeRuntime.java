@@ -121,7 +121,7 @@ AdminEndpoint.start(
                 new AdminEndpoint.Node(
                         settings,
                         directory,
-                        () -> host.map(WorkerHost::figures),
+                        host,
                         transferPort(host),
                         inspection, index, graphs::search));
         ActorRef<GatewayCommand> gateway = startGateway(directory, inspection);

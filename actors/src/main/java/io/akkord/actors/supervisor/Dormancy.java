@@ -79,6 +79,8 @@ final class Dormancy {
 || command instanceof GraphCommand.GetListing
                 || command instanceof GraphCommand.GetExposed
                 || command instanceof GraphCommand.GetTasks
+                || command instanceof GraphCommand.GetPending
+                || command instanceof GraphCommand.NameTasks
                 || command instanceof GraphCommand.ExplainTask
                 || command instanceof GraphCommand.PruneGraph);
     }

@@ -27,6 +27,7 @@ import io.akkord.execution.code.WorkerCode;
 import io.akkord.execution.executing.ExecutingFile;
 import io.akkord.execution.executing.ExecutingFiles;
 import io.akkord.execution.instance.GatedTasks;
+import io.akkord.execution.log.TaskOutput;
 import io.akkord.execution.result.ResultStore;
 import io.akkord.execution.task.SlotExecutor;
 import io.akkord.execution.task.TaskBodies;
@@ -63,6 +64,7 @@ public final class WorkerHost implements AutoCloseable {
     private final PermitSource permits = new PermitSource();
     private final TransferTally transfers = new TransferTally();
 private final OutputTally outputs = new OutputTally();
+    private final TaskMonitor monitor = new TaskMonitor(this);
     private final ResultStore results;
     private final CheckpointStore checkpoints;
     private final SpaceGauge space;
@@ -142,6 +144,9 @@ private final OutputTally outputs = new OutputTally();
 
     /** Starts slots, store and transfer server; the actors come with {@link #attach}. */
     public static WorkerHost start(NodeSettings settings, ClassLoader userClasses) {
+        if (settings.worker().captureOutput()) {
+            TaskOutput.capture();
+        }
         return new WorkerHost(settings, userClasses);
     }
 
@@ -163,6 +168,15 @@ private final OutputTally outputs = new OutputTally();
     ValueCodec codec(String graph) {
         TaskBodies known = bodies.get(graph);
         return known == null ? codec : known.code().codec();
+    }
+
+    /** Makes values of the program's classes. */
+    public ValueCodec codec(ProgramCode program) {
+        return code.of(program).codec();
+    }
+
+    public TaskMonitor monitor() {
+        return monitor;
     }
 
     ResultStore results() {

@@ -1,5 +1,7 @@
 package io.akkord.cluster.console;
 
+import io.akkord.persistence.store.StoreLocation;
+import io.akkord.cluster.console.page.Site;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -90,8 +92,8 @@ class ConsoleTest {
             awaitEnd(node.akkord().submit("sound", Task.call(ConsoleTest::parse, "1")));
         }
         journal = new ClosedJournal(
-                GraphJournal.open(closed.resolve("journal")), MeasurementFiles.beside(closed.resolve("journal")));
-        server = new ConsoleServer(journal, Optional.empty(), 0, Long.MAX_VALUE);
+                GraphJournal.open(closed.resolve("journal")), MeasurementFiles.beside(closed.resolve("journal")), () -> StoreLocation.of(closed.resolve("checkpoints")));
+        server = new ConsoleServer(new Site(journal, Optional.empty(), Long.MAX_VALUE, true), 0);
     }
 
     private static void awaitEnd(GraphHandle<?> graph) {
@@ -155,7 +157,7 @@ class ConsoleTest {
         long last = answer("run?graph=rows").get("last").asLong();
         assertThat(last).isGreaterThan(20);
         for (long at : new SplittableRandom(1).longs(20, 1, last + 1).toArray()) {
-            assertThat(answer("moment?graph=rows&at=" + at).remove(List.of("groups", "flows")))
+            assertThat(answer("moment?graph=rows&at=" + at).remove(List.of("groups", "flows", "condition")))
                     .isEqualTo(printed("journal replay rows --at " + at).remove(List.of("replayEqual", "snapshotsAt")));
         }
     }

@@ -45,14 +45,8 @@ public final class ListCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (ClusterAccess access = cluster.connect(context)) {
-            List<GraphStatus> found = filter.isGiven()
-                    ? Results.await(access.session().graphs(filter.search()))
-                    : Answers.of(access.graphs());
             long now = System.currentTimeMillis();
-            List<GraphSummary> graphs = describe(access, found).stream()
-                    .filter(graph -> filter.accepts(graph, now))
-                    .sorted(Comparator.comparing(graph -> graph.status().id()))
-                    .toList();
+List<GraphSummary> graphs = filter.searchIndex(access).orElseGet(() -> askEach(access, now));
             print(
                     graphs,
                     StreamListEntry.among(
@@ -62,7 +56,12 @@ public final class ListCommand implements Callable<Integer> {
         }
     }
 
-    /** During a rolling restart, what older coordinators tell is better than nothing. */
+    private List<GraphSummary> askEach(ClusterAccess access, long nowMillis) {
+List<GraphStatus> found = filter.isGiven() ? Results.await(access.session().graphs(filter.search())) : Answers.of(access.graphs());
+return describe(access, found).stream().filter(graph -> filter.accepts(graph, nowMillis)).sorted(Comparator.comparing(graph -> graph.status().id())).toList();
+}
+
+/** During a rolling restart, what older coordinators tell is better than nothing. */
     private List<GraphSummary> describe(ClusterAccess access, List<GraphStatus> graphs) {
         try {
             return access.admin().describe(graphs);

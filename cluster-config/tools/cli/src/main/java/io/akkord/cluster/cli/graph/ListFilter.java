@@ -1,5 +1,12 @@
 package io.akkord.cluster.cli.graph;
 
+import io.akkord.core.admin.GraphQuery;
+import io.akkord.api.ClusterVersionException;
+import io.akkord.core.admin.ListedGraph;
+import java.util.Comparator;
+import io.akkord.cluster.node.ClusterAccess;
+import io.akkord.core.admin.GraphPage;
+import java.util.Optional;
 import io.akkord.api.GraphFilter;
 import io.akkord.api.GraphStatus;
 import io.akkord.cluster.cli.command.DurationConverter;
@@ -18,7 +25,7 @@ import picocli.CommandLine.TypeConversionException;
 /** Which graphs are listed. With any of these options all that the cluster keeps are looked at. */
 final class ListFilter {
 
-    @Option(names = "--all", description = "All graphs that have ended and are kept, not only the last 20.")
+    @Option(names = "--all", description = "All graphs that the cluster keeps.")
     private boolean all;
 
     @Option(
@@ -61,9 +68,11 @@ final class ListFilter {
     }
 
     private static Stream<String> conditions() {
-        return Stream.of(Condition.values())
-                .filter(each -> each != Condition.NONE)
-                .map(Condition::word);
+        return Stream.concat(
+                Stream.of(Condition.values())
+                        .filter(each -> each != Condition.NONE)
+                        .map(Condition::word),
+                Stream.of(GraphSummary.RETRYING));
     }
 
     boolean isGiven() {
@@ -86,7 +95,21 @@ final class ListFilter {
         return wanted.length == 0 ? filter : filter.withStates(wanted[0], wanted);
     }
 
-    boolean accepts(GraphSummary graph, long nowMillis) {
+    /** The graphs that match, in the order of their ids; empty if the cluster has no index to search. */
+Optional<List<GraphSummary>> searchIndex(ClusterAccess access) {
+GraphFilter filter = search();
+GraphPage found;
+try {
+found = access.admin().searchAll(GraphQuery.of(isGiven() ? GraphQuery.Scope.ALL : GraphQuery.Scope.RECENT).withPrefix(filter.prefix()));
+} catch (ClusterVersionException withoutIndex) {
+return Optional.empty();
+}
+long now = System.currentTimeMillis();
+return Optional.of((isGiven() ? found.requireComplete() : found.graphs()).stream().sorted(Comparator.comparing(ListedGraph::id)).map(ListedGraph::summary)
+.filter(graph -> filter.accepts(graph.status()) && accepts(graph, now)).toList());
+}
+
+boolean accepts(GraphSummary graph, long nowMillis) {
         Provenance from = graph.provenance().orElse(new Provenance("", ""));
         return (states.isEmpty()
                         || states.contains(graph.word())

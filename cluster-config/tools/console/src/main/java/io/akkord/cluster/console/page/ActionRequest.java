@@ -25,7 +25,7 @@ import io.akkord.cluster.cli.action.Operator;
 record ActionRequest(String action, List<String> graphs, boolean dryRun, Map<String, String> fields) {
     static final int MOST_BYTES = 256 * 1024;
 
-    /** As in {@code Actions.tsx}, which divides a longer list. */
+    /** As in {@code ActionDialog.tsx}, which divides a longer list. */
     private static final int MOST_GRAPHS = 100;
 
     private static final ObjectMapper JSON = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES, DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES, DeserializationFeature.FAIL_ON_NULL_CREATOR_PROPERTIES);
