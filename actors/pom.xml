@@ -14,6 +14,8 @@
   <description>Protocol, graph supervisor, worker, task actor, client: Akka shells around the core.</description>
 
   <properties>
+    <!-- The names of local variables would take a tenth of the jar for clients, whose size is limited. -->
+    <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
     <!-- akkord-client has a size limit, and the names of local variables are a tenth of these classes. -->
     <maven.compiler.debuglevel>lines,source</maven.compiler.debuglevel>
     <!-- These tests often wait for timeouts, and most other modules wait for this one. -->

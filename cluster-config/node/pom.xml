@@ -15,6 +15,8 @@
   <description>Settings and their profiles, TLS, and how a node starts, joins and ends.</description>
 
   <properties>
+    <!-- The names of local variables would take a tenth of the jar for clients, whose size is limited. -->
+    <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
     <!-- akkord-client has a size limit, and the names of local variables are a tenth of these classes. -->
     <maven.compiler.debuglevel>lines,source</maven.compiler.debuglevel>
     <!-- These tests often wait for timeouts, and most other modules wait for this one. -->

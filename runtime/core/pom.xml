@@ -14,6 +14,8 @@
   <description>The pure decisions: graph compilation, scheduling, placement, worker dataflow, liveness.</description>
 
   <properties>
+    <!-- The names of local variables would take a tenth of the jar for clients, whose size is limited. -->
+    <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
     <!-- akkord-client has a size limit, and the names of local variables are a tenth of these classes. -->
     <maven.compiler.debuglevel>lines,source</maven.compiler.debuglevel>
   </properties>

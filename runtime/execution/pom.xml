@@ -14,6 +14,8 @@
   <description>The effects on one worker: operations, executor, result store, spill, codecs.</description>
 
   <properties>
+    <!-- The names of local variables would take a tenth of the jar for clients, whose size is limited. -->
+    <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
     <!-- akkord-client has a size limit, and the names of local variables are a tenth of these classes. -->
     <maven.compiler.debuglevel>lines,source</maven.compiler.debuglevel>
   </properties>
@@ -97,6 +99,7 @@
                 <exclude>io/akkord/execution/instance/GatedTasks*</exclude>
                 <exclude>io/akkord/execution/task/Slot.class</exclude>
                 <exclude>io/akkord/execution/log/LoggedTry*</exclude>
+                <exclude>io/akkord/execution/log/Task*</exclude>
                 <exclude>io/akkord/execution/call/SuspendedException*</exclude>
                 <exclude>io/akkord/execution/instance/HeldBackException*</exclude>
                 <exclude>**/package-info.class</exclude>
