@@ -45,6 +45,7 @@ public final class JournalRules {
     private long epoch;
     private GraphStatus.@Nullable State outcome;
     private boolean impureResultLost;
+    private boolean paused;
 
     public JournalRules(Tasks tasks, Oracle oracle) {
         this.tasks = tasks;
@@ -67,6 +68,7 @@ public final class JournalRules {
     /** @param wallMillis when the fact became durable */
     public void accept(GraphEvent event, long wallMillis) {
         retries.accept(event, wallMillis);
+        followPause(event);
         if (event instanceof GraphEvent.EpochStarted started) {
             require(
                     Invariant.RECORDED_ONCE,
@@ -115,6 +117,19 @@ public final class JournalRules {
         } else if (event instanceof GraphEvent.GraphResumed) {
             outcome = null;
         }
+    }
+
+    private void followPause(GraphEvent event) {
+        boolean starts = event instanceof GraphEvent.TasksDispatched || event instanceof GraphEvent.RunDue;
+        require(Invariant.TIME_IS_KEPT, !(paused && starts), () -> event + " while the graph is paused");
+        boolean ends = event instanceof GraphEvent.GraphUnpaused
+                || event instanceof GraphEvent.CancelRequested
+                || event instanceof GraphEvent.GraphCompleted;
+        paused = event instanceof GraphEvent.GraphPaused || (paused && !ends);
+    }
+
+    public boolean isPaused() {
+        return paused;
     }
 
     /** A graph that has failed may be resumed, and may be given other code before, which it takes from its workers. */

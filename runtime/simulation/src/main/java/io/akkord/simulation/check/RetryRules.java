@@ -24,6 +24,8 @@ final class RetryRules {
                     count < tasks.options(retry.task()).retry().maxTries(),
                     () -> "task " + retry.task() + " is retried after " + count + " failures");
             pausesUntil.put(retry.task(), retry.dueMillis());
+        } else if (event instanceof GraphEvent.RetriesExpedited) {
+            pausesUntil.clear();
         } else if (event instanceof GraphEvent.TaskFailed failed) {
             failures.remove(failed.task());
         } else if (event instanceof GraphEvent.TasksDispatched dispatched && !pausesUntil.isEmpty()) {

@@ -40,6 +40,7 @@ public final class SimOutside {
     private final SimRandom dice;
     private final Set<Signal> answered = new HashSet<>();
     private final NamedGraphs graphs;
+    private final SimPauses pauses;
     private long publications;
     private boolean hasCancelled;
     private boolean isRetryRefused;
@@ -47,11 +48,13 @@ public final class SimOutside {
     SimOutside(World world, NamedGraphs graphs) {
         this.world = world;
         this.graphs = graphs;
+        this.pauses = new SimPauses(world);
         this.dice = new SimRandom(world.plan().seed() * 0x9E3779B97F4A7C15L + 0x07751DEL);
     }
 
     public void start() {
         repeat(SimRandom.SECOND, () -> ifAwake(this::resolveDivergence));
+        pauses.start();
         WorkflowRules workflow = world.workflow();
         if (workflow == null) {
             if (world.plan().seed() % 40 == 5) {
@@ -246,6 +249,8 @@ public final class SimOutside {
                     World.GRAPH, world.seams().mayResume(end.outcome() == GraphStatus.State.FAILED), end.wallMillis());
         } else if (event instanceof GraphEvent.GraphResumed) {
             graphs.resumed(World.GRAPH);
+        } else if (event instanceof GraphEvent.RetryScheduled) {
+            pauses.retryScheduled();
         }
     }
 

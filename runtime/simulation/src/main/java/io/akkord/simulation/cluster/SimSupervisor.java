@@ -11,6 +11,7 @@ import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.decision.Decision;
 import io.akkord.core.supervisor.decision.Instruction;
+import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.core.supervisor.status.StateInspector;
 import io.akkord.simulation.check.Invariant;
@@ -255,7 +256,11 @@ public final class SimSupervisor {
             } else if (instruction instanceof Instruction.Warn warn) {
                 require(
                         Invariant.RESULT_IS_RIGHT,
-                        warn.text().contains("has diverged") || warn.text().contains("not been read"),
+                        warn.text().contains("has diverged")
+                                || warn.text().contains("not been read")
+                                || (warn.text().contains("the next try")
+                                        && decision.events().stream()
+                                                .anyMatch(GraphEvent.RetryScheduled.class::isInstance)),
                         () -> "a warning without reason: " + warn.text());
             }
         }
