@@ -2,14 +2,27 @@
 groups:
   - name: akkord
     rules:
+      # The jobs that are clusters. A job stays one for as long as it has targets, and at least for a week after a coordinator last answered.
+      - record: job:akkord_cluster:known
+        expr: group by (job) (max_over_time(akkord_workers[7d]) or akkord_node_info or (max_over_time(job:akkord_cluster:known[1d]) and on (job) up))
+
       - alert: AkkordNoCoordinator
-        expr: max by (job) (max_over_time(akkord_workers[1h])) unless max by (job) (akkord_workers)
+        expr: job:akkord_cluster:known unless max by (job) (akkord_workers)
         for: 2m
         labels:
           severity: critical
         annotations:
           summary: 'No coordinator of {{ $labels.job }} answers.'
           description: 'Graphs stand still until one is back. Look into the logs of the coordinators.'
+
+      - alert: AkkordNodeDown
+        expr: up == 0 and on (job) job:akkord_cluster:known
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The node {{ $labels.instance }} does not answer.'
+          description: 'Start it again, or remove it from the targets. If it is one of several coordinators, the next failure may stop the cluster.'
 
       - alert: AkkordNodeNotReady
         expr: akkord_check_failing{check!="draining"} == 1
@@ -64,6 +77,66 @@ groups:
         annotations:
           summary: '{{ $value }} graphs of {{ $labels.job }} are in the state {{ $labels.state }}.'
           description: 'They are named by "akkord list", and "akkord status GRAPH" says what to do.'
+
+      - alert: AkkordGraphFailed
+        expr: sum by (job) (increase(akkord_graphs_ended_total{state="failed"}[1h])) > 0
+        labels:
+          severity: info
+        annotations:
+          summary: 'Graphs of {{ $labels.job }} have failed in the last hour.'
+          description: '"akkord list --state failed" names them, and "akkord failures GRAPH" shows the cause.'
+
+      - alert: AkkordGraphsFailing
+        expr: sum by (job) (increase(akkord_graphs_ended_total{state="failed"}[1h])) > 0.1 * sum by (job) (increase(akkord_graphs_ended_total[1h]))
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'More than a tenth of the graphs of {{ $labels.job }} fail.'
+          description: 'Find the cause with "akkord failures GRAPH". When it is removed, run "akkord retry --state failed".'
+
+      - alert: AkkordRetriesDoNotEnd
+        expr: max by (job) (max_over_time(akkord_longest_retry_seconds[3m])) > 900
+        labels:
+          severity: warning
+        annotations:
+          summary: 'A task of {{ $labels.job }} has failed at every try for {{ $value | humanizeDuration }}.'
+          description: '"akkord list --state retrying" names the graphs, and "akkord status GRAPH" shows the exception.'
+
+      - alert: AkkordStreamFailed
+        expr: max by (job, stream) (max_over_time(akkord_stream_state{state="failed"}[3m])) == 1
+        labels:
+          severity: critical
+        annotations:
+          summary: 'The stream {{ $labels.stream }} has failed.'
+          description: '"akkord stream status" shows the cause, and "akkord stream resume" continues the stream.'
+
+      - alert: AkkordStreamLagging
+        expr: max by (job, stream) (akkord_stream_lag) > 0 and max by (job, stream) (akkord_stream_state{state="running"}) == 1
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The stream {{ $labels.stream }} has not caught up with its sources for half an hour.'
+          description: 'If its lag does not shrink, add workers or raise its parallelism.'
+
+      - alert: AkkordStreamStalled
+        expr: time() - max by (job, stream) (akkord_stream_updated_timestamp_seconds) > 600 and max by (job, stream) (akkord_stream_state{state="running"}) == 1
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The stream {{ $labels.stream }} has completed no round for {{ $value | humanizeDuration }}.'
+          description: 'Its lag is not measured meanwhile. "akkord stream status" shows what it waits for.'
+
+      - alert: AkkordQuotaNearlyUsed
+        expr: max by (job, user, quota) (akkord_quota_used_ratio{quota!="slots"}) >= 0.9
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: '{{ $labels.user }} uses {{ $value | humanizePercentage }} of the quota {{ $labels.quota }}.'
+          description: 'At the limit, new graphs of this user are refused. End or delete graphs, or raise the quota.'
 
       - alert: AkkordGraphDamaged
         expr: akkord_graphs{state="damaged"} > 0

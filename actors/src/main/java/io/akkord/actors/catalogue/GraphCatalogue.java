@@ -422,14 +422,17 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
         Map<String, Long> wakeMillis = new HashMap<>();
         answer.entries().forEach((graph, entry) -> IndexCodec.resting(graph, entry)
                 .filter(resting -> !resting.status().state().isFinal())
-                .ifPresent(resting -> wakeMillis.put(graph.value(), resting.wakeMillis())));
+                .ifPresent(resting -> {
+                    wakeMillis.put(graph.value(), resting.wakeMillis());
+                    Statistics.get(context.getSystem()).noteRetries(resting.status(), resting.wakeMillis());
+                }));
         calls.lookedUp(wakeMillis);
         lookUp();
         return Effect().none();
     }
 
     private void callAll(CatalogueState state) {
-        Statistics.get(context.getSystem()).catalogueHas(state.open().size());
+        Statistics.get(context.getSystem()).catalogueHas(state.open().size(), books.useByOwner());
         for (String graph : calls.due(state.open(), System.currentTimeMillis())) {
             if (!leftovers.isWaiting(graph)) {
                 Supervisors.get(context.getSystem()).tell(graph, new GraphCommand.WakeGraph(context.getSelf()));

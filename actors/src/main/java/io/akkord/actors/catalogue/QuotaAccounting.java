@@ -51,6 +51,10 @@ final class QuotaAccounting {
         tell(accounts.report(usage, now()));
     }
 
+    Map<String, Accounts.Use> useByOwner() {
+        return accounts.useByOwner();
+    }
+
     void closed(String graph) {
         tell(accounts.close(graph));
     }

@@ -22,6 +22,7 @@ public final class GraphMeter {
     static final int TASKS_A_SECOND = 250_000;
 
     private final Statistics statistics;
+    private final GraphId id;
     private final GraphView state;
     private final GraphScheduler scheduler;
     private final SchedulerSettings settings;
@@ -30,8 +31,10 @@ public final class GraphMeter {
     private int secondsToNext;
     private long movedNanos;
 
-    public GraphMeter(ActorSystem<?> system, GraphView state, GraphScheduler scheduler, SchedulerSettings settings) {
+    public GraphMeter(
+            ActorSystem<?> system, GraphId id, GraphView state, GraphScheduler scheduler, SchedulerSettings settings) {
         this.statistics = Statistics.get(system);
+        this.id = id;
         this.state = state;
         this.scheduler = scheduler;
         this.settings = settings;
@@ -48,12 +51,17 @@ public final class GraphMeter {
             count(AttemptEnd.COMPLETED, completed.completions());
         } else if (event instanceof GraphEvent.ResultsRecomputed recomputed) {
             count(AttemptEnd.RECOMPUTED, recomputed.completions());
-        } else if (event instanceof GraphEvent.TaskFailed || event instanceof GraphEvent.RetryScheduled) {
+        } else if (event instanceof GraphEvent.TaskFailed) {
             statistics.count(AttemptEnd.FAILED, 1);
+        } else if (event instanceof GraphEvent.RetryScheduled) {
+            statistics.count(AttemptEnd.RETRIED, 1);
+        } else if (event instanceof GraphEvent.GraphPassivated passivated) {
+            statistics.noteRetries(scheduler.status(id), passivated.untilMillis());
         } else if (event instanceof GraphEvent.WorkerLost lost) {
             statistics.count(AttemptEnd.LOST, lost.tasks().length);
         } else if (event instanceof GraphEvent.GraphCompleted end) {
             stop();
+            statistics.noteRetries(scheduler.status(id), 0);
             statistics.countEnd(end.outcome());
         }
     }
@@ -76,7 +84,7 @@ public final class GraphMeter {
         return times;
     }
 
-    public void eachSecond(GraphId id) {
+    public void eachSecond() {
         if (!statistics.isKept() || !state.isBegun() || state.isEnded()) {
             return;
         }
@@ -85,6 +93,7 @@ public final class GraphMeter {
             secondsToNext = state.tasks().count() / TASKS_A_SECOND;
         }
         GraphStatus status = scheduler.status(id);
+        statistics.noteRetries(status, 0);
         statistics.graphs.put(this, new GraphMetrics(status.state(), scheduler.condition(status), survey));
     }
 

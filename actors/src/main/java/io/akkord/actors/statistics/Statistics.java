@@ -5,6 +5,7 @@ import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import io.akkord.actors.membership.AwakeClock;
 import io.akkord.api.GraphStatus;
+import io.akkord.core.quota.Accounts;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -21,6 +22,8 @@ public final class Statistics implements Extension {
         RECOMPUTED,
         /** For good, after all its tries. */
         FAILED,
+        /** It has thrown, and its retry is recorded. */
+        RETRIED,
         /** With its worker. */
         LOST
     }
@@ -32,6 +35,8 @@ public final class Statistics implements Extension {
     private final AtomicLongArray attempts = new AtomicLongArray(AttemptEnd.values().length);
     private final AtomicLongArray ends = new AtomicLongArray(GraphStatus.State.values().length);
     final AtomicLong supervisors = new AtomicLong();
+    private final RetryAges retries = new RetryAges();
+    private volatile Map<String, Accounts.Use> quotaUse = Map.of();
     private volatile int openGraphs;
     private volatile boolean kept;
 
@@ -57,8 +62,25 @@ public final class Statistics implements Extension {
     }
 
     /** From the catalogue, if it is on this node. */
-    public void catalogueHas(int open) {
+    public void catalogueHas(int open, Map<String, Accounts.Use> use) {
         openGraphs = open;
+        quotaUse = use;
+    }
+
+    /** What counts against the quota of an owner; nothing where the catalogue is not. */
+    public Accounts.Use quotaUse(String owner) {
+        return quotaUse.getOrDefault(owner, Accounts.Use.NONE);
+    }
+
+    /** @param wakeMillis when the graph is due if it is passivated, else 0 */
+    public void noteRetries(GraphStatus status, long wakeMillis) {
+        if (kept) {
+            retries.note(status, wakeMillis, System.currentTimeMillis());
+        }
+    }
+
+    public RetryAges retries() {
+        return retries;
     }
 
     /** Graphs with a journal that have not ended, also passivated ones, of the whole cluster; 0 where the catalogue is not. */

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,6 +22,11 @@ public final class Accounts {
         final SlotShares shares = new SlotShares();
         int open;
         long bytes;
+    }
+
+    /** What the graphs of one owner take now. */
+    public record Use(int slots, int openGraphs, long storedBytes) {
+        public static final Use NONE = new Use(0, 0, 0);
     }
 
     private record Charge(Account account, long bytes, boolean open, boolean kept) {}
@@ -75,6 +81,13 @@ public final class Accounts {
         return charge == null
                 ? Map.of()
                 : release(graph, new Charge(charge.account(), charge.bytes(), false, charge.kept()));
+    }
+
+    public Map<String, Use> useByOwner() {
+        Map<String, Use> all = new TreeMap<>();
+        byOwner.forEach(
+                (owner, account) -> all.put(owner, new Use(account.shares.occupied(), account.open, account.bytes)));
+        return all;
     }
 
     /** The graph is deleted. */

@@ -45,6 +45,11 @@ final class SlotShares {
         return news;
     }
 
+    /** The slots that the graphs use or were given. */
+    int occupied() {
+        return claims.values().stream().mapToInt(claim -> claim.occupied).sum();
+    }
+
     /** The shares that change without this graph. */
     Map<String, Share> remove(String graph) {
         return claims.remove(graph) == null ? Map.of() : divide();

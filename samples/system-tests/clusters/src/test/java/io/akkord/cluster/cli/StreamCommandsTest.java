@@ -10,6 +10,7 @@ import io.akkord.cluster.cli.command.Connector;
 import io.akkord.cluster.cli.output.ErrorReport;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Terminal;
+import io.akkord.cluster.http.ShippedQueries;
 import io.akkord.cluster.launcher.StreamCommand;
 import io.akkord.cluster.node.AkkordNode;
 import io.akkord.cluster.node.ClusterAccess;
@@ -232,7 +233,12 @@ public class StreamCommandsTest {
                         "read_records_total{stream=\"lossy\"} 12.0",
                         "watermark_timestamp_seconds{stream=\"lossy\"} 19.0")
                 .containsPattern("state_bytes.stream=\"lossy\"} [1-9]");
-        assertThat(metricNames(metrics()))
+        String served = metrics();
+        assertThat(ShippedQueries.all(true))
+                .isNotEmpty()
+                .flatMap(query -> ShippedQueries.unknownIn(query, served))
+                .isEmpty();
+        assertThat(metricNames(served))
                 .isEqualTo(metricNames(Files.readString(Path.of("../../../docs/monitoring.md"))));
         assertThat(command("list", "--json").out()).containsPattern("\"losses\":1,\"stateBytes\":[1-9]");
         done("ada", "delete", "lossy");

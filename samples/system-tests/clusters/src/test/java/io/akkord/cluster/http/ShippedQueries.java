@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The queries of the alert rules and of the dashboard, and the metrics that the manual names. */
-final class ShippedQueries {
+public final class ShippedQueries {
     static final Path ALERTS = Path.of("../../../cluster-config/deploy/monitoring/alerts.yml");
     private static final Path DASHBOARD = Path.of("../../../cluster-config/deploy/monitoring/dashboard.json");
 
@@ -21,14 +21,28 @@ final class ShippedQueries {
 
     private static final Pattern MATCHER = Pattern.compile("(\\w+)(?:=~|!=|=)\"([^\"]*)\"");
     private static final Pattern GROUPING = Pattern.compile("\\b(?:by|on) \\(([^)]*)\\)");
-    private static final Set<String> KEYWORDS = Set.of("or", "unless", "group_left");
+    private static final Set<String> KEYWORDS = Set.of("or", "and", "unless", "group_left", "up");
     private static final Set<String> OF_THE_SCRAPER = Set.of("job", "instance");
 
     private ShippedQueries() {}
 
     static List<String> ofAlerts() throws IOException {
         return all(Pattern.compile("expr: (.*)"), Files.readString(ALERTS))
+                .map(found -> found.group(1).replace("job:akkord_cluster:known", "up"))
+                .toList();
+    }
+
+    static List<String> alertNames(Path file) throws IOException {
+        return all(Pattern.compile("(?:alert: |alertname=\")(\\w+)"), Files.readString(file))
                 .map(found -> found.group(1))
+                .distinct()
+                .toList();
+    }
+
+    /** The queries about streams, or all others. */
+    public static List<String> all(boolean ofStreams) throws IOException {
+        return Stream.concat(ofAlerts().stream(), ofDashboard().stream())
+                .filter(query -> query.contains("akkord_stream_") == ofStreams)
                 .toList();
     }
 
@@ -46,7 +60,7 @@ final class ShippedQueries {
     }
 
     /** The names, labels and values of labels that a query has and the served text has not. */
-    static List<String> unknownIn(String query, String served) {
+    public static List<String> unknownIn(String query, String served) {
         List<String> unknown = new ArrayList<>();
         List<String> series = new ArrayList<>();
         for (MatchResult selector :

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphId;
 import io.akkord.api.RetryPolicy;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
@@ -18,6 +19,7 @@ import io.akkord.cluster.node.AkkordNode;
 import io.akkord.cluster.process.JvmFlags;
 import io.akkord.cluster.process.NodeProcess;
 import io.akkord.cluster.tls.CertificateFiles;
+import io.akkord.core.admin.WorkerActivity;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -58,6 +60,7 @@ class WatchedClusterTest {
     private static String ofWorker;
     private static String workerAddress;
     private static int lastTry;
+    private static WorkerActivity printed;
     private static final List<JsonNode> workerLog = new ArrayList<>();
 
     @BeforeAll
@@ -74,6 +77,12 @@ class WatchedClusterTest {
                                 Work.class.getName(),
                                 "akkord.worker.slots",
                                 2,
+                                "akkord.access",
+                                Map.of(
+                                        "unnamed",
+                                        "operator",
+                                        "users",
+                                        Map.of("ada", Map.of("right", "submitter", "slots", 4))),
                                 "akkord.directory",
                                 directory.toString(),
                                 "akkord.tls.enabled",
@@ -97,6 +106,7 @@ class WatchedClusterTest {
                             TaskFailedException.class,
                             () -> coordinator.akkord().compute("noisy", complaining))
                     .attempt();
+            printed = coordinator.access().admin().tasks().log(GraphId.of("noisy"));
             coordinator.akkord().submit(Task.call(Work::hold));
 
             workerAddress = worker.address().toString();
@@ -171,6 +181,7 @@ class WatchedClusterTest {
                 .isEqualTo(1);
         assertThat(value(ofCoordinator, "akkord_graphs_ended_total{state=\"failed\"}"))
                 .isEqualTo(1);
+        assertThat(value(ofWorker, "akkord_worker_failed_tries_total")).isEqualTo(2);
         assertThat(value(ofCoordinator, "akkord_workers_lost_total")).isPositive();
         assertThat(value(ofCoordinator, "akkord_journal_write_seconds_count")).isPositive();
         assertThat(value(ofCoordinator, "akkord_journal_failures_total")).isZero();
@@ -194,6 +205,14 @@ class WatchedClusterTest {
         });
         assertThat(JSON.valueToTree(lines).findValue("error").asText())
                 .contains("IllegalStateException: broken", "Work.complain");
+    }
+
+    @Test
+    void aNodeKeepsWhatTheLoggerOfATaskWrites() {
+        assertThat(printed.log())
+                .filteredOn(line -> line.text().contains("\"level\":\"WARN\""))
+                .extracting(WorkerActivity.LogLine::tryNumber)
+                .contains(1, 2);
     }
 
     @Test
@@ -246,11 +265,10 @@ class WatchedClusterTest {
         assertThat(ShippedQueries.unknownIn(
                         "sum by (colour) (akord_graphs + akkord_tasks{state=~\"ready|red\"})", served))
                 .containsExactly("akord_graphs", "state=\"red\"", "colour");
-        for (List<String> queries : List.of(ShippedQueries.ofAlerts(), ShippedQueries.ofDashboard())) {
-            assertThat(queries).isNotEmpty().allSatisfy(query -> assertThat(ShippedQueries.unknownIn(query, served))
-                    .as(query)
-                    .isEmpty());
-        }
+        assertThat(ShippedQueries.all(false)).hasSizeGreaterThan(40).allSatisfy(query -> assertThat(
+                        ShippedQueries.unknownIn(query, served))
+                .as(query)
+                .isEmpty());
     }
 
     /** This cluster has no stream. StreamCommandsTest compares the metrics of streams. */
@@ -280,17 +298,20 @@ class WatchedClusterTest {
             rules += "  - {record: query" + i + ", expr: '" + queries.get(i) + "'}\n";
         }
         Path dashboard = Files.writeString(directory.resolve("dashboard.yml"), rules);
-        promtool("", "rules", ShippedQueries.ALERTS.toString(), dashboard.toString());
+        promtool("", "check", "rules", ShippedQueries.ALERTS.toString(), dashboard.toString());
+        Path tests = ShippedQueries.ALERTS.resolveSibling("alerts-test.yml");
+        assertThat(ShippedQueries.alertNames(tests)).isEqualTo(ShippedQueries.alertNames(ShippedQueries.ALERTS));
+        promtool("", "test", "rules", tests.toString());
         // Some of Micrometer's names for the JVM are not in its style.
         for (String served : List.of(ofCoordinator, ofWorker)) {
-            promtool(served.replaceAll("(?m)^(# \\w+ )?(jvm|process|system)_.*\n", ""), "metrics");
+            promtool(served.replaceAll("(?m)^(# \\w+ )?(jvm|process|system)_.*\n", ""), "check", "metrics");
         }
     }
 
     private static void promtool(String input, String... check) throws Exception {
         Path output = directory.resolve("promtool.txt");
-        Process process = new ProcessBuilder(Stream.concat(Stream.of("promtool", "check"), Stream.of(check))
-                        .toList())
+        Process process = new ProcessBuilder(
+                        Stream.concat(Stream.of("promtool"), Stream.of(check)).toList())
                 .redirectInput(
                         Files.writeString(directory.resolve("input.txt"), input).toFile())
                 .redirectErrorStream(true)

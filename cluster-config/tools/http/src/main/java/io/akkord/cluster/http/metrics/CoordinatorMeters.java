@@ -7,12 +7,14 @@ import io.akkord.api.GraphStatus;
 import io.akkord.cluster.monitor.NodeStatus;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.core.liveness.WorkerInfo;
+import io.akkord.core.quota.Accounts;
 import io.akkord.core.scaling.Demand;
 import io.akkord.core.scaling.DesiredWorkers;
 import io.akkord.core.supervisor.dispatch.WorkSurvey;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** The graphs that a coordinator supervises, and the workers that it knows. All are zero while it is in no cluster. */
@@ -48,8 +50,30 @@ final class CoordinatorMeters {
         addGraphs(meters);
         addTasks(meters);
         addWorkers(meters);
+        plan.settings().access().users().byName().forEach((name, user) -> {
+            addQuota(meters, name, "slots", user.quota().slots(), Accounts.Use::slots);
+            addQuota(meters, name, "open_graphs", user.quota().openGraphs(), Accounts.Use::openGraphs);
+            addQuota(meters, name, "stored_bytes", user.quota().storedBytes(), Accounts.Use::storedBytes);
+        });
+        meters.gauge(
+                "akkord.longest.retry.seconds",
+                "How long the task has been retried that has been failing longest.",
+                () -> statistics().retries().longest(System.currentTimeMillis()).toSeconds());
         meters.counter("akkord.journal.failures", "Writes to the journal that have failed.", () ->
                 (double) statistics().journal().failures());
+    }
+
+    private void addQuota(Meters meters, String user, String quota, long limit, ToLongFunction<Accounts.Use> used) {
+        if (limit > 0) {
+            meters.gauge(
+                    "akkord.quota.used.ratio",
+                    "The share of a quota that its user takes.",
+                    () -> (double) used.applyAsLong(statistics().quotaUse(user)) / limit,
+                    "user",
+                    user,
+                    "quota",
+                    quota);
+        }
     }
 
     private void addGraphs(Meters meters) {

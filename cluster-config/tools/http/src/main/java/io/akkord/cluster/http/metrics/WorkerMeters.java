@@ -26,6 +26,11 @@ final class WorkerMeters {
                 "akkord.worker.memory.limit.bytes", "Results in memory above which they spill.", settings::memoryLimit);
         meters.gauge("akkord.worker.spill.bytes", "Results that lie spilled on disk.", () -> now.get()
                 .diskBytes());
+        meters.counter(
+                "akkord.worker.failed.tries",
+                "Tries of tasks that have failed, whether or not they were retried.",
+                () -> (double)
+                        vitals.host().map(host -> host.monitor().failedTries()).orElse(0L));
         meters.counter("akkord.worker.scratch.bytes", "What operations have spilled while they ran.", () ->
                 (double) now.get().scratchBytes());
     }
