@@ -29,6 +29,8 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Task;
+import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.admin.PendingTasks;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.compiler.GraphCompiler;
@@ -115,6 +117,33 @@ class RestingGraphsTest {
             node.session().signal(ID, "go", "now");
             assertThat(Patience.get(index.resting(List.of(ID)))).isEmpty();
             assertThat(Patience.get(node.session().attach(ID).result())).containsValue("now");
+        }
+    }
+
+    @Test
+    void aPauseOutlastsARestartAndKeepsSignalsForLater() {
+        NodeSettings settings = TestSettings.in(directory).get();
+        try (TestNode node = TestNode.startWithoutWorker(settings)) {
+            passivate(node, settings);
+            long epoch = Patience.get(node.session().attach(ID).status()).epoch();
+            assertThat(node.session().admin().tasks().pending(ID).waiting())
+                    .extracting(PendingTasks.Waiting::signal)
+                    .containsExactly("go");
+            assertThat(Patience.get(node.session().attach(ID).status()).epoch())
+                    .as("a question begins no life")
+                    .isEqualTo(epoch);
+            node.session().admin().requests().pause(ID, "ada", "outage");
+        }
+        try (WorkerHost host = WorkerHost.start(settings, getClass().getClassLoader());
+                TestNode node = TestNode.start(settings, host)) {
+            node.session().compute(Task.call(Ops::constant));
+            node.session().signal(ID, "go", "kept");
+            GraphSummary paused = node.session().admin().describe(ID).orElseThrow();
+            assertThat(paused.word()).isEqualTo("PAUSED");
+            assertThat(paused.status().recorded() + paused.status().dispatched())
+                    .isZero();
+            node.session().admin().requests().unpause(ID, "ada");
+            assertThat(Patience.get(node.session().attach(ID).result())).containsValue("kept");
         }
     }
 

@@ -85,6 +85,7 @@ public final class LinkMessages {
                 new ToWorker.Recorded(ints(1, 2, 3)),
                 new ToWorker.CloseGraph(),
                 ToWorker.Answer.of(new CallId(7, Long.MIN_VALUE, -3, 2), CallFailure.refusal("taken")),
+                new ToWorker.Recall(),
                 new ToWorker.UseVersion(3, 1_700_000_000_000L),
                 new ToWorker.EarlierTries(
                         7,

@@ -4,6 +4,8 @@ import akka.actor.typed.ActorRef;
 import io.akkord.core.admin.Condition;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.admin.NodeReport;
+import io.akkord.core.admin.PendingTasks;
+import io.akkord.core.admin.WorkerActivity;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.Provenance;
 import io.akkord.persistence.store.StoredName;
@@ -31,6 +33,20 @@ final class AdminMessages {
                 new AdminCommand.ReadStateFile("s.1/b", 1L << 32, operator),
                 new AdminReply.StateFileNames(List.of("s.1/b")),
                 new AdminReply.StateBytes(Optional.of(new byte[] {1, 2})),
+                new AdminCommand.GetActivity(new WorkerActivity.Query("g", 5, 7, true), true, operator),
+                new AdminReply.Activity(new WorkerActivity(
+                        List.of(new WorkerActivity.Running("g", 7, "k", "n:1", 2, 1L << 33, List.of("A.b(A.java:1)"))),
+                        1,
+                        List.of(new WorkerActivity.LogLine(7, "k", "n:1", 2, 9, "ünï")),
+                        List.of("n:2"))),
+                new AdminCommand.ConvertSignal(ProgramCode.NONE, "java.lang.Long", "7", true, operator),
+                new AdminReply.Converted(new byte[] {1, 2}, List.of("java.lang.Long")),
+                new ClientReply.Pending(new PendingTasks(
+                        List.of(new PendingTasks.Retrying(7, "k", 2, 9, "away", 5, 6)),
+                        1,
+                        List.of(new PendingTasks.Waiting(8, "w", "for it", "go", "java.lang.Long")),
+                        1)),
+                new ClientReply.TaskKeys(5, new int[] {7}, List.of("k")),
                 new ClientReply.Program(
                         Optional.of(new ProgramCode("ab", "", List.of(new ProgramCode.ClassVersion("A", 7))))),
                 new AdminCommand.LocateResults(operator),

@@ -42,7 +42,9 @@ final class GuardedCluster implements AutoCloseable {
                         "akkord.allow-code",
                         "off",
                         "akkord.worker.slots",
-                        6))
+                        6,
+                        "akkord.worker.capture-output",
+                        "on"))
                 .withFallback(this.common);
         this.coordinator =
                 AkkordNode.start(ConfigFactory.parseString(access).resolve().withFallback(node), "coordinator");

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +71,13 @@ class RightsTest {
 
     private static String tokenOf(String user) {
         return "--token-file=" + directory.resolve(user);
+    }
+
+    @Nested
+    class Actions extends ActionCommandChecks {
+        Actions() {
+            super(cluster, directory);
+        }
     }
 
     @Test

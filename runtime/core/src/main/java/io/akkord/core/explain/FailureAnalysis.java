@@ -1,6 +1,7 @@
 package io.akkord.core.explain;
 
 import io.akkord.api.GraphId;
+import io.akkord.api.internal.Redaction;
 import io.akkord.core.message.Failure;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
@@ -111,7 +112,7 @@ public final class FailureAnalysis implements EventSink {
                 tasks.size(),
                 operation(tasks.get(0)),
                 first.type(),
-                first.message(),
+                Redaction.message(first.message()),
                 first.place(),
                 tasks.stream().limit(KEYS).map(state.graph()::key).toList(),
                 nodes);

@@ -82,12 +82,12 @@ public record Failure(String type, String message, List<String> stack, List<Fail
             root = root.causes.get(0);
         }
         String text = toString().contains(root.toString()) ? toString() : this + ", caused by " + root;
-        return UnicodeText.abbreviate(Redaction.message(text), SUMMARY_CHARS, "…")
-                .replaceAll("\\s+", " ");
+        return UnicodeText.abbreviate(text, SUMMARY_CHARS, "…").replaceAll("\\s+", " ");
     }
 
+    /** For display, so secrets are redacted. The exception that a program gets is not changed. */
     @Override
     public String toString() {
-        return message.isEmpty() ? type : type + ": " + message;
+        return message.isEmpty() ? type : type + ": " + Redaction.message(message);
     }
 }

@@ -1,0 +1,226 @@
+package io.akkord.cluster.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.akkord.api.GraphCancelledException;
+import io.akkord.api.GraphHandle;
+import io.akkord.api.RetryPolicy;
+import io.akkord.api.Session;
+import io.akkord.api.Task;
+import io.akkord.api.TaskFailedException;
+import io.akkord.cluster.node.ClusterAccess;
+import io.akkord.cluster.node.ClusterClient;
+import java.lang.reflect.Proxy;
+import java.net.ConnectException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+
+/** The commands with which operators look at tasks and act on graphs. They run on the cluster and with the users of {@link RightsTest}. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+abstract class ActionCommandChecks {
+    private static final Set<String> SERVICES_UP = ConcurrentHashMap.newKeySet();
+    private static final AtomicInteger STARTED = new AtomicInteger();
+    private static final CountDownLatch GATE = new CountDownLatch(1);
+    private static final RetryPolicy HOURLY = new RetryPolicy(1000, Duration.ofHours(1), 1, Duration.ofHours(1));
+
+    record Approval(String by, long cents, LocalDate day) {}
+
+    private final GuardedCluster cluster;
+    private final Map<String, ClusterClient> clients = new HashMap<>();
+    private final Session ada;
+
+    ActionCommandChecks(GuardedCluster cluster, Path tokens) {
+        this.cluster = cluster;
+        this.ada = cluster.as("ada");
+        for (String user : List.of("ada", "bob", "vera")) {
+            clients.put(user, cluster.client("akkord.access.token-file", tokens.resolve(user), cluster.coordinator()));
+        }
+    }
+
+    @AfterAll
+    void disconnect() {
+        ada.close();
+        clients.values().forEach(ClusterClient::close);
+    }
+
+    static String charge(String service) throws ConnectException {
+        if (!SERVICES_UP.contains(service)) {
+            throw new ConnectException("postgresql://app:hunter2@db/x refuses");
+        }
+        return "paid";
+    }
+
+    static int hold(int number) throws InterruptedException {
+        System.out.println("holding " + number);
+        STARTED.incrementAndGet();
+        GATE.await();
+        return number;
+    }
+
+    /** The commands share a connection for each user, which they must not close. */
+    private CommandRun run(String user, String line) {
+        Object shared = Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {ClusterAccess.class},
+                (proxy, method, arguments) ->
+                        method.getName().equals("close") ? null : method.invoke(clients.get(user), arguments));
+        return CommandRun.of((config, coordinators) -> (ClusterAccess) shared, line.split(" "));
+    }
+
+    private String ok(String line) {
+        CommandRun run = run("ada", line);
+        assertThat(run.code()).as(run.err() + run.out()).isZero();
+        return run.out();
+    }
+
+    private String until(String line, String expected) {
+        long deadline = System.nanoTime() + Duration.ofMinutes(1).toNanos();
+        String out = ok(line);
+        for (; !out.contains(expected); out = ok(line)) {
+            assertThat(System.nanoTime() - deadline)
+                    .as("%s in %s", expected, out)
+                    .isNegative();
+            LockSupport.parkNanos(20_000_000);
+        }
+        return out;
+    }
+
+    private GraphHandle<String> charging(String name, RetryPolicy policy) {
+        return ada.submit(name, Task.call(ActionCommandChecks::charge, name).withRetry(policy));
+    }
+
+    @Test
+    void aTaskThatKeepsFailingIsShownEverywhereAndCanBeRetriedAtOnce() {
+        GraphHandle<String> graph = charging("payment", HOURLY);
+        until("status payment", "RETRYING");
+        for (String line : List.of(
+                "status payment",
+                "failures payment --cluster 127.0.0.1:1",
+                "explain payment 0 --cluster 127.0.0.1:1")) {
+            assertThat(ok(line))
+                    .contains(
+                            "has failed 1 of 1000 tries, last with java.net.ConnectException",
+                            "refuses; the next try is due at 20")
+                    .doesNotContain("hunter2");
+        }
+        assertThat(ok("list --state retrying")).contains("payment");
+        assertThat(ok("logs payment"))
+                .contains("Try 1 failed", "ActionCommandChecks.charge(")
+                .doesNotContain("hunter2");
+        ok("retry payment");
+        until("status payment --json", "\"failedTries\":2");
+        SERVICES_UP.add("payment");
+        ok("retry --state retrying --prefix pay");
+        assertThat(graph.await()).isEqualTo("paid");
+        assertThat(run("ada", "retry payment").err()).contains("is COMPLETED, and has nothing to retry");
+    }
+
+    @Test
+    void shortPausesBetweenTriesAreRecordedWhenTheyAddUpAndAllTriesAreCounted() {
+        GraphHandle<String> graph =
+                charging("hiccups", new RetryPolicy(4, Duration.ofMillis(20), 15.6, Duration.ofMillis(4_900)));
+        until("status hiccups", "has failed 3 of 4 tries");
+        run("ada", "retry hiccups");
+        assertThatThrownBy(graph::await)
+                .isInstanceOfSatisfying(TaskFailedException.class, failed -> assertThat(failed.attempt())
+                        .isEqualTo(4));
+        until("status hiccups", "FAILED");
+        SERVICES_UP.add("hiccups");
+        ok("retry hiccups");
+        assertThat(ada.attach("hiccups", String.class).await()).isEqualTo("paid");
+    }
+
+    @Test
+    void aPauseLetsRunningTasksEndAndStartsNoOthers() {
+        GraphHandle<List<Integer>> graph = ada.submit(
+                "held",
+                Task.gather(IntStream.range(0, 30)
+                        .mapToObj(number ->
+                                Task.call(ActionCommandChecks::hold, number).effect())
+                        .toList()));
+        try {
+            until("status held --json", "\"runningCount\":6");
+            assertThat(until("stack held", "CountDownLatch.await"))
+                    .contains("ActionCommandChecks.hold(", " on " + cluster.worker());
+            assertThat(ok("logs held").lines())
+                    .isNotEmpty()
+                    .allMatch(line -> line.matches(".*hold#(\\d+)  holding \\1"));
+            assertThat(ok("pause held --reason outage")).contains("PAUSED", "paused by ada", "(outage)");
+            until("status held --json", "\"dispatched\":6,");
+        } finally {
+            GATE.countDown();
+        }
+        until("status held --json", "\"recorded\":6,\"dispatched\":0,");
+        assertThat(STARTED).hasValue(6);
+        assertThat(ok("resume --state paused --prefix held --json")).contains("\"accepted\":[\"held\"]");
+        assertThat(graph.await()).hasSize(30);
+        assertThat(STARTED).hasValue(30);
+        assertThat(cluster.audited("ada", "pause", "held").has("refused")).isFalse();
+        assertThat(cluster.audited("ada", "resume", "held").has("refused")).isFalse();
+    }
+
+    @Test
+    void aSignalGetsTheTypeOfItsWaitAndAWrongOneIsNotSent() {
+        GraphHandle<Approval> graph = ada.submit("approval", Task.awaiting("approve", Approval.class));
+        assertThat(run("ada", "signal approval --name aprove --value 1").err()).contains("but for: approve");
+        assertThat(run("ada", "signal approval --name approve --value {\"by\":\"x\"}")
+                        .err())
+                .contains("cents");
+        ok("signal approval --name approve --value {\"by\":\"x\",\"cents\":9007199254740993,\"day\":\"2026-03-02\"}");
+        assertThat(graph.await()).isEqualTo(new Approval("x", 9_007_199_254_740_993L, LocalDate.of(2026, 3, 2)));
+    }
+
+    @Test
+    void aDryRunNamesTheGraphsThatTheFilterWouldChange() {
+        GraphHandle<Long> first = ada.submit("batch-1", Task.awaiting("go", Long.class));
+        GraphHandle<Long> second = ada.submit("batch-2", Task.awaiting("other", Long.class));
+        assertThat(ok("cancel --prefix batch- --dry-run")).contains("batch-1", "batch-2", "nothing was changed");
+        for (String value : List.of("1 --dry-run", "2")) {
+            assertThat(ok("signal --prefix batch- --json --name go --value " + value))
+                    .contains("\"accepted\":[\"batch-1\"],\"unchanged\":[\"batch-2\"]");
+        }
+        assertThat(first.await()).isEqualTo(2);
+        assertThat(run("ada", "cancel").code()).isEqualTo(2);
+        assertThat(run("ada", "cancel batch-2 --all").code()).isEqualTo(2);
+        ok("pause batch-2");
+        ok("cancel --prefix batch-");
+        assertThatThrownBy(second::await).isInstanceOf(GraphCancelledException.class);
+    }
+
+    @Test
+    void aViewerAndAnotherSubmitterAreRefusedEachAction() {
+        charging("guarded", HOURLY);
+        until("status guarded", "RETRYING");
+        for (String action : List.of(
+                "retry",
+                "pause",
+                "cancel",
+                "resume --accept-changed",
+                "signal --name go --value x --type java.lang.String",
+                "resume")) {
+            if (action.equals("resume")) {
+                ok("pause guarded");
+            }
+            assertThat(run("vera", action + " guarded").err()).as(action).contains("needs the right submitter");
+            CommandRun batch = run("bob", action + " --prefix guarded");
+            assertThat(batch.out()).as(action).contains("belongs to ada");
+            assertThat(batch.code()).isOne();
+        }
+        assertThat(cluster.audited("vera", "pause", "guarded").has("refused")).isTrue();
+        assertThat(run("vera", "status guarded").out()).contains("PAUSED", "has failed 1 of");
+    }
+}
