@@ -22,6 +22,8 @@ export type Action = keyof typeof ACTIONS;
 const GRAPHS_A_REQUEST = 100;
 const ROWS = 100;
 
+const randomKey = () => crypto.getRandomValues(new Uint32Array(4)).join("-");
+
 interface Report {
   dryRun: boolean;
   total: number;
@@ -41,7 +43,7 @@ export function ActionDialog(props: {
   const [problem, setProblem] = useState("");
   const [isBusy, setBusy] = useState(false);
   // A signal that is sent again after a lost answer must count once.
-  const [idempotencyKey] = useState(() => crypto.getRandomValues(new Uint32Array(4)).join("-"));
+  const [idempotencyKey, setKey] = useState(randomKey);
   useLayoutEffect(() => dialog.current?.showModal(), []);
 
   const isOne = typeof target === "string";
@@ -71,10 +73,15 @@ export function ActionDialog(props: {
       .finally(() => setBusy(false));
   }
 
+  function onEdit() {
+    setReport(undefined);
+    setKey(randomKey());
+  }
+
   const isDone = report?.dryRun === false && !problem;
   return (
     <dialog ref={dialog} aria-labelledby="action" onClose={props.onClose}>
-      <form class="form" onSubmit={onSubmit} onInput={() => setReport(undefined)}>
+      <form class="form" onSubmit={onSubmit} onInput={onEdit}>
         <h2 id="action">
           {ACTIONS[action].title}: {isOne ? target : "all matches"}
         </h2>

@@ -45,7 +45,20 @@ const node = (...words: string[]) =>
 const startCoordinator = (port: string) =>
   node("--role", "coordinator", "--port", port, "--http", "0", "--conf", users());
 const startWorker = () =>
-  node("--role", "worker", "--slots", "3", "--classpath", classes, "--join", coordinator.address);
+  node(
+    "--role",
+    "worker",
+    "--slots",
+    "3",
+    "--classpath",
+    classes,
+    "--allow",
+    "*",
+    "--set",
+    `akkord.files.allow=${directory}`,
+    "--join",
+    coordinator.address,
+  );
 const printed = async <T>(...words: string[]): Promise<T> => JSON.parse(await akkord(...words, "--json"));
 const figure = (name: string) => page.locator(`.figures dt:text-is("${name}") + dd`);
 const shows = (name: string, value: string) =>
@@ -80,12 +93,18 @@ async function photograph(name: string, folder = SCREENSHOTS) {
 async function inspect(name: string) {
   await settled();
   assert.equal(await page.locator("img").count(), 0);
-  await page.evaluate(axe.source);
+  if (!(await page.evaluate(() => "axe" in window))) {
+    await page.evaluate(axe.source);
+  }
   for (const colorScheme of ["dark", "light"] as const) {
     await page.emulateMedia({ colorScheme });
-    const found: axe.AxeResults = await page.evaluate("axe.run()");
+    // The schemes differ only in their colours.
+    const runOnly = colorScheme === "dark" ? ["color-contrast", "link-in-text-block"] : undefined;
+    const found: axe.Result[] = await page.evaluate(
+      `axe.run(${JSON.stringify({ runOnly, resultTypes: ["violations"] })}).then((all) => all.violations)`,
+    );
     assert.deepEqual(
-      found.violations.map((each) => `${name}, ${colorScheme}: ${each.id} ${each.nodes[0]?.html}`),
+      found.map((each) => `${name}, ${colorScheme}: ${each.id} ${each.nodes[0]?.html}`),
       [],
     );
   }
@@ -353,6 +372,8 @@ test("a click on the timeline leads to the task that ran there, and zooming stan
   ]);
   const timeline: Timeline = await answer.json();
   const bar = barsOf(timeline).reduce((one, other) => (other.to - other.from > one.to - one.from ? other : one));
+  await settled();
+  await photograph("Timeline");
   await page.getByRole("button", { name: "Zoom in" }).click();
   await page.waitForURL(/from=\d+&to=\d+/);
   await page.goto(`${server.address}#graph=yesterday&page=timeline&from=${bar.from + 5000}&to=${bar.from + 6000}`);

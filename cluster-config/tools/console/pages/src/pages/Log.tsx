@@ -4,6 +4,9 @@ import { usePushed } from "../usePushed";
 import type { View } from "../view";
 import { SilentWorkers } from "./Running";
 
+/** A slash before `0x` belongs to the name of a hidden class. */
+const LOADER_AND_MODULE = /^[^(]*\/(?!0x)/;
+
 /** The log of the graph, or the log and the stack of one task. */
 export function Log({ run, task }: View & { task?: number }) {
   return (
@@ -27,7 +30,7 @@ function Lines({ graph, task }: { graph: string; task?: number }) {
                 <h2>
                   Stack on {each.node}, after {duration(1000 * each.ageMillis)} of try {each.try}
                 </h2>
-                <pre>{each.stack?.map((frame) => `at ${frame}`).join("\n")}</pre>
+                <pre>{each.stack?.map((frame) => `at ${frame.replace(LOADER_AND_MODULE, "")}`).join("\n")}</pre>
               </div>
             ))}
           <Table

@@ -74,8 +74,8 @@ function Details({ stream }: { stream: Stream }) {
   return (
     <>
       <p class="quiet">
-        {stream.asOf ? `The figures are as of ${time(stream.asOf)}.` : "The first round has not ended yet."} To pause,
-        resume or rewind the stream, use <code>akkord stream</code>.
+        {stream.asOf ? `The figures are as of ${time(stream.asOf)}.` : "There are no figures yet."} To pause, resume or
+        rewind the stream, use <code>akkord stream</code>.
       </p>
       {stream.message && <Alert>{sentence(stream.message)}</Alert>}
       <Figures

@@ -1,7 +1,7 @@
 import { pageHref } from "../address";
 import type { Attempt, Explanation, Thrown } from "../answers";
 import { count, duration, readable, sentence, word } from "../format";
-import { Await, Figures, Notes, State, Table, TaskLink } from "../parts";
+import { Await, Figures, Notes, Restricted, State, Table, TaskLink } from "../parts";
 import { isReport } from "../source";
 import { useAnswer } from "../useAnswer";
 import { analysed, type View } from "../view";
@@ -68,8 +68,12 @@ function Explained({ task, view }: { task: Explanation; view: View }) {
           <Trace thrown={task.failure} />
         </>
       )}
-      {live && <Log {...view} task={task.task} />}
-      {!isReport && <Values {...view} task={task.task} />}
+      {!isReport && (
+        <Restricted what={live ? "its log, stack and values" : "its values"}>
+          {live && <Log {...view} task={task.task} />}
+          <Values {...view} task={task.task} />
+        </Restricted>
+      )}
       <Table
         title="Attempts"
         rows={task.attempts}

@@ -46,12 +46,16 @@ final class AdminChannel {
                 return expect(kind, reply.get());
             }
             endpoint = null;
-            CompletableFuture<Void> pause = new CompletableFuture<>();
-            GatewayClient.later(() -> pause.complete(null));
-            Results.await(pause);
-        }
-        throw gateway.unavailable(PATIENCE);
-    }
+            pause();
+}
+throw gateway.unavailable(PATIENCE);
+}
+
+private static void pause() {
+CompletableFuture<Void> pause = new CompletableFuture<>();
+GatewayClient.later(() -> pause.complete(null));
+Results.await(pause);
+}
 
     /** Whether a coordinator has the newest version in force. At least one must answer. */
     boolean hasNewestVersion() {
@@ -80,15 +84,18 @@ final class AdminChannel {
 
     private List<Integer> askVersions() {
         ClusterVersions own = ClusterVersions.get(gateway.system());
-        List<Integer> versions = own.isCoordinator()
-                ? List.of(own.version())
-                : gateway.coordinators().stream()
-                        .flatMap(node -> answer(ClusterVersions.of(gateway.system(), node)).stream())
-                        .toList();
-        if (versions.isEmpty()) {
-            throw gateway.unavailable(TRY);
-        }
-        return versions;
+        if (own.isCoordinator()) {
+return List.of(own.version());
+}
+List<Integer> versions = new ArrayList<>();
+for (long since = AwakeClock.nanoTime(); !AwakeClock.isOver(PATIENCE, since) && !gateway.isClosed(); pause()) {
+for (Address node : gateway.coordinators()) {
+answer(ClusterVersions.of(gateway.system(), node)).ifPresent(versions::add);
+if (versions.contains(ClusterVersion.NEWEST)) { break; }
+}
+if (!versions.isEmpty()) { return versions; }
+}
+throw gateway.unavailable(PATIENCE);
     }
 
     private static <R> R expect(Class<R> kind, AdminReply reply) {

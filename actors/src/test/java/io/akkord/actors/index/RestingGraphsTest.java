@@ -1,5 +1,7 @@
 package io.akkord.actors.index;
 
+import io.akkord.core.admin.GraphQuery;
+import io.akkord.core.admin.ListedGraph;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -113,10 +115,14 @@ class RestingGraphsTest {
             assertThat(Patience.failure(index.rest(ID, last - 1, entry))).isInstanceOf(HistoryChangedException.class);
             Patience.get(index.rest(ID, last, entry));
             assertThat(Patience.get(node.session().attach(ID).status())).isEqualTo(marked);
+assertThat(search(node.session())).extracting(GraphSummary::status).containsExactly(marked);
 
             node.session().signal(ID, "go", "now");
             assertThat(Patience.get(index.resting(List.of(ID)))).isEmpty();
             assertThat(Patience.get(node.session().attach(ID).result())).containsValue("now");
+assertThat(search(node.session())).singleElement().satisfies(graph -> assertThat(graph.status().recorded()).isOne());
+node.session().admin().prune(ID, true);
+assertThat(search(node.session())).isEmpty();
         }
     }
 
@@ -213,14 +219,19 @@ class RestingGraphsTest {
                         assertThat(graph.submittedMillis()).isPositive();
                         assertThat(graph.status().message().orElseThrow()).contains("left it unfinished");
                     });
-            assertThat(Statistics.get(system).supervisorsStarted()).isZero();
+            assertThat(search(session)).extracting(GraphSummary::word).containsExactly("PAUSED", "PAUSED");
+assertThat(Statistics.get(system).supervisorsStarted()).isZero();
         } finally {
             system.terminate();
             Patience.get(system.getWhenTerminated());
         }
     }
 
-    private static List<String> catalogueTypes(ClusterSession session) {
+    private static List<GraphSummary> search(ClusterSession session) {
+return session.admin().searchAll(GraphQuery.of(GraphQuery.Scope.ALL)).requireComplete().stream().map(ListedGraph::summary).toList();
+}
+
+private static List<String> catalogueTypes(ClusterSession session) {
         List<String> types = new ArrayList<>();
         assertThatNoException().isThrownBy(() -> session.admin()
                 .journal()

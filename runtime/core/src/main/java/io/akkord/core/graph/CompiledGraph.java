@@ -260,7 +260,7 @@ return operation.displayName();
 }
 String first = operationAt(steps[0]).displayName();
 String last = operationAt(steps[steps.length - 1]).displayName();
-return first.equals(last) ? first : first + ".." + last;
+return first.equals(last) || operationAt(steps[0]).kind() == OperationSpec.Kind.GATHER ? last : first + ".." + last;
 }
 
     /** The task of an output's name, a user's key, a derived key or {@link TaskNames#ofNumber}; -1 if there is none. */

@@ -67,7 +67,11 @@ class ConsoleTest {
         return Integer.parseInt(text);
     }
 
-    private static AkkordNode node(Path directory, String roles) {
+    record Login(String user, String password, String url, Thread.State state) {}
+
+static String repeat(Login login, int times) { return login.user().repeat(times); }
+
+private static AkkordNode node(Path directory, String roles) {
         return AkkordNode.start(ConfigFactory.parseMap(Map.of(
                         "akkord.profile", List.of(roles.split(",")),
                         "akkord.directory", directory.toString(),
@@ -89,6 +93,8 @@ class ConsoleTest {
                                     .toList()));
             assertThatThrownBy(rows::await).isInstanceOf(TaskFailedException.class);
             awaitEnd(rows);
+Login login = new Login("ada", "hunter2", "postgresql://ada:hunter2@db/shop", Thread.State.NEW);
+awaitEnd(node.akkord().submit("long", Task.call(ConsoleTest::repeat, login, 100_000).map(String::strip)));
             awaitEnd(node.akkord().submit("sound", Task.call(ConsoleTest::parse, "1")));
         }
         journal = new ClosedJournal(
@@ -180,6 +186,33 @@ class ConsoleTest {
     }
 
     @Test
+void valuesAreShownBoundedAndWithoutSecrets() throws Exception {
+awaitRead("long");
+List<String> texts = JSON.readTree(get("values?graph=long").body()).findValuesAsText("text");
+
+assertThat(texts.get(0)).startsWith("\"adaada").endsWith("(shortened)").hasSizeLessThan(4_100);
+assertThat(texts).endsWith("Login {password: ***, state: NEW, url: \"postgresql://***@db/shop\", user: \"ada\"}", "100000");
+}
+
+@Test
+void eventsNameTheirTasksAndKeepLongNumbersAsText() throws Exception {
+awaitRead("long");
+JsonNode page = JSON.readTree(get("events?graph=long").body());
+
+assertThat(page.findValuesAsText("key")).containsOnly("ConsoleTest.repeat..String.strip#0");
+assertThat(page.findValuesAsText("fields")).anyMatch(text -> text.contains("digest=" + page.findValue("digest").asLong()));
+assertThat(get("task?graph=long&task=fused%230").body()).contains("ConsoleTest.repeat + String.strip");
+}
+
+@Test
+void aClosedJournalRefusesActionsEvenWithFullAccess() throws Exception {
+HttpRequest retry = HttpRequest.newBuilder(server.address().resolve("/api/act?" + server.address().getQuery())).header("Content-Type", "application/json")
+.POST(HttpRequest.BodyPublishers.ofString("{\"action\":\"retry\",\"graphs\":[\"rows\"],\"dryRun\":false,\"fields\":{}}")).build();
+
+assertThat(HTTP.send(retry, HttpResponse.BodyHandlers.ofString()).body()).contains("cannot be changed");
+}
+
+@Test
     void aGraphThatIsTooLargeForTheHeapIsRefused() {
         assertThatThrownBy(new Follower(journal, new GraphId("rows"), 10_000)::readOn)
                 .isInstanceOf(SettingsException.class)

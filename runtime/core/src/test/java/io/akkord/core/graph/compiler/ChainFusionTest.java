@@ -82,12 +82,12 @@ class ChainFusionTest {
         Task<Long> other = Task.call(LOAD, 1L);
         CompiledGraph gathered =
                 compile(Task.gather(List.of(Task.call(SEVEN), other)).map(TOTAL));
-        assertThat(keys(gathered)).containsExactly("Sums.seven#0", "Sums.load#1", "fused#2");
+        assertThat(keys(gathered)).containsExactly("Sums.seven#0", "Sums.load#1", "Sums.total#2");
         assertThat(first(gathered)).isEqualTo(22L);
 
         CompiledGraph folded =
                 compile(Task.fold(List.of(Task.call(SEVEN), other), MINUS).map(NEXT));
-        assertThat(keys(folded)).containsExactly("Sums.seven#0", "Sums.load#1", "fused#2");
+        assertThat(keys(folded)).containsExactly("Sums.seven#0", "Sums.load#1", "Sums.minus..Sums.next#2");
         assertThat(first(folded)).isEqualTo(7L);
 
         CompiledGraph single = compile(Task.fold(List.of(Task.call(SEVEN)), MINUS));
@@ -106,7 +106,7 @@ class ChainFusionTest {
     @Test
     void aShortListIsMadeAgainByEachTaskThatTakesIt() {
         CompiledGraph graph = compile(takers(2, 2));
-        assertThat(keys(graph)).containsExactly("Sums.load#0", "Sums.load#1", "fused#2", "fused#3");
+        assertThat(keys(graph)).containsExactly("Sums.load#0", "Sums.load#1", "Sums.totalFrom#2", "Sums.totalFrom#3");
         assertThat(steps(graph, 3)).containsExactly("gather", "Sums.totalFrom");
         assertThat(Interpreter.values(graph, encoder)).endsWith(1L, 6L);
     }
@@ -131,7 +131,7 @@ class ChainFusionTest {
                 Task.call(LOAD, 1L).map(NEXT),
                 Task.call(LOAD, 2L).map(NEXT),
                 Task.call(LOAD, 3L).map(TWICE));
-        assertThat(keys(graph)).containsExactly("fused#0", "fused#1", "fused#2");
+        assertThat(keys(graph)).containsExactly("Sums.load..Sums.next#0", "Sums.load..Sums.next#1", "Sums.load..Sums.twice#2");
         assertThat(graph.operationRow(0)).isEqualTo(graph.operationRow(1)).isNotEqualTo(graph.operationRow(2));
     }
 
@@ -152,7 +152,7 @@ class ChainFusionTest {
     void aKeyIsNotTakenOverButMayTakeOver() {
         CompiledGraph graph =
                 compile(Task.call(SEVEN).map(NEXT).withKey("middle").map(TWICE).map(NEXT));
-        assertThat(keys(graph)).containsExactly("middle", "fused#1");
+        assertThat(keys(graph)).containsExactly("middle", "Sums.twice..Sums.next#1");
         assertThat(steps(graph, 0)).containsExactly("Sums.seven", "Sums.next");
     }
 
@@ -163,7 +163,7 @@ class ChainFusionTest {
         assertThat(keys(compile(shared.map(LENGTH), Task.combine(LONGER, Task.literal(1L), shared))))
                 .containsExactly("constant#0", "Sums.length#1", "Sums.longer#2");
         CompiledGraph alone = compile(Task.combine(LONGER, Task.call(SEVEN), Task.literal(large)));
-        assertThat(keys(alone)).containsExactly("fused#0");
+        assertThat(keys(alone)).containsExactly("Sums.seven..Sums.longer#0");
         assertThat(first(alone)).isEqualTo(7L + large.length());
     }
 

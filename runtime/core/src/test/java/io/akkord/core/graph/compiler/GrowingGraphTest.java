@@ -46,7 +46,7 @@ class GrowingGraphTest {
         assertThat(more.firstOperation()).as("load, next, both in one").isEqualTo(3);
         assertThat(more.operationTable()).extracting(OperationSpec::displayName).containsExactly("Sums.minus");
         assertThat(more.firstOptions()).isEqualTo(1);
-        assertThat(keys(graph)).containsExactly("fused#0", "Sums.load#1", "Sums.minus#2");
+        assertThat(keys(graph)).containsExactly("Sums.load..Sums.next#0", "Sums.load#1", "Sums.minus#2");
         assertThat(Interpreter.outputs(graph, encoder)).containsEntry("a", 2L).containsEntry("b", 7L);
         assertThat(compiler.numberOf(first)).isZero();
     }
@@ -86,7 +86,7 @@ class GrowingGraphTest {
         Task<Long> first = Task.call(SEVEN);
         extend("a", first);
         extend("b", first.map(NEXT).map(TWICE));
-        assertThat(keys(graph)).containsExactly("Sums.seven#0", "fused#1");
+        assertThat(keys(graph)).containsExactly("Sums.seven#0", "Sums.next..Sums.twice#1");
         assertThat(graph.inputAt(1, 0)).isZero();
     }
 

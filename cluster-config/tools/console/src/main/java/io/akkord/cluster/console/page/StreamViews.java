@@ -51,7 +51,7 @@ final class StreamViews {
         List<?> asOf = rounds.stream().map(round -> List.of(round.status().id(), round.word(), round.endedMillis(), round.status().message())).toList();
         Known before = known.get(name);
         if (before == null || !before.asOf().equals(asOf)) {
-            source.stream(name, rounds.stream().map(GraphSummary::status).toList()).ifPresent(entry -> known.put(name, new Known(asOf, entry)));
+            source.stream(name, rounds.stream().map(GraphSummary::status).toList()).ifPresentOrElse(entry -> known.put(name, new Known(asOf, entry)), () -> known.remove(name));
         }
         Known now = known.get(name);
         return now == null ? Json.object().put("name", name).put("state", rounds.get(rounds.size() - 1).word()) : now.entry().json();
