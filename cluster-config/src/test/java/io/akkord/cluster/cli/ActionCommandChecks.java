@@ -64,6 +64,10 @@ abstract class ActionCommandChecks {
         return "paid";
     }
 
+    static Approval approve() {
+        return Session.current().compute(Task.awaiting("approve", Approval.class));
+    }
+
     static int hold(int number) throws InterruptedException {
         System.out.println("holding " + number);
         STARTED.incrementAndGet();
@@ -110,6 +114,7 @@ abstract class ActionCommandChecks {
         for (String line : List.of(
                 "status payment",
                 "failures payment --cluster 127.0.0.1:1",
+                "explain payment --cluster 127.0.0.1:1",
                 "explain payment 0 --cluster 127.0.0.1:1")) {
             assertThat(ok(line))
                     .contains(
@@ -175,7 +180,9 @@ abstract class ActionCommandChecks {
 
     @Test
     void aSignalGetsTheTypeOfItsWaitAndAWrongOneIsNotSent() {
-        GraphHandle<Approval> graph = ada.submit("approval", Task.awaiting("approve", Approval.class));
+        GraphHandle<Approval> graph =
+                ada.submit("approval", Task.call(ActionCommandChecks::approve).impure());
+        until("status approval", "WAITING");
         assertThat(run("ada", "signal approval --name aprove --value 1").err()).contains("but for: approve");
         assertThat(run("ada", "signal approval --name approve --value {\"by\":\"x\"}")
                         .err())

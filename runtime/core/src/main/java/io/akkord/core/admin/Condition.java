@@ -6,7 +6,7 @@ import io.akkord.api.GraphStatus;
 public enum Condition {
     /** Nothing holds it up. */
     NONE,
-    /** Tasks wait for a time, a signal, another graph or a limit, as the program wants, and none is with a worker. */
+    /** Tasks wait for a time, a signal, another graph or a limit, as the program wants, and none runs. */
     WAITING,
     /** No task is dispatched: an operator has paused it, a coordinator's disk is full, or the program that was its cluster has ended. */
     PAUSED,

@@ -6,6 +6,7 @@ import io.akkord.core.graph.PartColumn;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.state.RetryReport;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -138,6 +139,8 @@ public final class Profiler implements EventSink {
 
     private List<String> notes() {
         List<String> notes = new ArrayList<>();
+        state.pause().ifPresent(notes::add);
+        RetryReport.message(state).ifPresent(notes::add);
         if (!isWhole && state.isSubmitted()) {
             notes.add(
                     "the oldest events were deleted (akkord.journal.keep-events): the figures are of what came after");

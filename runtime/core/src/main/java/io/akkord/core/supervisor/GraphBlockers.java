@@ -51,7 +51,7 @@ record GraphBlockers(
             return Condition.PAUSED;
         }
         Condition found = first(pause).map(Hindrance::condition).orElse(Condition.NONE);
-        boolean othersRun = found == Condition.WAITING && status.dispatched() > 0;
+        boolean othersRun = found == Condition.WAITING && status.dispatched() > 0 && !dispatcher.areAllWaiting();
         return status.state() != GraphStatus.State.RUNNING || othersRun ? Condition.NONE : found;
     }
 

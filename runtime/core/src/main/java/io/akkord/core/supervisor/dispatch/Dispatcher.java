@@ -152,6 +152,11 @@ public final class Dispatcher {
         return share.waitsFor().or(gate::waitsFor);
     }
 
+    /** Whether every task that is with a worker is known to wait there, as the body of a workflow does for its step. */
+    public boolean areAllWaiting() {
+        return policy != null && policy.ledger.ready() == 0;
+    }
+
     /** Which task no worker may run, for people. */
     public Optional<String> lackOfWorkers() {
         return unplaceable.message();

@@ -5,6 +5,7 @@ import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.GraphArgument;
 import io.akkord.cluster.cli.command.JournalSource;
 import io.akkord.cluster.cli.output.Json;
+import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.explain.FailureAnalysis;
 import io.akkord.core.explain.FailureReport;
 import io.akkord.core.message.Failure;
@@ -79,12 +80,14 @@ public final class FailuresCommand implements Callable<Integer> {
                 Locale.ROOT,
                 "graph %s is %s: of %,d tasks %,d failed, %,d were cancelled, %,d do not run because of them",
                 status.id(),
-                status.state(),
+                GraphSummary.of(status).word(),
                 status.tasks(),
                 report.causes().stream().mapToInt(FailureReport.Cause::tasks).sum(),
                 report.cancelled(),
                 report.skipped()));
-        status.message().filter(any -> report.causes().isEmpty()).ifPresent(lines::add);
+        status.message()
+                .filter(any -> report.causes().isEmpty() || !status.state().isFinal())
+                .ifPresent(lines::add);
         if (!report.lostWorkers().isEmpty()) {
             lines.add(status.attemptsLost() + " attempts were lost with the workers at "
                     + String.join(", ", report.lostWorkers()));

@@ -7,6 +7,7 @@ import static io.akkord.cluster.cli.output.HumanFormat.percent;
 import io.akkord.api.GraphStatus;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.TextTable;
+import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.explain.GraphProfile;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,7 +96,7 @@ public final class ProfileView {
                         + "critical path  %s in %,d tasks: no number of slots makes it faster%n"
                         + "slots          ran %s, idle %s%nmoved          about %s between workers",
                 status.id(),
-                status.state(),
+                GraphSummary.of(status).word(),
                 status.recorded(),
                 status.tasks(),
                 duration(profile.wallMicros()),
