@@ -1,6 +1,5 @@
 package io.akkord.actors;
 
-import io.akkord.actors.index.GraphDirectory;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
@@ -22,6 +21,7 @@ import io.akkord.actors.gateway.Gateway;
 import io.akkord.actors.gateway.OldProtocolResponder;
 import io.akkord.actors.guard.Guard;
 import io.akkord.actors.guard.LocalAccessCheck;
+import io.akkord.actors.index.GraphDirectory;
 import io.akkord.actors.index.GraphPruner;
 import io.akkord.actors.index.JournalIndex;
 import io.akkord.actors.membership.Addresses;
@@ -115,15 +115,12 @@ public final class NodeRuntime implements AutoCloseable {
         this.catalogue = startCatalogue();
         Supervisors.get(system).start(environment(directory, host));
         LocalAccessCheck inspection = new LocalAccessCheck(system, settings.access());
-        GraphDirectory graphs = new GraphDirectory(system, new GraphDirectory.Node(catalogue, Supervisors.get(system)::tell, leftovers::pauseOf));
-AdminEndpoint.start(
+        GraphDirectory graphs = new GraphDirectory(
+                system, new GraphDirectory.Node(catalogue, Supervisors.get(system)::tell, leftovers::pauseOf));
+        AdminEndpoint.start(
                 system,
                 new AdminEndpoint.Node(
-                        settings,
-                        directory,
-                        host,
-                        transferPort(host),
-                        inspection, index, graphs::search));
+                        settings, directory, host, transferPort(host), inspection, index, graphs::search));
         ActorRef<GatewayCommand> gateway = startGateway(directory, inspection);
 
         before.ifPresent(earlier -> earlier.session.moveTo(system, gateway));

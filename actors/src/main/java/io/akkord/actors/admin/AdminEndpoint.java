@@ -1,6 +1,5 @@
 package io.akkord.actors.admin;
 
-import java.util.function.Function;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -27,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The actor of a node that answers operators. It has no state, and waits for nothing: answers are sent by whoever finds them. */
@@ -46,7 +46,8 @@ public final class AdminEndpoint {
             Optional<WorkerHost> host,
             int transferPort,
             LocalAccessCheck inspection,
-            Optional<GraphIndex> index, Function<AdminCommand.SearchGraphs, CompletionStage<AdminReply>> search) {
+            Optional<GraphIndex> index,
+            Function<AdminCommand.SearchGraphs, CompletionStage<AdminReply>> search) {
         Supplier<Optional<WorkerMetrics>> worker() {
             return () -> host.map(WorkerHost::figures);
         }
@@ -81,8 +82,8 @@ public final class AdminEndpoint {
         if (refusal.isPresent()) {
             command.replyTo().tell(new AdminReply.Refused(refusal.get()));
         } else if (command instanceof AdminCommand.Identify) {
-command.replyTo().tell(node.inspection().identify(pass));
-} else if (command instanceof AdminCommand.GetEnd get) {
+            command.replyTo().tell(node.inspection().identify(pass));
+        } else if (command instanceof AdminCommand.GetEnd get) {
             Adapter.actorOf(context, HistoryEnd.props(get));
         } else {
             CompletableFuture.completedStage(command)
@@ -113,8 +114,8 @@ command.replyTo().tell(node.inspection().identify(pass));
         } else if (command instanceof AdminCommand.ListNames list) {
             return LiveJournal.names(node.index().orElseThrow(), list.behind());
         } else if (command instanceof AdminCommand.SearchGraphs search) {
-return node.search().apply(search);
-} else if (command instanceof AdminCommand.ReadEvents read) {
+            return node.search().apply(search);
+        } else if (command instanceof AdminCommand.ReadEvents read) {
             return journal.events(read);
         } else if (command instanceof AdminCommand.ReadMeasurements read) {
             return fromFiles(() ->

@@ -1,7 +1,5 @@
 package io.akkord.actors.admin;
 
-import io.akkord.core.supervisor.status.Summaries;
-import io.akkord.core.admin.ListedGraph;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.ActorContext;
@@ -13,11 +11,13 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.admin.Condition;
 import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.admin.ListedGraph;
 import io.akkord.core.admin.WorkerActivity;
 import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.RetryReport;
 import io.akkord.core.supervisor.status.PendingReport;
+import io.akkord.core.supervisor.status.Summaries;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.JournalBackend;
 import java.util.Arrays;
@@ -67,9 +67,11 @@ public final class GraphReports {
             return true;
         }
         if (command instanceof GraphCommand.GetListing get) {
-get.replyTo().tell(new ClientReply.Listed(ListedGraph.of(scheduler.summary(id, Addresses.of(context.getSystem())), Summaries.details(state))));
-return true;
-}
+            get.replyTo()
+                    .tell(new ClientReply.Listed(ListedGraph.of(
+                            scheduler.summary(id, Addresses.of(context.getSystem())), Summaries.details(state))));
+            return true;
+        }
         if (command instanceof GraphCommand.GetPending get) {
             get.replyTo().tell(new ClientReply.Pending(PendingReport.of(state)));
             return true;

@@ -47,15 +47,15 @@ final class AdminChannel {
             }
             endpoint = null;
             pause();
-}
-throw gateway.unavailable(PATIENCE);
-}
+        }
+        throw gateway.unavailable(PATIENCE);
+    }
 
-private static void pause() {
-CompletableFuture<Void> pause = new CompletableFuture<>();
-GatewayClient.later(() -> pause.complete(null));
-Results.await(pause);
-}
+    private static void pause() {
+        CompletableFuture<Void> pause = new CompletableFuture<>();
+        GatewayClient.later(() -> pause.complete(null));
+        Results.await(pause);
+    }
 
     /** Whether a coordinator has the newest version in force. At least one must answer. */
     boolean hasNewestVersion() {
@@ -85,17 +85,21 @@ Results.await(pause);
     private List<Integer> askVersions() {
         ClusterVersions own = ClusterVersions.get(gateway.system());
         if (own.isCoordinator()) {
-return List.of(own.version());
-}
-List<Integer> versions = new ArrayList<>();
-for (long since = AwakeClock.nanoTime(); !AwakeClock.isOver(PATIENCE, since) && !gateway.isClosed(); pause()) {
-for (Address node : gateway.coordinators()) {
-answer(ClusterVersions.of(gateway.system(), node)).ifPresent(versions::add);
-if (versions.contains(ClusterVersion.NEWEST)) { break; }
-}
-if (!versions.isEmpty()) { return versions; }
-}
-throw gateway.unavailable(PATIENCE);
+            return List.of(own.version());
+        }
+        List<Integer> versions = new ArrayList<>();
+        for (long since = AwakeClock.nanoTime(); !AwakeClock.isOver(PATIENCE, since) && !gateway.isClosed(); pause()) {
+            for (Address node : gateway.coordinators()) {
+                answer(ClusterVersions.of(gateway.system(), node)).ifPresent(versions::add);
+                if (versions.contains(ClusterVersion.NEWEST)) {
+                    break;
+                }
+            }
+            if (!versions.isEmpty()) {
+                return versions;
+            }
+        }
+        throw gateway.unavailable(PATIENCE);
     }
 
     private static <R> R expect(Class<R> kind, AdminReply reply) {
@@ -118,7 +122,8 @@ throw gateway.unavailable(PATIENCE);
     }
 
     private AdminCommand signed(AdminCommand command) {
-        return gateway.pass().filter(any -> !(command instanceof AdminCommand.Signed))
+        return gateway.pass()
+                .filter(any -> !(command instanceof AdminCommand.Signed))
                 .<AdminCommand>map(own -> new AdminCommand.Signed(own, command))
                 .orElse(command);
     }

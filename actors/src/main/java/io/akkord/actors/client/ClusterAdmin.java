@@ -1,12 +1,12 @@
 package io.akkord.actors.client;
 
-import io.akkord.core.access.Right;
-import io.akkord.core.admin.GraphPage;
-import io.akkord.core.admin.GraphQuery;
 import io.akkord.actors.access.Pass;
 import io.akkord.actors.protocol.AdminReply;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
+import io.akkord.core.access.Right;
+import io.akkord.core.admin.GraphPage;
+import io.akkord.core.admin.GraphQuery;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.admin.NodeReport;
 import io.akkord.persistence.checkpoint.StateFiles;
@@ -53,21 +53,21 @@ public interface ClusterAdmin extends GraphPage.Source {
     List<GraphId> ids(boolean ended);
 
     /**
- * Searches all graphs that are kept, and wakes none. A page may have fewer graphs than the limit although more follow.
- *
- * @throws io.akkord.api.ClusterVersionException if the cluster has no index of graphs
- */
-@Override
-GraphPage search(GraphQuery query, String cursor, int limit);
+     * Searches all graphs that are kept, and wakes none. A page may have fewer graphs than the limit although more follow.
+     *
+     * @throws io.akkord.api.ClusterVersionException if the cluster has no index of graphs
+     */
+    @Override
+    GraphPage search(GraphQuery query, String cursor, int limit);
 
-/**
- * The right of the user whose pass this is.
- *
- * @throws io.akkord.api.GraphRejectedException if the pass proves no listed user who may look at graphs
- */
-Right identify(Pass pass);
+    /**
+     * The right of the user whose pass this is.
+     *
+     * @throws io.akkord.api.GraphRejectedException if the pass proves no listed user who may look at graphs
+     */
+    Right identify(Pass pass);
 
-/** The names of all streams. It starts no supervisor. */
+    /** The names of all streams. It starts no supervisor. */
     List<String> streams();
 
     /** The files with the keyed state of a stream, as {@link StateFiles#of} names them. */

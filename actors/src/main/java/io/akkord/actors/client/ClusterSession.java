@@ -28,13 +28,13 @@ public interface ClusterSession extends Session {
     Session withProgramOf(GraphId graph);
 
     /**
- * A view of this session whose requests pass the guard under another name, also on a node. It is not to be closed.
- *
- * @param pass one that {@link ClusterAdmin#identify} has accepted, because the session keeps a client for each
- */
-ClusterSession onBehalfOf(Pass pass);
+     * A view of this session whose requests pass the guard under another name, also on a node. It is not to be closed.
+     *
+     * @param pass one that {@link ClusterAdmin#identify} has accepted, because the session keeps a client for each
+     */
+    ClusterSession onBehalfOf(Pass pass);
 
-/** For operators; it ends with this session. */
+    /** For operators; it ends with this session. */
     ClusterAdmin admin();
 
     /** Open graphs, and the last that ended. */

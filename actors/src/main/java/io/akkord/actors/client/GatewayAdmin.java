@@ -1,9 +1,6 @@
 package io.akkord.actors.client;
 
 import io.akkord.actors.access.Pass;
-import io.akkord.core.admin.GraphQuery;
-import io.akkord.core.access.Right;
-import io.akkord.core.admin.GraphPage;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.protocol.AdminCommand;
@@ -17,6 +14,9 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
 import io.akkord.api.StandingGraphs;
+import io.akkord.core.access.Right;
+import io.akkord.core.admin.GraphPage;
+import io.akkord.core.admin.GraphQuery;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.admin.NodeReport;
 import io.akkord.execution.transfer.TransferClient;
@@ -105,20 +105,30 @@ final class GatewayAdmin implements ClusterAdmin {
     }
 
     @Override
-public GraphPage search(GraphQuery query, String cursor, int limit) {
-Optional<GraphPage> page = channel.hasNewestVersion() ? channel.ask(AdminReply.Found.class, asker -> new AdminCommand.SearchGraphs(query, cursor, limit, asker)).page() : Optional.empty();
-return page.orElseThrow(() -> new ClusterVersionException("the cluster has no usable index of graphs; run: akkord upgrade"));
-}
+    public GraphPage search(GraphQuery query, String cursor, int limit) {
+        Optional<GraphPage> page = channel.hasNewestVersion()
+                ? channel.ask(
+                                AdminReply.Found.class,
+                                asker -> new AdminCommand.SearchGraphs(query, cursor, limit, asker))
+                        .page()
+                : Optional.empty();
+        return page.orElseThrow(
+                () -> new ClusterVersionException("the cluster has no usable index of graphs; run: akkord upgrade"));
+    }
 
-@Override
-public Right identify(Pass pass) {
-if (!channel.hasNewestVersion()) {
-throw new ClusterVersionException("signing in needs the newest version of the cluster; run: akkord upgrade");
-}
-return channel.ask(AdminReply.Identified.class, asker -> new AdminCommand.Signed(pass, new AdminCommand.Identify(asker))).right();
-}
+    @Override
+    public Right identify(Pass pass) {
+        if (!channel.hasNewestVersion()) {
+            throw new ClusterVersionException(
+                    "signing in needs the newest version of the cluster; run: akkord upgrade");
+        }
+        return channel.ask(
+                        AdminReply.Identified.class,
+                        asker -> new AdminCommand.Signed(pass, new AdminCommand.Identify(asker)))
+                .right();
+    }
 
-@Override
+    @Override
     public List<String> streams() {
         return ids("stream.", true).stream()
                 .flatMap(id -> StandingGraphs.streamOf(id.value()).stream())

@@ -1,6 +1,5 @@
 package io.akkord.actors.client;
 
-import java.util.Map;
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -14,6 +13,7 @@ import io.akkord.api.Results;
 import io.akkord.execution.coordination.CoordinationClient;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -83,7 +83,7 @@ final class GatewayClient implements AutoCloseable {
     private final Optional<Supplier<Pass>> pass;
     private final Set<Question> pending = ConcurrentHashMap.newKeySet();
     private final Map<Pass, GatewayClient> delegates = new ConcurrentHashMap<>();
-private volatile Gateways gateways;
+    private volatile Gateways gateways;
     private volatile @Nullable String ended;
     private volatile @Nullable ClusterUnavailableException refusal;
     private @Nullable CoordinationClient coordination;
@@ -111,14 +111,16 @@ private volatile Gateways gateways;
 
     /** Goes on by another actor system. */
     void moveTo(ActorSystem<?> system, List<ActorRef<GatewayCommand>> others) {
-        gateways = new Gateways(system, others, this::refuse); askAgainAfter(system);
-delegates.values().forEach(each -> each.moveTo(system, gateways.guarded()));
-}
+        gateways = new Gateways(system, others, this::refuse);
+        askAgainAfter(system);
+        delegates.values().forEach(each -> each.moveTo(system, gateways.guarded()));
+    }
 
-/** A client with another pass, which moves and ends with this one. */
-GatewayClient onBehalfOf(Pass other) {
-return delegates.computeIfAbsent(other, any -> new GatewayClient(system(), gateways.guarded(), patience, Optional.of(() -> other)));
-}
+    /** A client with another pass, which moves and ends with this one. */
+    GatewayClient onBehalfOf(Pass other) {
+        return delegates.computeIfAbsent(
+                other, any -> new GatewayClient(system(), gateways.guarded(), patience, Optional.of(() -> other)));
+    }
 
     /** Nobody else would say that what a system was asked is lost with it. */
     private void askAgainAfter(ActorSystem<?> system) {
@@ -285,8 +287,8 @@ return delegates.computeIfAbsent(other, any -> new GatewayClient(system(), gatew
         }
         pending.forEach(question -> fail(question, String.valueOf(ended)));
         endCoordination(why);
-delegates.values().forEach(each -> each.end(why));
-}
+        delegates.values().forEach(each -> each.end(why));
+    }
 
     /** Nothing is to be asked here, as the cluster runs another version. */
     private void refuse(ClusterUnavailableException why) {

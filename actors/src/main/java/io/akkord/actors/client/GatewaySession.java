@@ -164,12 +164,12 @@ public final class GatewaySession implements ClusterSession, RuntimeSession {
     }
 
     @Override
-public ClusterSession onBehalfOf(Pass pass) {
-GatewayClient client = gateway.onBehalfOf(pass);
-return new GatewaySession(new Clients(client, client), transfer, codec, () -> false);
-}
+    public ClusterSession onBehalfOf(Pass pass) {
+        GatewayClient client = gateway.onBehalfOf(pass);
+        return new GatewaySession(new Clients(client, client), transfer, codec, () -> false);
+    }
 
-private OperationEncoder encoder() {
+    private OperationEncoder encoder() {
         return encoder(ProgramCode.NONE);
     }
 

@@ -1,18 +1,18 @@
 package io.akkord.actors.client;
 
-import io.akkord.api.GraphRejectedException;
-import io.akkord.actors.membership.VersionAnnouncement;
-import io.akkord.actors.membership.Addresses;
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.javadsl.AskPattern;
+import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.Members;
 import io.akkord.actors.membership.ReconnectProbe;
+import io.akkord.actors.membership.VersionAnnouncement;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GatewayCommand;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.ClusterVersionException;
+import io.akkord.api.GraphRejectedException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -56,14 +56,18 @@ final class Gateways {
     }
 
     /** The same nodes by way of their guards, which a node's own session does not pass. */
-List<ActorRef<GatewayCommand>> guarded() {
-if (Addresses.isAlone(system)) {
-throw new GraphRejectedException("this program is in no cluster, so it has no users");
-}
-return all.stream().map(ref -> ref.path().address().hasGlobalScope() ? ref : VersionAnnouncement.gateway(system, system.address())).toList();
-}
+    List<ActorRef<GatewayCommand>> guarded() {
+        if (Addresses.isAlone(system)) {
+            throw new GraphRejectedException("this program is in no cluster, so it has no users");
+        }
+        return all.stream()
+                .map(ref -> ref.path().address().hasGlobalScope()
+                        ? ref
+                        : VersionAnnouncement.gateway(system, system.address()))
+                .toList();
+    }
 
-private ActorRef<GatewayCommand> at(int way) {
+    private ActorRef<GatewayCommand> at(int way) {
         return all.get(Math.floorMod(way, all.size()));
     }
 

@@ -1,7 +1,5 @@
 package io.akkord.actors.client;
 
-import io.akkord.api.internal.QueryLabel;
-import io.akkord.core.graph.QueryLine;
 import io.akkord.actors.access.StreamOwnership;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
@@ -15,8 +13,10 @@ import io.akkord.api.GraphRejectedException;
 import io.akkord.api.OpenGraph;
 import io.akkord.api.Results;
 import io.akkord.api.Task;
+import io.akkord.api.internal.QueryLabel;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.ProgramCode;
+import io.akkord.core.graph.QueryLine;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.execution.operation.OperationEncoder;
@@ -166,10 +166,13 @@ final class GraphStarter {
     }
 
     private GraphSegment labelled(GraphSegment segment) {
-return QueryLabel.current().filter(any -> gateway.version().isKnownAsNewest()).map(label -> QueryLine.add(label, segment)).orElse(segment);
-}
+        return QueryLabel.current()
+                .filter(any -> gateway.version().isKnownAsNewest())
+                .map(label -> QueryLine.add(label, segment))
+                .orElse(segment);
+    }
 
-/** The id of a request to a stream says what is asked, to the guard and in the audit trail. */
+    /** The id of a request to a stream says what is asked, to the guard and in the audit trail. */
     private static String prefixOf(Graph graph) {
         return graph.outputs().values().stream()
                 .findFirst()

@@ -1,6 +1,5 @@
 package io.akkord.actors.gateway;
 
-import io.akkord.core.admin.GraphSummary;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
@@ -13,10 +12,10 @@ import io.akkord.actors.protocol.GatewayCommand;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
+import io.akkord.core.admin.GraphSummary;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -91,12 +90,11 @@ final class Listing extends AbstractBehavior<Object> {
         } else if (answer.reply() instanceof ClientReply.Damaged damaged) {
             statuses.add(damaged.asStatus(new GraphId(answer.graph())));
         } else if (answer.reply() == null) {
-            statuses.add(GraphSummary.notAnswering(new GraphId(answer.graph()), PATIENCE).status());
+            statuses.add(GraphSummary.notAnswering(new GraphId(answer.graph()), PATIENCE)
+                    .status());
         }
         return endIfAll();
     }
-
-    
 
     private Behavior<Object> endIfAll() {
         if (missing > 0) {

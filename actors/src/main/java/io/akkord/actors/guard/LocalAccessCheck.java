@@ -1,6 +1,5 @@
 package io.akkord.actors.guard;
 
-import io.akkord.actors.protocol.AdminReply;
 import akka.actor.Address;
 import akka.actor.typed.ActorSystem;
 import io.akkord.actors.access.AccessPolicy;
@@ -8,6 +7,7 @@ import io.akkord.actors.access.Pass;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.protocol.AdminCommand;
+import io.akkord.actors.protocol.AdminReply;
 import io.akkord.core.access.Action;
 import io.akkord.core.access.Caller;
 import java.time.Duration;
@@ -52,12 +52,15 @@ public final class LocalAccessCheck {
     }
 
     /** Answers for a pass that was not refused. While no user is listed, any pass gets that far, and so proves nothing. */
-public AdminReply identify(Optional<Pass> pass) {
-return pass.flatMap(shown -> access.users().named(shown.name())).<AdminReply>map(user -> new AdminReply.Identified(user.right()))
-.orElseGet(() -> new AdminReply.Refused("the cluster lists no users, so it cannot check a token; an operator adds one with: akkord token NAME"));
-}
+    public AdminReply identify(Optional<Pass> pass) {
+        return pass.flatMap(shown -> access.users().named(shown.name()))
+                .<AdminReply>map(user -> new AdminReply.Identified(user.right()))
+                .orElseGet(
+                        () -> new AdminReply.Refused(
+                                "the cluster lists no users, so it cannot check a token; an operator adds one with: akkord token NAME"));
+    }
 
-/** Only coordinators know the users. */
+    /** Only coordinators know the users. */
     boolean isCoordinator() {
         return isCoordinator;
     }

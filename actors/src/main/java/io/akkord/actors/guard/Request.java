@@ -23,7 +23,7 @@ record Request(Action action, String target, Optional<ActorRef<?>> asker) {
             Map.entry(GraphCommand.DescribeGraph.class, Action.VIEW),
             Map.entry(GraphCommand.GetProgram.class, Action.VIEW),
             Map.entry(GraphCommand.GetOutputs.class, Action.VIEW),
-Map.entry(GraphCommand.GetListing.class, Action.VIEW),
+            Map.entry(GraphCommand.GetListing.class, Action.VIEW),
             Map.entry(GraphCommand.WatchGraph.class, Action.VIEW),
             Map.entry(GraphCommand.GetResult.class, Action.VIEW),
             Map.entry(GraphCommand.ExplainTask.class, Action.VIEW),

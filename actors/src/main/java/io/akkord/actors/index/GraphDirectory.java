@@ -1,40 +1,41 @@
 package io.akkord.actors.index;
 
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.ActorSystem;
+import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.AskPattern;
-import java.util.function.Function;
-import io.akkord.actors.protocol.ClientReply;
-import io.akkord.core.admin.GraphSummary;
-import io.akkord.actors.protocol.AdminReply;
+import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.AwakeClock;
+import io.akkord.actors.protocol.AdminCommand;
+import io.akkord.actors.protocol.AdminReply;
+import io.akkord.actors.protocol.CatalogueCommand;
+import io.akkord.actors.protocol.CatalogueReply;
+import io.akkord.actors.protocol.ClientReply;
+import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.api.GraphId;
+import io.akkord.api.Results;
+import io.akkord.core.admin.GraphListing;
+import io.akkord.core.admin.GraphPage;
+import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.admin.ListedGraph;
+import io.akkord.persistence.index.IndexCodec;
+import io.akkord.persistence.store.IndexChanges;
+import io.akkord.persistence.store.IndexUnusableException;
+import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.stream.Stream;
-import io.akkord.core.admin.GraphListing;
-import io.akkord.core.admin.ListedGraph;
-import io.akkord.persistence.store.IndexChanges;
-import io.akkord.persistence.index.IndexCodec;
-import akka.actor.typed.ActorRef;
-import akka.actor.typed.DispatcherSelector;
-import java.util.concurrent.TimeUnit;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.LinkedHashMap;
-import io.akkord.api.Results;
-import io.akkord.actors.protocol.CatalogueCommand;
-import io.akkord.actors.protocol.AdminCommand;
-import java.util.stream.IntStream;
-import java.util.function.BiConsumer;
-import akka.actor.typed.ActorSystem;
-import io.akkord.api.GraphId;
-import java.time.Duration;
-import io.akkord.actors.membership.Addresses;
-import io.akkord.core.admin.GraphPage;
-import java.util.concurrent.CompletionStage;
-import io.akkord.actors.protocol.CatalogueReply;
 import java.util.concurrent.CompletableFuture;
-import io.akkord.actors.protocol.GraphCommand;
-import java.util.Map;
-import io.akkord.persistence.store.IndexUnusableException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /**
  * Answers searches over all graphs that are kept. The first search reads the index into memory, and each later one reads
  * only the graphs that have changed. Graphs that rest are not asked. Searches take turns, so any thread may begin one.
@@ -56,7 +57,10 @@ public final class GraphDirectory {
      * @param supervisors sends a command to a graph
      * @param pause why an unfinished graph does not go on by itself
      */
-    public record Node(ActorRef<CatalogueCommand> catalogue, BiConsumer<String, GraphCommand> supervisors, Function<String, Optional<String>> pause) {}
+    public record Node(
+            ActorRef<CatalogueCommand> catalogue,
+            BiConsumer<String, GraphCommand> supervisors,
+            Function<String, Optional<String>> pause) {}
 
     private final ActorSystem<?> system;
     private final Node node;
@@ -72,7 +76,9 @@ public final class GraphDirectory {
     }
 
     public synchronized CompletionStage<AdminReply> search(AdminCommand.SearchGraphs search) {
-        CompletionStage<AdminReply> answer = last.handleAsync((before, error) -> new AdminReply.Found(page(search)), system.dispatchers().lookup(DispatcherSelector.blocking()));
+        CompletionStage<AdminReply> answer = last.handleAsync(
+                (before, error) -> new AdminReply.Found(page(search)),
+                system.dispatchers().lookup(DispatcherSelector.blocking()));
         last = answer;
         return answer;
     }
@@ -106,7 +112,8 @@ public final class GraphDirectory {
 
     /** The catalogue also knows the graphs that the index lacks while it is built, or that a damaged journal has lost. */
     private Stream<String> catalogued() {
-        CatalogueReply reply = await(AskPattern.<CatalogueCommand, CatalogueReply>ask(node.catalogue(), CatalogueCommand.ListGraphs::new, ANSWER_WITHIN, system.scheduler())
+        CatalogueReply reply = await(AskPattern.<CatalogueCommand, CatalogueReply>ask(
+                        node.catalogue(), CatalogueCommand.ListGraphs::new, ANSWER_WITHIN, system.scheduler())
                 .exceptionally(silent -> new CatalogueReply.Listing(List.of(), List.of())));
         if (reply instanceof CatalogueReply.Listing all) {
             return Stream.concat(all.open().stream(), all.closed().stream());
@@ -118,7 +125,8 @@ public final class GraphDirectory {
         String coordinator = Addresses.of(system);
         for (List<GraphId> batch : outdatedBatches()) {
             await(JournalIndex.of(system).resting(batch)).forEach((graph, entry) -> IndexCodec.resting(graph, entry)
-                    .ifPresent(resting -> put(resting.listed(coordinator, node.pause().apply(graph.value())))));
+                    .ifPresent(resting ->
+                            put(resting.listed(coordinator, node.pause().apply(graph.value())))));
         }
         long began = AwakeClock.nanoTime();
         for (List<GraphId> batch : outdatedBatches()) {
@@ -134,17 +142,23 @@ public final class GraphDirectory {
     private List<List<GraphId>> outdatedBatches() {
         List<GraphId> all = List.copyOf(outdated);
         return IntStream.iterate(0, from -> from < all.size(), from -> from + AT_A_TIME)
-                .mapToObj(from -> all.subList(from, Math.min(all.size(), from + AT_A_TIME))).toList();
+                .mapToObj(from -> all.subList(from, Math.min(all.size(), from + AT_A_TIME)))
+                .toList();
     }
 
     /** Akka only makes the address for the answer; the question goes its own way. */
     private CompletionStage<Optional<ClientReply>> ask(GraphId graph) {
-        return AskPattern.<GraphCommand, ClientReply>ask(system.ignoreRef(), replyTo -> {
-                    GraphCommand question = new GraphCommand.GetListing(replyTo);
-                    node.supervisors().accept(graph.value(), question);
-                    return question;
-                }, ANSWER_WITHIN, system.scheduler())
-                .toCompletableFuture().handle((reply, silent) -> Optional.ofNullable(reply));
+        return AskPattern.<GraphCommand, ClientReply>ask(
+                        system.ignoreRef(),
+                        replyTo -> {
+                            GraphCommand question = new GraphCommand.GetListing(replyTo);
+                            node.supervisors().accept(graph.value(), question);
+                            return question;
+                        },
+                        ANSWER_WITHIN,
+                        system.scheduler())
+                .toCompletableFuture()
+                .handle((reply, silent) -> Optional.ofNullable(reply));
     }
 
     private void take(GraphId graph, Optional<ClientReply> answer) {
@@ -153,8 +167,8 @@ public final class GraphDirectory {
             put(ListedGraph.of(GraphSummary.of(damaged.asStatus(graph))));
             awake.add(graph);
         } else if (reply instanceof ClientReply.Deleted) {
-remove(graph);
-} else if (!(reply instanceof ClientReply.Listed listed)) {
+            remove(graph);
+        } else if (!(reply instanceof ClientReply.Listed listed)) {
             // The others come first next time.
             outdated.remove(graph);
             outdated.add(graph);
@@ -170,7 +184,9 @@ remove(graph);
 
     /** The graph keeps its place in the list. */
     private ListedGraph silent(GraphId graph) {
-        return ListedGraph.of(GraphSummary.notAnswering(graph, ANSWER_WITHIN), listing.get(graph).map(ListedGraph::details).orElse(ListedGraph.Details.UNKNOWN));
+        return ListedGraph.of(
+                GraphSummary.notAnswering(graph, ANSWER_WITHIN),
+                listing.get(graph).map(ListedGraph::details).orElse(ListedGraph.Details.UNKNOWN));
     }
 
     private void put(ListedGraph graph) {
@@ -185,6 +201,8 @@ remove(graph);
     }
 
     private static <T> T await(CompletionStage<T> stage) {
-        return Results.await(stage.toCompletableFuture().thenApply(value -> value).orTimeout(INDEX_WITHIN.toSeconds(), TimeUnit.SECONDS));
+        return Results.await(stage.toCompletableFuture()
+                .thenApply(value -> value)
+                .orTimeout(INDEX_WITHIN.toSeconds(), TimeUnit.SECONDS));
     }
 }

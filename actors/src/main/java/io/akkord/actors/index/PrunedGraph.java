@@ -30,8 +30,8 @@ final class PrunedGraph {
                 || command instanceof GraphCommand.SealGraph) {
             return new ClientReply.Accepted(name.status());
         } else if (command instanceof GraphCommand.GetListing) {
-return new ClientReply.Deleted();
-} else if (command instanceof GraphCommand.DescribeGraph) {
+            return new ClientReply.Deleted();
+        } else if (command instanceof GraphCommand.DescribeGraph) {
             return new ClientReply.Described(new GraphSummary(
                     name.status(), Condition.NONE, name.provenance(), 0, name.endedMillis(), "", List.of()));
         } else if (command instanceof GraphCommand.GetOutputs get) {

@@ -1,6 +1,5 @@
 package io.akkord.actors.index;
 
-import io.akkord.core.admin.ListedGraph;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.ActorContext;
@@ -16,6 +15,7 @@ import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;
 import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.admin.ListedGraph;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.name.RestingGraph;
 import io.akkord.core.space.SpaceLevel;
@@ -118,7 +118,8 @@ public final class RestingSupervisor {
 
     /** A client that is about to submit asks without wanting the answer, so that the history is read meanwhile. */
     private boolean isQuestion(GraphCommand command) {
-        return command instanceof GraphCommand.DescribeGraph || command instanceof GraphCommand.GetListing
+        return command instanceof GraphCommand.DescribeGraph
+                || command instanceof GraphCommand.GetListing
                 || (command instanceof GraphCommand.GetStatus get
                         && !get.replyTo().equals(system.ignoreRef()));
     }
@@ -133,8 +134,8 @@ public final class RestingSupervisor {
         if (question instanceof GraphCommand.DescribeGraph describe) {
             GraphReports.describe(system, node.settings().storage().backend(), summary, describe.replyTo());
         } else if (question instanceof GraphCommand.GetListing get) {
-get.replyTo().tell(new ClientReply.Listed(ListedGraph.of(summary, graph.details())));
-} else if (question instanceof GraphCommand.GetStatus get) {
+            get.replyTo().tell(new ClientReply.Listed(ListedGraph.of(summary, graph.details())));
+        } else if (question instanceof GraphCommand.GetStatus get) {
             get.replyTo().tell(new ClientReply.Status(summary.status()));
         }
     }

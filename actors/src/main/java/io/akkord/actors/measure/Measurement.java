@@ -11,8 +11,8 @@ import java.util.Map;
     @JsonSubTypes.Type(value = Measurement.Sample.class, name = "sample"),
     @JsonSubTypes.Type(value = Measurement.Transfer.class, name = "transfer"),
     @JsonSubTypes.Type(value = Measurement.Change.class, name = "change"),
-@JsonSubTypes.Type(value = Measurement.Rows.class, name = "rows"),
-@JsonSubTypes.Type(value = Measurement.Round.class, name = "round"),
+    @JsonSubTypes.Type(value = Measurement.Rows.class, name = "rows"),
+    @JsonSubTypes.Type(value = Measurement.Round.class, name = "round"),
     @JsonSubTypes.Type(value = Measurement.Settings.class, name = "settings")
 })
 public sealed interface Measurement {
@@ -48,16 +48,17 @@ public sealed interface Measurement {
             implements Measurement {}
 
     /** How many rows some tasks of a query have produced, by the numbers of the tasks. */
-record Rows(String node, long millis, String graph, Map<Integer, Long> byTask) implements Measurement {}
+    record Rows(String node, long millis, String graph, Map<Integer, Long> byTask) implements Measurement {}
 
-/**
- * The figures with which a round of a stream has ended.
- *
- * @param watermark as ISO 8601; empty if there is none
- */
-record Round(String node, long millis, String stream, double rate, long lag, String watermark) implements Measurement {}
+    /**
+     * The figures with which a round of a stream has ended.
+     *
+     * @param watermark as ISO 8601; empty if there is none
+     */
+    record Round(String node, long millis, String stream, double rate, long lag, String watermark)
+            implements Measurement {}
 
-enum Way {
+    enum Way {
         /** From another worker. */
         FETCH,
         /** From the checkpoint store. */

@@ -1,14 +1,15 @@
 package io.akkord.actors.measure;
 
-import java.util.List;
 import io.akkord.api.StandingGraphs;
+import io.akkord.api.StreamFigures;
 import io.akkord.api.internal.RowCount;
 import java.time.Instant;
-import io.akkord.api.StreamFigures;
-import java.util.HashMap;
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
 /** What the tasks of queries and streams have produced since a worker's last sample. Safe for use by several threads. */
 public final class OutputTally {
     /** These limits keep a sample within one message. What exceeds them is not measured. */
@@ -46,7 +47,13 @@ public final class OutputTally {
     synchronized List<Measurement> take(String node, long nowMillis) {
         List<Measurement> all = new ArrayList<>();
         rows.forEach((graph, byTask) -> all.add(new Measurement.Rows(node, nowMillis, graph, byTask)));
-        rounds.forEach((stream, figures) -> all.add(new Measurement.Round(node, figures.asOf().map(Instant::toEpochMilli).orElse(nowMillis), stream, figures.rate(), figures.lag(), figures.watermark().map(Instant::toString).orElse(""))));
+        rounds.forEach((stream, figures) -> all.add(new Measurement.Round(
+                node,
+                figures.asOf().map(Instant::toEpochMilli).orElse(nowMillis),
+                stream,
+                figures.rate(),
+                figures.lag(),
+                figures.watermark().map(Instant::toString).orElse(""))));
         rows.clear();
         rounds.clear();
         tasks = 0;

@@ -16,7 +16,7 @@ public final class Sampler {
     private final String worker;
     private final Supplier<WorkerMetrics> figures;
     private final TransferTally tally;
-private final OutputTally outputs;
+    private final OutputTally outputs;
     private final Supplier<List<Measurement.Setting>> settings;
     private long lastNanos;
     private long lastCpuNanos;
@@ -26,12 +26,13 @@ private final OutputTally outputs;
     public Sampler(
             String worker,
             Supplier<WorkerMetrics> figures,
-            TransferTally tally, OutputTally outputs,
+            TransferTally tally,
+            OutputTally outputs,
             Supplier<List<Measurement.Setting>> settings) {
         this.worker = worker;
         this.figures = figures;
         this.tally = tally;
-this.outputs = outputs;
+        this.outputs = outputs;
         this.settings = settings;
     }
 

@@ -1,10 +1,10 @@
 package io.akkord.actors.protocol;
 
-import io.akkord.core.admin.GraphQuery;
 import akka.actor.typed.ActorRef;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.akkord.actors.access.Pass;
+import io.akkord.core.admin.GraphQuery;
 import io.akkord.core.admin.WorkerActivity;
 import io.akkord.core.graph.ProgramCode;
 
@@ -49,12 +49,13 @@ public sealed interface AdminCommand {
     record ListNames(String behind, ActorRef<AdminReply> replyTo) implements AdminCommand {}
 
     /** In a cluster of the newest version. Answer: {@link AdminReply.Found}. */
-record SearchGraphs(GraphQuery query, String cursor, int limit, ActorRef<AdminReply> replyTo) implements AdminCommand {}
+    record SearchGraphs(GraphQuery query, String cursor, int limit, ActorRef<AdminReply> replyTo)
+            implements AdminCommand {}
 
-/** In a cluster of the newest version, and {@link Signed}. Answer: {@link AdminReply.Identified}. */
-record Identify(ActorRef<AdminReply> replyTo) implements AdminCommand {}
+    /** In a cluster of the newest version, and {@link Signed}. Answer: {@link AdminReply.Identified}. */
+    record Identify(ActorRef<AdminReply> replyTo) implements AdminCommand {}
 
-/** Answer: {@link AdminReply.End}. */
+    /** Answer: {@link AdminReply.End}. */
     record GetEnd(String history, ActorRef<AdminReply> replyTo) implements AdminCommand {}
 
     /**
@@ -97,8 +98,8 @@ record Identify(ActorRef<AdminReply> replyTo) implements AdminCommand {}
                         @JsonSubTypes.Type(value = GetCoordinators.class, name = "GetCoordinators"),
                         @JsonSubTypes.Type(value = ListHistories.class, name = "ListHistories"),
                         @JsonSubTypes.Type(value = ListNames.class, name = "ListNames"),
-@JsonSubTypes.Type(value = SearchGraphs.class, name = "SearchGraphs"),
-@JsonSubTypes.Type(value = Identify.class, name = "Identify"),
+                        @JsonSubTypes.Type(value = SearchGraphs.class, name = "SearchGraphs"),
+                        @JsonSubTypes.Type(value = Identify.class, name = "Identify"),
                         @JsonSubTypes.Type(value = GetEnd.class, name = "GetEnd"),
                         @JsonSubTypes.Type(value = ReadEvents.class, name = "ReadEvents"),
                         @JsonSubTypes.Type(value = ListStateFiles.class, name = "ListStateFiles"),

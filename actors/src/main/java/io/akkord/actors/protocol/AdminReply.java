@@ -35,12 +35,12 @@ public sealed interface AdminReply {
     record Histories(List<String> ids, boolean more) implements AdminReply {}
 
     /** @param page empty if the journal has no usable index */
-record Found(Optional<GraphPage> page) implements AdminReply {}
+    record Found(Optional<GraphPage> page) implements AdminReply {}
 
-/** The right of the listed user whose name the pass has proved. */
-record Identified(Right right) implements AdminReply {}
+    /** The right of the listed user whose name the pass has proved. */
+    record Identified(Right right) implements AdminReply {}
 
-/** Number of the last event that is committed; 0 if there is none. */
+    /** Number of the last event that is committed; 0 if there is none. */
     record End(long number) implements AdminReply {}
 
     /** None if there are no more. */

@@ -1,10 +1,10 @@
 package io.akkord.actors.protocol;
 
-import io.akkord.core.admin.ListedGraph;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.TaskStatus;
 import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.admin.ListedGraph;
 import io.akkord.core.admin.PendingTasks;
 import io.akkord.core.coordination.Reply;
 import io.akkord.core.explain.Explanation;
@@ -35,7 +35,7 @@ public sealed interface ClientReply {
     /** @param code of the program that submitted the graph; empty if there is no such graph */
     record Program(Optional<ProgramCode> code) implements ClientReply {}
 
-record Listed(ListedGraph graph) implements ClientReply {}
+    record Listed(ListedGraph graph) implements ClientReply {}
 
     /**
      * A page of the names of the graph's outputs.

@@ -29,7 +29,7 @@ import java.util.List;
     @JsonSubTypes.Type(value = GraphCommand.ReplaceCode.class, name = "ReplaceCode"),
     @JsonSubTypes.Type(value = GraphCommand.GetStatus.class, name = "GetStatus"),
     @JsonSubTypes.Type(value = GraphCommand.DescribeGraph.class, name = "DescribeGraph"),
-@JsonSubTypes.Type(value = GraphCommand.GetListing.class, name = "GetListing"),
+    @JsonSubTypes.Type(value = GraphCommand.GetListing.class, name = "GetListing"),
     @JsonSubTypes.Type(value = GraphCommand.GetProgram.class, name = "GetProgram"),
     @JsonSubTypes.Type(value = GraphCommand.GetOutputs.class, name = "GetOutputs"),
     @JsonSubTypes.Type(value = GraphCommand.WatchGraph.class, name = "WatchGraph"),
@@ -148,8 +148,8 @@ public sealed interface GraphCommand {
     /** From an operator, once {@link AdminReply.Coordinators} says that all understand it. Answer: {@link ClientReply.Described}. */
     record DescribeGraph(ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
-/** In a cluster of the newest version. Answer: {@link ClientReply.Listed}. */
-record GetListing(ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
+    /** In a cluster of the newest version. Answer: {@link ClientReply.Listed}. */
+    record GetListing(ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
     /** From a client, in a cluster of the newest version. Answer: {@link ClientReply.Program}. */
     record GetProgram(ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}

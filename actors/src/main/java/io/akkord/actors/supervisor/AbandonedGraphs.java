@@ -1,8 +1,8 @@
 package io.akkord.actors.supervisor;
 
-import java.util.Optional;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -67,11 +67,11 @@ public final class AbandonedGraphs {
     }
 
     /** Why an unfinished graph does not go on by itself; empty if it does. */
-public Optional<String> pauseOf(String graph) {
-return isWaiting(graph) ? Optional.of(PAUSE) : Optional.empty();
-}
+    public Optional<String> pauseOf(String graph) {
+        return isWaiting(graph) ? Optional.of(PAUSE) : Optional.empty();
+    }
 
-/** The graph is not unfinished, so if it is submitted or resumed from now on, it is this program's. */
+    /** The graph is not unfinished, so if it is submitted or resumed from now on, it is this program's. */
     synchronized void begins(String graph) {
         if (wait && waiting == null) {
             own.add(graph);

@@ -76,7 +76,7 @@ final class Dormancy {
                 || command instanceof GraphCommand.DescribeGraph
                 || command instanceof GraphCommand.GetProgram
                 || command instanceof GraphCommand.GetOutputs
-|| command instanceof GraphCommand.GetListing
+                || command instanceof GraphCommand.GetListing
                 || command instanceof GraphCommand.GetExposed
                 || command instanceof GraphCommand.GetTasks
                 || command instanceof GraphCommand.GetPending

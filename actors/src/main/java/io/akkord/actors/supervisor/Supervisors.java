@@ -13,7 +13,6 @@ import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;
 import io.akkord.execution.log.LogFields;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * The supervisors of all graphs, each reached by the id of its graph wherever it lives; one that does not live begins with
@@ -54,7 +53,9 @@ public interface Supervisors extends Extension {
                 GraphSupervisor.stop(),
                 id,
                 new RestingSupervisor.Node(
-                        environment.settings(), environment.space(), environment.pruner(), () -> environment.leftovers().pauseOf(id.value())));
+                        environment.settings(), environment.space(), environment.pruner(), () -> environment
+                                .leftovers()
+                                .pauseOf(id.value())));
     }
 
     /** Not for commands only: much is logged when the journal has answered. */

@@ -166,7 +166,7 @@ public final class BodyRun extends TaskRun {
             throw new CancellationException("the application shuts down");
         }
         tidy();
-host.outputs().returned(graph, task.task(), value);
+        host.outputs().returned(graph, task.task(), value);
         Encoded result = encoder.encode(task, value, body);
         settle();
         if (share == null || result.size() >= ResultStore.SMALL_BYTES) {

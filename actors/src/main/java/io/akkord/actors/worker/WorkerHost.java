@@ -1,7 +1,7 @@
 package io.akkord.actors.worker;
 
-import io.akkord.actors.measure.OutputTally;
 import akka.actor.typed.ActorRef;
+import io.akkord.actors.measure.OutputTally;
 import io.akkord.actors.measure.TransferTally;
 import io.akkord.actors.membership.SleeplessClock;
 import io.akkord.actors.membership.WorkerIdentity;
@@ -63,7 +63,7 @@ public final class WorkerHost implements AutoCloseable {
     private final OuterSessions sessions = new OuterSessions();
     private final PermitSource permits = new PermitSource();
     private final TransferTally transfers = new TransferTally();
-private final OutputTally outputs = new OutputTally();
+    private final OutputTally outputs = new OutputTally();
     private final TaskMonitor monitor = new TaskMonitor(this);
     private final ResultStore results;
     private final CheckpointStore checkpoints;
@@ -227,7 +227,9 @@ private final OutputTally outputs = new OutputTally();
         return transfers;
     }
 
-public OutputTally outputs() { return outputs; }
+    public OutputTally outputs() {
+        return outputs;
+    }
 
     public OuterSessions sessions() {
         return sessions;

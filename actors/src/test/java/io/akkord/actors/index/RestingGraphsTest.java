@@ -1,7 +1,5 @@
 package io.akkord.actors.index;
 
-import io.akkord.core.admin.GraphQuery;
-import io.akkord.core.admin.ListedGraph;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -31,7 +29,9 @@ import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Task;
+import io.akkord.core.admin.GraphQuery;
 import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.admin.ListedGraph;
 import io.akkord.core.admin.PendingTasks;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.SegmentCodec;
@@ -110,19 +110,22 @@ class RestingGraphsTest {
             // Only the index knows this status.
             GraphStatus marked =
                     new GraphStatus(ID, GraphStatus.State.RUNNING, 1, 0, 0, 0, 0, 0, 1, 0, Optional.of("indexed"));
-            byte[] entry = IndexCodec.encode(new RestingGraph(marked, Long.MAX_VALUE, 0, Optional.empty(), written.details()));
+            byte[] entry =
+                    IndexCodec.encode(new RestingGraph(marked, Long.MAX_VALUE, 0, Optional.empty(), written.details()));
             long last = node.session().admin().journal().highestSequenceNumber(GraphHistories.idOf(ID));
             assertThat(Patience.failure(index.rest(ID, last - 1, entry))).isInstanceOf(HistoryChangedException.class);
             Patience.get(index.rest(ID, last, entry));
             assertThat(Patience.get(node.session().attach(ID).status())).isEqualTo(marked);
-assertThat(search(node.session())).extracting(GraphSummary::status).containsExactly(marked);
+            assertThat(search(node.session())).extracting(GraphSummary::status).containsExactly(marked);
 
             node.session().signal(ID, "go", "now");
             assertThat(Patience.get(index.resting(List.of(ID)))).isEmpty();
             assertThat(Patience.get(node.session().attach(ID).result())).containsValue("now");
-assertThat(search(node.session())).singleElement().satisfies(graph -> assertThat(graph.status().recorded()).isOne());
-node.session().admin().prune(ID, true);
-assertThat(search(node.session())).isEmpty();
+            assertThat(search(node.session()))
+                    .singleElement()
+                    .satisfies(graph -> assertThat(graph.status().recorded()).isOne());
+            node.session().admin().prune(ID, true);
+            assertThat(search(node.session())).isEmpty();
         }
     }
 
@@ -220,7 +223,7 @@ assertThat(search(node.session())).isEmpty();
                         assertThat(graph.status().message().orElseThrow()).contains("left it unfinished");
                     });
             assertThat(search(session)).extracting(GraphSummary::word).containsExactly("PAUSED", "PAUSED");
-assertThat(Statistics.get(system).supervisorsStarted()).isZero();
+            assertThat(Statistics.get(system).supervisorsStarted()).isZero();
         } finally {
             system.terminate();
             Patience.get(system.getWhenTerminated());
@@ -228,10 +231,12 @@ assertThat(Statistics.get(system).supervisorsStarted()).isZero();
     }
 
     private static List<GraphSummary> search(ClusterSession session) {
-return session.admin().searchAll(GraphQuery.of(GraphQuery.Scope.ALL)).requireComplete().stream().map(ListedGraph::summary).toList();
-}
+        return session.admin().searchAll(GraphQuery.of(GraphQuery.Scope.ALL)).requireComplete().stream()
+                .map(ListedGraph::summary)
+                .toList();
+    }
 
-private static List<String> catalogueTypes(ClusterSession session) {
+    private static List<String> catalogueTypes(ClusterSession session) {
         List<String> types = new ArrayList<>();
         assertThatNoException().isThrownBy(() -> session.admin()
                 .journal()

@@ -1,9 +1,9 @@
 package io.akkord.actors.node;
 
-import io.akkord.persistence.store.IndexChanges;
 import io.akkord.api.GraphId;
 import io.akkord.persistence.store.GraphIndex;
 import io.akkord.persistence.store.HistoryPage;
+import io.akkord.persistence.store.IndexChanges;
 import io.akkord.persistence.store.IndexUnusableException;
 import io.akkord.persistence.store.IndexedState;
 import io.akkord.persistence.store.StoredName;
@@ -92,8 +92,8 @@ public final class EmptyIndex implements GraphIndex {
         return CompletableFuture.allOf();
     }
 
-@Override
-public CompletionStage<IndexChanges> changes(boolean fromStart) {
-return CompletableFuture.completedStage(new IndexChanges(true, List.of(), List.of()));
-}
+    @Override
+    public CompletionStage<IndexChanges> changes(boolean fromStart) {
+        return CompletableFuture.completedStage(new IndexChanges(true, List.of(), List.of()));
+    }
 }

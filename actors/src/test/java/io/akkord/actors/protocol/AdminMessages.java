@@ -1,14 +1,13 @@
 package io.akkord.actors.protocol;
 
-import io.akkord.core.access.Right;
-import io.akkord.core.admin.GraphPage;
-import io.akkord.api.internal.QueryLabel;
-import io.akkord.core.admin.GraphQuery;
-import java.util.Map;
-import io.akkord.core.admin.ListedGraph;
 import akka.actor.typed.ActorRef;
+import io.akkord.api.internal.QueryLabel;
+import io.akkord.core.access.Right;
 import io.akkord.core.admin.Condition;
+import io.akkord.core.admin.GraphPage;
+import io.akkord.core.admin.GraphQuery;
 import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.admin.ListedGraph;
 import io.akkord.core.admin.NodeReport;
 import io.akkord.core.admin.PendingTasks;
 import io.akkord.core.admin.WorkerActivity;
@@ -16,6 +15,7 @@ import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.Provenance;
 import io.akkord.persistence.store.StoredName;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** One sample of every message between an operator and a node. */
@@ -33,11 +33,15 @@ final class AdminMessages {
                 new AdminCommand.GetWorkload(30_000, true, operator),
                 new AdminCommand.ListHistories("graph|a", operator),
                 new AdminCommand.ListNames("a", operator),
-new AdminCommand.SearchGraphs(new GraphQuery(GraphQuery.Scope.JOBS, "a", "b", List.of("FAILED"), "ada", 7), "7 a", 50, operator),
-new AdminCommand.Identify(operator),
-new AdminReply.Identified(Right.VIEWER),
-new AdminReply.Found(Optional.of(new GraphPage(List.of(listed()), 2, Map.of("FAILED", 2), "7 a", 1))),
-new ClientReply.Listed(listed()),
+                new AdminCommand.SearchGraphs(
+                        new GraphQuery(GraphQuery.Scope.JOBS, "a", "b", List.of("FAILED"), "ada", 7),
+                        "7 a",
+                        50,
+                        operator),
+                new AdminCommand.Identify(operator),
+                new AdminReply.Identified(Right.VIEWER),
+                new AdminReply.Found(Optional.of(new GraphPage(List.of(listed()), 2, Map.of("FAILED", 2), "7 a", 1))),
+                new ClientReply.Listed(listed()),
                 new AdminCommand.GetEnd("graph|g-1", operator),
                 new AdminCommand.ReadEvents("graph|g-1", 7, 100, 16, 99, operator),
                 new AdminCommand.ListStateFiles("s", "s.1/a", operator),
@@ -100,7 +104,9 @@ new ClientReply.Listed(listed()),
                         "host:2", List.of(), NodeReport.State.UNREACHABLE, "", Optional.empty(), Optional.empty()));
     }
 
-private static ListedGraph listed() {
-return ListedGraph.of(GraphSummary.of(RemoteMessages.status()), new ListedGraph.Details(7, 1, Optional.of(new QueryLabel("q1", "run", "select 1"))));
-}
+    private static ListedGraph listed() {
+        return ListedGraph.of(
+                GraphSummary.of(RemoteMessages.status()),
+                new ListedGraph.Details(7, 1, Optional.of(new QueryLabel("q1", "run", "select 1"))));
+    }
 }

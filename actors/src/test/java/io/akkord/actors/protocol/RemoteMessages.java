@@ -171,7 +171,7 @@ public final class RemoteMessages {
                 new GraphCommand.CancelGraph("no \"more\" of it: ünï", client),
                 new GraphCommand.GetStatus(client),
                 new GraphCommand.GetListing(client),
-new GraphCommand.DescribeGraph(client),
+                new GraphCommand.DescribeGraph(client),
                 new GraphCommand.GetProgram(client),
                 new GraphCommand.GetOutputs(7, client),
                 new GraphCommand.WatchGraph(client),

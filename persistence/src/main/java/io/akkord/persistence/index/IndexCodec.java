@@ -1,9 +1,9 @@
 package io.akkord.persistence.index;
 
-import io.akkord.api.internal.QueryLabel;
-import io.akkord.core.admin.ListedGraph;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.internal.QueryLabel;
+import io.akkord.core.admin.ListedGraph;
 import io.akkord.core.graph.Provenance;
 import io.akkord.core.name.NameRecord;
 import io.akkord.core.name.NameRecord.Output;
@@ -46,7 +46,7 @@ public final class IndexCodec {
         PackedWriter out = new PackedWriter().oneByte(FORMAT).signed(graph.wakeMillis());
         write(out, graph.status());
         write(out.signed(graph.endedMillis()), graph.provenance());
-write(out, graph.details());
+        write(out, graph.details());
         return withChecksum(graph.status().id().key(), 0, out);
     }
 
@@ -55,7 +55,8 @@ write(out, graph.details());
         try {
             PackedReader in = checked(graph.key(), 0, entry);
             long wakeMillis = in.signed();
-            return Optional.of(new RestingGraph(status(in, graph), wakeMillis, in.signed(), provenance(in), details(in)));
+            return Optional.of(
+                    new RestingGraph(status(in, graph), wakeMillis, in.signed(), provenance(in), details(in)));
         } catch (IllegalArgumentException unreadable) {
             return Optional.empty();
         }
@@ -152,15 +153,21 @@ write(out, graph.details());
     }
 
     private static void write(PackedWriter out, ListedGraph.Details details) {
-out.signed(details.submittedMillis()).signed(details.failedTasks()).oneByte(details.query().isPresent() ? 1 : 0);
-details.query().ifPresent(query -> out.text(query.id()).text(query.step()).text(query.text()));
-}
+        out.signed(details.submittedMillis())
+                .signed(details.failedTasks())
+                .oneByte(details.query().isPresent() ? 1 : 0);
+        details.query()
+                .ifPresent(query -> out.text(query.id()).text(query.step()).text(query.text()));
+    }
 
-private static ListedGraph.Details details(PackedReader in) {
-return new ListedGraph.Details(in.signed(), (int) in.signed(), in.oneByte() == 0 ? Optional.empty() : Optional.of(new QueryLabel(in.text(), in.text(), in.text())));
-}
+    private static ListedGraph.Details details(PackedReader in) {
+        return new ListedGraph.Details(
+                in.signed(),
+                (int) in.signed(),
+                in.oneByte() == 0 ? Optional.empty() : Optional.of(new QueryLabel(in.text(), in.text(), in.text())));
+    }
 
-private static GraphStatus.State state(int position) {
+    private static GraphStatus.State state(int position) {
         GraphStatus.State[] all = GraphStatus.State.values();
         if (position >= all.length) {
             throw new IllegalArgumentException("the state " + position + " is unknown");

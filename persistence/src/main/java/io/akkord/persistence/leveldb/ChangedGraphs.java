@@ -1,12 +1,13 @@
 package io.akkord.persistence.leveldb;
 
-import java.util.Set;
 import io.akkord.persistence.store.IndexChanges;
-import java.util.HashSet;
 import io.akkord.persistence.store.IndexedState;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
 /** Notes which graphs are written, once somebody has asked for that. For the journal's thread. */
 final class ChangedGraphs {
     /** Beyond this the reader has probably gone. If it comes back, it gets all graphs. */

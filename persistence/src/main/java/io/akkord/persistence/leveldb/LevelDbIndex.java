@@ -1,6 +1,5 @@
 package io.akkord.persistence.leveldb;
 
-import io.akkord.persistence.store.IndexChanges;
 import akka.actor.ActorRef;
 import akka.actor.NoSerializationVerificationNeeded;
 import io.akkord.api.GraphId;
@@ -8,6 +7,7 @@ import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.GraphIndex;
 import io.akkord.persistence.store.HistoryChangedException;
 import io.akkord.persistence.store.HistoryPage;
+import io.akkord.persistence.store.IndexChanges;
 import io.akkord.persistence.store.IndexUnusableException;
 import io.akkord.persistence.store.IndexedState;
 import io.akkord.persistence.store.StoredName;
@@ -169,7 +169,7 @@ final class LevelDbIndex implements GraphIndex {
             return write(journal, true, batch -> {
                 for (Tombstone each : unchanged) {
                     histories.append(batch, each);
-journal.changed().note(each.graph().key());
+                    journal.changed().note(each.graph().key());
                     each.name().ifPresent(name -> IndexKeys.put(batch::put, name));
                     IndexKeys.put(batch::put, each.graph().key(), IndexedState.DELETED);
                 }
@@ -255,7 +255,7 @@ journal.changed().note(each.graph().key());
         return write(journal, isDurable, batch -> {
             for (String id : ids) {
                 String key = GraphHistories.keyOf(id);
-journal.changed().note(key);
+                journal.changed().note(key);
                 histories
                         .state(id, now)
                         .ifPresentOrElse(
@@ -285,8 +285,8 @@ journal.changed().note(key);
                 .thenRun(() -> {});
     }
 
-@Override
-public CompletionStage<IndexChanges> changes(boolean fromStart) {
-return run((journal, keys) -> journal.changed().take(keys, fromStart));
-}
+    @Override
+    public CompletionStage<IndexChanges> changes(boolean fromStart) {
+        return run((journal, keys) -> journal.changed().take(keys, fromStart));
+    }
 }

@@ -62,7 +62,7 @@ public final class LevelDbJournal extends LeveldbJournal {
     private List<AtomicWrite> writing = List.of();
     private final ReadWriteLock open = new ReentrantReadWriteLock();
     private final ChangedGraphs changed = new ChangedGraphs();
-private volatile boolean closing;
+    private volatile boolean closing;
     private @Nullable HistoryNumbers numbers;
 
     /** For Akka; see {@link #start}. */
@@ -91,9 +91,11 @@ private volatile boolean closing;
         akka$persistence$journal$leveldb$LeveldbIdMapping$$idMap_$eq(scala.collection.immutable.Map$.MODULE$.empty());
     }
 
-    ChangedGraphs changed() { return changed; }
+    ChangedGraphs changed() {
+        return changed;
+    }
 
-HistoryNumbers numbers() {
+    HistoryNumbers numbers() {
         return Objects.requireNonNull(numbers);
     }
 
@@ -211,7 +213,7 @@ HistoryNumbers numbers() {
             return;
         }
         changed.note(GraphHistories.keyOf(write.persistenceId()));
-for (PersistentRepr event : CollectionConverters.asJava(write.payload())) {
+        for (PersistentRepr event : CollectionConverters.asJava(write.payload())) {
             if (event.payload() instanceof JournalRecord record) {
                 IndexedStates.enteredWith(record)
                         .ifPresent(

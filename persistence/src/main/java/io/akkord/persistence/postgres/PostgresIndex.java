@@ -1,6 +1,5 @@
 package io.akkord.persistence.postgres;
 
-import io.akkord.persistence.store.IndexChanges;
 import akka.actor.typed.ActorSystem;
 import akka.persistence.jdbc.db.SlickExtension;
 import akka.persistence.jdbc.db.SlickExtensionImpl;
@@ -11,6 +10,7 @@ import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.GraphIndex;
 import io.akkord.persistence.store.HistoryChangedException;
 import io.akkord.persistence.store.HistoryPage;
+import io.akkord.persistence.store.IndexChanges;
 import io.akkord.persistence.store.IndexUnusableException;
 import io.akkord.persistence.store.IndexedState;
 import io.akkord.persistence.store.JournalEntry;
@@ -90,7 +90,7 @@ public final class PostgresIndex implements GraphIndex {
     private final JdbcBackend.DatabaseDef database;
     private final IndexTables tables;
     private final HistoryEnds ends = new HistoryEnds();
-private volatile boolean hasTables;
+    private volatile boolean hasTables;
 
     /** Of the journal that this actor system writes. */
     public PostgresIndex(ActorSystem<?> system) {
@@ -130,11 +130,11 @@ private volatile boolean hasTables;
     }
 
     @Override
-public CompletionStage<IndexChanges> changes(boolean fromStart) {
-return run(connection -> ends.changes(tables, connection, fromStart), this::refuse);
-}
+    public CompletionStage<IndexChanges> changes(boolean fromStart) {
+        return run(connection -> ends.changes(tables, connection, fromStart), this::refuse);
+    }
 
-@SuppressWarnings("TypeParameterUnusedInFormals") // it never returns
+    @SuppressWarnings("TypeParameterUnusedInFormals") // it never returns
     private <T> T refuse() {
         throw new IndexUnusableException(
                 "the schema " + tables.schema() + " has no tables for the index of graphs; its owner can add them with:"

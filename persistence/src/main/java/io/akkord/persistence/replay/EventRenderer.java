@@ -61,14 +61,17 @@ public final class EventRenderer<E> {
                 Instant.ofEpochMilli(stored.wallMillis()),
                 stored.body().type(),
                 stored.size(),
-                fields(stored)); }
+                fields(stored));
+    }
 
-/** The end of a {@link #line}: each field as {@code name=value}. */
-public String fields(StoredEvent<E> stored) {
-Map<String, Object> fields = new LinkedHashMap<>();
-flatten("", schema.fields(stored.body()), false, fields);
-return fields.entrySet().stream().map(field -> field.getKey() + "=" + readable(field.getKey(), field.getValue())).collect(Collectors.joining(" "));
-}
+    /** The end of a {@link #line}: each field as {@code name=value}. */
+    public String fields(StoredEvent<E> stored) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        flatten("", schema.fields(stored.body()), false, fields);
+        return fields.entrySet().stream()
+                .map(field -> field.getKey() + "=" + readable(field.getKey(), field.getValue()))
+                .collect(Collectors.joining(" "));
+    }
 
     private static Object readable(String name, Object value) {
         return name.equals(WALL_TIME) && value instanceof Long millis ? Instant.ofEpochMilli(millis) : value;

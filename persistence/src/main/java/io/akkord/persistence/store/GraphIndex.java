@@ -29,13 +29,13 @@ public interface GraphIndex {
     CompletionStage<List<Map.Entry<String, IndexedState>>> states(String behind, int most);
 
     /**
- * The graphs that have changed since the last call. It serves one reader, who waits for each answer.
- *
- * @param fromStart whether the reader knows nothing, and so wants all graphs
- */
-CompletionStage<IndexChanges> changes(boolean fromStart);
+     * The graphs that have changed since the last call. It serves one reader, who waits for each answer.
+     *
+     * @param fromStart whether the reader knows nothing, and so wants all graphs
+     */
+    CompletionStage<IndexChanges> changes(boolean fromStart);
 
-/** Has a graph that has ended count as ended at this later time. A crash may lose that. */
+    /** Has a graph that has ended count as ended at this later time. A crash may lose that. */
     CompletionStage<Void> used(GraphId graph, long millis);
 
     /** The record of a name, whether or not it has expired. */

@@ -1,6 +1,7 @@
 package io.akkord.persistence.store;
 
 import java.util.List;
+
 /**
  * The keys of the graphs whose histories have changed.
  *

@@ -1,10 +1,10 @@
 package io.akkord.cluster.monitor;
 
-import io.akkord.actors.measure.OutputTally;
 import akka.actor.typed.ActorSystem;
 import com.typesafe.config.Config;
 import io.akkord.actors.measure.MeasurementFiles;
 import io.akkord.actors.measure.MeasurementReporter;
+import io.akkord.actors.measure.OutputTally;
 import io.akkord.actors.measure.Sampler;
 import io.akkord.actors.measure.TransferTally;
 import io.akkord.actors.membership.LatestWorkers;
@@ -30,7 +30,7 @@ public final class Measuring {
                     host.map(WorkerHost::workerId).orElse(""),
                     () -> host.map(WorkerHost::figures).orElse(WorkerMetrics.NONE),
                     host.map(WorkerHost::transfers).orElseGet(TransferTally::new),
-host.map(WorkerHost::outputs).orElseGet(OutputTally::new),
+                    host.map(WorkerHost::outputs).orElseGet(OutputTally::new),
                     () -> WrittenSettings.of(config));
             MeasurementFiles files = MeasurementFiles.beside(settings.storage().journal());
             MeasurementReporter.start(system, new MeasurementReporter.Node(sampler, workers, files, limit));

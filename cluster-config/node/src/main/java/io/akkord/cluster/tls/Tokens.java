@@ -57,15 +57,18 @@ public final class Tokens {
     }
 
     /** The pass for a token; empty if the text does not have the form of one. */
-public static Optional<Pass> parse(String text) {
-return Optional.of(TOKEN.matcher(text)).filter(Matcher::matches).map(token -> new Pass(Pass.Kind.TOKEN, token.group(2), token.group(1)));
-}
+    public static Optional<Pass> parse(String text) {
+        return Optional.of(TOKEN.matcher(text))
+                .filter(Matcher::matches)
+                .map(token -> new Pass(Pass.Kind.TOKEN, token.group(2), token.group(1)));
+    }
 
-private static Pass read(Path file) {
+    private static Pass read(Path file) {
         String make = "; an operator makes one with: akkord token NAME --out FILE";
         try {
-            return parse(new String(Files.readAllBytes(file), StandardCharsets.UTF_8)).orElseThrow(() -> new SettingsException(
-"there is no token in " + file + ", which would be one line NAME:DIGITS in UTF-8" + make));
+            return parse(new String(Files.readAllBytes(file), StandardCharsets.UTF_8))
+                    .orElseThrow(() -> new SettingsException(
+                            "there is no token in " + file + ", which would be one line NAME:DIGITS in UTF-8" + make));
         } catch (IOException e) {
             throw new SettingsException("the token file " + file + " cannot be read (" + e + ")" + make);
         }

@@ -3,6 +3,7 @@ package io.akkord.api.internal;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+
 /**
  * Says which query a graph belongs to, so that tools can show the graphs of one query together. It is no part of a graph's content.
  *

@@ -1,6 +1,5 @@
 package io.akkord.api.internal;
 
-import java.util.Objects;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
@@ -33,7 +32,7 @@ public record StreamDetails(long stateBytes, long losses, String waitsFor) {
 
     private static StreamDetails of(Session session, GraphStatus round) {
         try {
-            return ofOutput((Map<?, ?>) Results.await(session.attach(round.id()).result(OUTPUT)));
+            return of((Map<?, ?>) Results.await(session.attach(round.id()).result(OUTPUT)));
         } catch (GraphNotFoundException noSuchOutput) {
             // A round of cluster version 2 has none. If the round itself is gone, this throws again.
             Results.await(session.attach(round.id()).status());
@@ -41,11 +40,13 @@ public record StreamDetails(long stateBytes, long losses, String waitsFor) {
         }
     }
 
-    public static StreamDetails ofOutput(Map<?, ?> output) {
-return new StreamDetails(number(output, "stateBytes"), number(output, "losses"), Objects.toString(output.get("waitsFor"), ""));
-}
+    /** The inverse of {@link #toOutput}. */
+    public static StreamDetails of(Map<?, ?> output) {
+        return new StreamDetails(
+                number(output, "stateBytes"), number(output, "losses"), String.valueOf(output.get("waitsFor")));
+    }
 
-private static long number(Map<?, ?> output, String name) {
+    private static long number(Map<?, ?> output, String name) {
         return output.get(name) instanceof Long value ? value : 0;
     }
 

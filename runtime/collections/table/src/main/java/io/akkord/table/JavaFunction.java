@@ -26,8 +26,10 @@ public final class JavaFunction {
     static JavaFunction of(Runner runner, Operation function, Class<?> result, Class<?>... parameters) {
         Signature signature = new Signature(
                 Portable.of(function), Stream.of(parameters).map(ClassToken::of).toList(), ClassToken.of(result));
-        return new JavaFunction(
-                new FunctionBinding(Runner.reported(() -> runner.session().compute(Task.call(Signature::name, signature))), signature, false));
+        return new JavaFunction(new FunctionBinding(
+                Runner.reported(() -> runner.session().compute(Task.call(Signature::name, signature))),
+                signature,
+                false));
     }
 
     /** The same function, which is given null for NULL. Otherwise such an argument makes the result NULL, without a call. */

@@ -1,6 +1,5 @@
 package io.akkord.table;
 
-import io.akkord.api.internal.QueryLabel;
 import io.akkord.api.AkkordException;
 import io.akkord.api.Awaited;
 import io.akkord.api.GraphHandle;
@@ -8,6 +7,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.Operation1;
 import io.akkord.api.Results;
 import io.akkord.api.Task;
+import io.akkord.api.internal.QueryLabel;
 import io.akkord.table.engine.Partition;
 import io.akkord.table.engine.Rows;
 import io.akkord.table.query.Query;
@@ -30,14 +30,17 @@ record KeptPartitions<R>(Runner runner, GraphId graph, List<Extent> extents) {
 
     /** Kept until it is deleted. */
     static <R> KeptPartitions<R> published(Runner runner, List<Task<R>> results, Operation1<R, Extent> measure) {
-        Task<List<Extent>> all = runner.labels().running().during(() -> runner.session().publish(nameOf(runner), checkpointed(results, measure)));
-        return awaited(runner, ((Awaited.Result) all.awaited().orElseThrow()).graph(), () -> runner.labels().step("fetch").during(() -> runner.session()
-                .compute(all)));
+        Task<List<Extent>> all = runner.labels().running().during(() -> runner.session()
+                .publish(nameOf(runner), checkpointed(results, measure)));
+        return awaited(runner, ((Awaited.Result) all.awaited().orElseThrow()).graph(), () -> runner.labels()
+                .step("fetch")
+                .during(() -> runner.session().compute(all)));
     }
 
     /** Kept as long as any graph that has ended, so nothing stays for good of a program that dies. */
     static <R> KeptPartitions<R> temporary(Runner runner, List<Task<R>> results, Operation1<R, Extent> measure) {
-        GraphHandle<List<Extent>> graph = runner.labels().running().during(() -> runner.session().submit(nameOf(runner), checkpointed(results, measure)));
+        GraphHandle<List<Extent>> graph = runner.labels().running().during(() -> runner.session()
+                .submit(nameOf(runner), checkpointed(results, measure)));
         return awaited(runner, graph.id(), graph::await);
     }
 
@@ -114,7 +117,7 @@ record KeptPartitions<R>(Runner runner, GraphId graph, List<Extent> extents) {
             }
         }
         QueryLabel label = runner.labels().step("fetch");
-return slices.stream()
+        return slices.stream()
                 .flatMap(slice -> runner.unnamed().compute(label, slice).rows().stream())
                 .onClose(stored::release);
     }

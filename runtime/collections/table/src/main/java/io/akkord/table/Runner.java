@@ -1,12 +1,12 @@
 package io.akkord.table;
 
-import io.akkord.api.internal.QueryLabel;
-import io.akkord.table.query.QueryLabels;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
+import io.akkord.api.internal.QueryLabel;
 import io.akkord.table.query.Notices;
 import io.akkord.table.query.Query;
+import io.akkord.table.query.QueryLabels;
 import io.akkord.table.query.RejectTables;
 import io.akkord.table.query.Relation;
 import io.akkord.table.query.SkippedRows;
@@ -26,7 +26,8 @@ record Runner(
         long partitionBytes,
         long resultBytes,
         Notices notices,
-        RejectTables rejects, QueryLabels labels,
+        RejectTables rejects,
+        QueryLabels labels,
         Optional<String> name) {
     /** Leaves room for the steps. */
     static final int LONGEST_NAME = 80;
@@ -44,11 +45,11 @@ record Runner(
     }
 
     /** For a statement, whose graphs are labelled apart from those of others. */
-Runner forStatement() {
-return new Runner(session, partitionBytes, resultBytes, notices, rejects, new QueryLabels(), name);
-}
+    Runner forStatement() {
+        return new Runner(session, partitionBytes, resultBytes, notices, rejects, new QueryLabels(), name);
+    }
 
-/** For a further graph of the same action. */
+    /** For a further graph of the same action. */
     Runner step(String step) {
         return named(name.map(first -> first + "." + step));
     }
@@ -59,7 +60,9 @@ return new Runner(session, partitionBytes, resultBytes, notices, rejects, new Qu
     }
 
     Query plan(Relation relation) {
-        Query query = reported(labels.planning(relation), () -> Query.plan(session, relation, partitionBytes, step("plan").name()));
+        Query query = reported(
+                labels.planning(relation),
+                () -> Query.plan(session, relation, partitionBytes, step("plan").name()));
         notices.planned(query);
         return query;
     }
@@ -72,20 +75,22 @@ return new Runner(session, partitionBytes, resultBytes, notices, rejects, new Qu
     }
 
     List<SkippedRows> skippedBy(Query query) {
-        return reported(labels.step("check"), () -> rejects.count(session, query, step("rejects").name()));
+        return reported(
+                labels.step("check"),
+                () -> rejects.count(session, query, step("rejects").name()));
     }
 
     <T> T compute(Task<T> task) {
         return compute(labels.running(), task);
-}
+    }
 
-<T> T compute(QueryLabel label, Task<T> task) {
-return reported(label, () -> name.isPresent() ? session.compute(name.get(), task) : session.compute(task));
-}
+    <T> T compute(QueryLabel label, Task<T> task) {
+        return reported(label, () -> name.isPresent() ? session.compute(name.get(), task) : session.compute(task));
+    }
 
-private static <T> T reported(QueryLabel label, Supplier<T> work) {
-return reported(() -> label.during(work));
-}
+    private static <T> T reported(QueryLabel label, Supplier<T> work) {
+        return reported(() -> label.during(work));
+    }
 
     static <T> T reported(Supplier<T> work) {
         try {

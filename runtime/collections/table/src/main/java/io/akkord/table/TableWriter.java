@@ -89,7 +89,11 @@ public final class TableWriter {
             throw new TableException("no column is left for the files beside " + keys + "; partition by fewer");
         }
         PartSink sink = new PartSink(
-                table.runner.step("folder").compute(table.runner.labels().step("prepare"), OutputFolder.begin(folder, overwrites)), format, spelled);
+                table.runner
+                        .step("folder")
+                        .compute(table.runner.labels().step("prepare"), OutputFolder.begin(folder, overwrites)),
+                format,
+                spelled);
         return OutputFolder.commit(
                 Task.literal(sink.folder()),
                 List.of(Task.combine(

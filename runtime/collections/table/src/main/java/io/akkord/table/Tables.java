@@ -1,6 +1,5 @@
 package io.akkord.table;
 
-import io.akkord.table.query.QueryLabels;
 import io.akkord.api.Operation1;
 import io.akkord.api.Operation2;
 import io.akkord.api.Operation3;
@@ -21,6 +20,7 @@ import io.akkord.table.internal.excel.ExcelSource;
 import io.akkord.table.internal.lake.LakeSource;
 import io.akkord.table.query.ColumnUse;
 import io.akkord.table.query.Notices;
+import io.akkord.table.query.QueryLabels;
 import io.akkord.table.query.RejectTables;
 import io.akkord.table.query.Relation;
 import io.akkord.table.schema.Column;
@@ -60,7 +60,13 @@ public final class Tables {
 
     public static Tables in(Session session) {
         return new Tables(new Runner(
-                session, PARTITION_BYTES, RESULT_BYTES, new Notices.Logged(), new RejectTables(), new QueryLabels(), Optional.empty()));
+                session,
+                PARTITION_BYTES,
+                RESULT_BYTES,
+                new Notices.Logged(),
+                new RejectTables(),
+                new QueryLabels(),
+                Optional.empty()));
     }
 
     /** About so many bytes of uncompressed files are read by one task. Default: 64 MiB. */
@@ -247,8 +253,9 @@ public final class Tables {
 
     /** A virtual column is added only when the query fails without it, because a file or another table may have such a column. */
     private Table withFiles(String text, BoundSql query, Map<String, Relation> named, List<String> virtual) {
-        FileReferences files = runner.compute(runner.labels().parsing(text), FileReferences.in(query.sql(), named.keySet(), virtual));
-runner.labels().parsed(text, files.sql());
+        FileReferences files =
+                runner.compute(runner.labels().parsing(text), FileReferences.in(query.sql(), named.keySet(), virtual));
+        runner.labels().parsed(text, files.sql());
         Map<String, Relation> inputs = new HashMap<>(named);
         files.tables().forEach(file -> inputs.put(file.name(), new Relation.Scan(file.source())));
         Relation relation = new BoundSql(files.sql(), query.bindings()).over(inputs, ColumnUse.ANY);
@@ -262,7 +269,9 @@ runner.labels().parsed(text, files.sql());
                 // Any other error is left to the action, as for all queries.
                 Optional<String> missing = VirtualColumns.missingIn(refused).filter(name -> !virtual.contains(name));
                 if (missing.isPresent()) {
-                    return withFiles(text, query,
+                    return withFiles(
+                            text,
+                            query,
                             named,
                             Stream.concat(virtual.stream(), missing.stream()).toList());
                 }

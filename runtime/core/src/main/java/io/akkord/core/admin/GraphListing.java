@@ -1,22 +1,23 @@
 package io.akkord.core.admin;
 
-import io.akkord.api.internal.QueryLabel;
-import java.util.TreeSet;
-import java.util.List;
-import java.util.function.Predicate;
-import java.util.TreeMap;
-import java.util.Optional;
-import java.util.Set;
-import java.util.LinkedHashMap;
-import io.akkord.api.internal.UnicodeText;
-import io.akkord.api.GraphStatus;
-import io.akkord.core.graph.Provenance;
-import io.akkord.api.StandingGraphs;
 import io.akkord.api.GraphId;
+import io.akkord.api.GraphStatus;
+import io.akkord.api.StandingGraphs;
+import io.akkord.api.internal.QueryLabel;
+import io.akkord.api.internal.UnicodeText;
+import io.akkord.core.graph.Provenance;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.ArrayList;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
 /** Holds graphs in memory and searches them. A search is one pass over all of them. For one thread at a time. */
 public final class GraphListing implements GraphPage.Source {
     private static final int RECENTLY_ENDED = 20;
@@ -29,7 +30,10 @@ public final class GraphListing implements GraphPage.Source {
 
     /** A place in the list. Generated ids end in a counter, so of two graphs of one millisecond the longer id is the newer. */
     private record Place(long millis, String id) {
-        static final Comparator<Place> NEWEST_FIRST = Comparator.comparingLong(Place::millis).thenComparingInt(place -> place.id().length()).thenComparing(Place::id).reversed();
+        static final Comparator<Place> NEWEST_FIRST = Comparator.comparingLong(Place::millis)
+                .thenComparingInt(place -> place.id().length())
+                .thenComparing(Place::id)
+                .reversed();
 
         static Place of(String cursor) {
             if (cursor.isEmpty()) {
@@ -53,9 +57,17 @@ public final class GraphListing implements GraphPage.Source {
             GraphSummary summary = graph.summary();
             String id = graph.id().value();
             Provenance from = summary.provenance().orElse(new Provenance("", ""));
-            String query = graph.details().query().map(it -> it.id() + "\n" + it.text()).orElse("");
-            return new Row(graph, new Place(summary.submittedMillis(), id), summary.word(), from.owner(),
-                    normal(String.join("\n", id, from.owner(), from.program(), query)), StandingGraphs.streamOf(id).isPresent());
+            String query = graph.details()
+                    .query()
+                    .map(it -> it.id() + "\n" + it.text())
+                    .orElse("");
+            return new Row(
+                    graph,
+                    new Place(summary.submittedMillis(), id),
+                    summary.word(),
+                    from.owner(),
+                    normal(String.join("\n", id, from.owner(), from.program(), query)),
+                    StandingGraphs.streamOf(id).isPresent());
         }
 
         /** A damaged graph has not ended. */
@@ -66,7 +78,9 @@ public final class GraphListing implements GraphPage.Source {
 
         int bytes() {
             int message = graph.summary().status().message().orElse("").length();
-            return ROW_BYTES + 3 * (text.length() + message) + SHARE_BYTES * graph.summary().shares().size();
+            return ROW_BYTES
+                    + 3 * (text.length() + message)
+                    + SHARE_BYTES * graph.summary().shares().size();
         }
     }
 
@@ -103,7 +117,8 @@ public final class GraphListing implements GraphPage.Source {
         List<Row> found = new ArrayList<>();
         int unanswered = 0;
         for (Row row : rows.values()) {
-            if (row.word().equals(GraphStatus.State.NOT_ANSWERING.name()) && row.place().id().startsWith(query.prefix())) {
+            if (row.word().equals(GraphStatus.State.NOT_ANSWERING.name())
+                    && row.place().id().startsWith(query.prefix())) {
                 unanswered++;
             }
             if (isWanted.test(row)) {
@@ -118,12 +133,18 @@ public final class GraphListing implements GraphPage.Source {
         for (int bytes = 0; end < found.size() && end - first < Math.max(1, limit) && bytes < PAGE_BYTES; end++) {
             bytes += found.get(end).bytes();
         }
-        return new GraphPage(found.subList(first, end).stream().map(Row::graph).toList(), found.size(), counts,
-                end < found.size() ? found.get(end - 1).place().cursor() : "", unanswered);
+        return new GraphPage(
+                found.subList(first, end).stream().map(Row::graph).toList(),
+                found.size(),
+                counts,
+                end < found.size() ? found.get(end - 1).place().cursor() : "",
+                unanswered);
     }
 
     private static int firstBehind(Place cursor, List<Row> found) {
-        return (int) found.stream().takeWhile(row -> Place.NEWEST_FIRST.compare(row.place(), cursor) <= 0).count();
+        return (int) found.stream()
+                .takeWhile(row -> Place.NEWEST_FIRST.compare(row.place(), cursor) <= 0)
+                .count();
     }
 
     /** The id of a long name ends in a hash, so the whole name is compared as an id too. */
@@ -134,7 +155,9 @@ public final class GraphListing implements GraphPage.Source {
         return row -> row.place().millis() >= query.sinceMillis()
                 && row.place().id().startsWith(query.prefix())
                 && (query.owner().isEmpty() || row.owner().equals(query.owner()))
-                && (text.isEmpty() || row.text().contains(text) || row.place().id().equals(id));
+                && (text.isEmpty()
+                        || row.text().contains(text)
+                        || row.place().id().equals(id));
     }
 
     /** The predicate must see the rows in their order. */
@@ -147,7 +170,9 @@ public final class GraphListing implements GraphPage.Source {
             case ROUNDS -> Row::isRound;
             case JOBS, QUERIES -> row -> {
                 Optional<QueryLabel> query = row.graph().details().query();
-                return query.isPresent() ? queries.add(query.get().id()) : scope == GraphQuery.Scope.JOBS && !row.isRound();
+                return query.isPresent()
+                        ? queries.add(query.get().id())
+                        : scope == GraphQuery.Scope.JOBS && !row.isRound();
             };
         };
     }
@@ -156,7 +181,9 @@ public final class GraphListing implements GraphPage.Source {
         List<Place> last = rows.values().stream()
                 .filter(row -> !row.isOpen())
                 .sorted(Comparator.comparingLong(row -> -row.graph().summary().endedMillis()))
-                .limit(RECENTLY_ENDED).map(Row::place).toList();
+                .limit(RECENTLY_ENDED)
+                .map(Row::place)
+                .toList();
         return row -> row.isOpen() || last.contains(row.place());
     }
 }

@@ -1,9 +1,10 @@
 package io.akkord.core.admin;
 
 import io.akkord.api.ClusterUnavailableException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.ArrayList;
+
 /**
  * A page of the result of a search, with the newest graph first.
  *
@@ -39,7 +40,9 @@ public record GraphPage(List<ListedGraph> graphs, int total, Map<String, Integer
     /** Returns the graphs, or throws if some may be missing. */
     public List<ListedGraph> requireComplete() {
         if (unanswered > 0) {
-            throw new ClusterUnavailableException(unanswered + " of the graphs did not answer, so the search may have missed some; ask again, and then look into the logs of the coordinators");
+            throw new ClusterUnavailableException(
+                    unanswered
+                            + " of the graphs did not answer, so the search may have missed some; ask again, and then look into the logs of the coordinators");
         }
         return graphs;
     }

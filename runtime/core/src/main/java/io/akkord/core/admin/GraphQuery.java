@@ -1,6 +1,7 @@
 package io.akkord.core.admin;
 
 import java.util.List;
+
 /**
  * A search for graphs. An empty text or list does not restrict it.
  *

@@ -1,9 +1,9 @@
 package io.akkord.core.admin;
 
-import java.time.Duration;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.graph.Provenance;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
@@ -52,12 +52,13 @@ public record GraphSummary(
     }
 
     /** Of a graph that is there, and did not answer in this time. */
-public static GraphSummary notAnswering(GraphId id, Duration patience) {
-String message = "the graph did not answer within " + patience.toSeconds() + " s; its coordinator is busy or starts, so ask again, and then look into its log";
-return of(new GraphStatus(id, GraphStatus.State.NOT_ANSWERING, 0, 0, 0, 0, 0, 0, 0, 0, Optional.of(message)));
-}
+    public static GraphSummary notAnswering(GraphId id, Duration patience) {
+        String message = "the graph did not answer within " + patience.toSeconds()
+                + " s; its coordinator is busy or starts, so ask again, and then look into its log";
+        return of(new GraphStatus(id, GraphStatus.State.NOT_ANSWERING, 0, 0, 0, 0, 0, 0, 0, 0, Optional.of(message)));
+    }
 
-public GraphSummary submittedAt(long millis) {
+    public GraphSummary submittedAt(long millis) {
         return new GraphSummary(status, condition, provenance, millis, endedMillis, coordinator, shares);
     }
 

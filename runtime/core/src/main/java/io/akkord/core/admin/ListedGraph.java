@@ -1,8 +1,9 @@
 package io.akkord.core.admin;
 
-import io.akkord.api.internal.QueryLabel;
 import io.akkord.api.GraphId;
+import io.akkord.api.internal.QueryLabel;
 import java.util.Optional;
+
 /** A graph as a search finds it. */
 public record ListedGraph(GraphSummary summary, Details details) {
 

@@ -250,18 +250,20 @@ public final class CompiledGraph {
     public String key(int task) {
         int row = keys.rowOf(task);
         return row >= 0 ? keys.text(row) : derivedName(operation(task)) + "#" + task;
-}
+    }
 
-/** A fused chain is named by its first and last operation, such as {@code Logs.read..Logs.count}. */
-private String derivedName(OperationSpec operation) {
-int[] steps = operation.steps();
-if (steps.length == 0) {
-return operation.displayName();
-}
-String first = operationAt(steps[0]).displayName();
-String last = operationAt(steps[steps.length - 1]).displayName();
-return first.equals(last) || operationAt(steps[0]).kind() == OperationSpec.Kind.GATHER ? last : first + ".." + last;
-}
+    /** A fused chain is named by its first and last operation, such as {@code Logs.read..Logs.count}. */
+    private String derivedName(OperationSpec operation) {
+        int[] steps = operation.steps();
+        if (steps.length == 0) {
+            return operation.displayName();
+        }
+        String first = operationAt(steps[0]).displayName();
+        String last = operationAt(steps[steps.length - 1]).displayName();
+        return first.equals(last) || operationAt(steps[0]).kind() == OperationSpec.Kind.GATHER
+                ? last
+                : first + ".." + last;
+    }
 
     /** The task of an output's name, a user's key, a derived key or {@link TaskNames#ofNumber}; -1 if there is none. */
     public int findNamed(String name) {
@@ -290,10 +292,10 @@ return first.equals(last) || operationAt(steps[0]).kind() == OperationSpec.Kind.
             task = task * 10 + digit;
         }
         if (task >= taskCount() || hasKey(task)) {
-return -1;
-}
-// Earlier releases call each fused chain "fused".
-return key(task).equals(key) || key.equals(operation(task).displayName() + "#" + task) ? task : -1;
+            return -1;
+        }
+        // Earlier releases call each fused chain "fused".
+        return key(task).equals(key) || key.equals(operation(task).displayName() + "#" + task) ? task : -1;
     }
 
     /**

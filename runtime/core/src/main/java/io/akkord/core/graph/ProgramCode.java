@@ -83,7 +83,7 @@ public record ProgramCode(String hash, String hindrance, List<ClassVersion> clas
     /** Empty if the jars were sent. */
     public String whyNotSent() {
         int by = hindrance.lastIndexOf(BY);
-        return QueryLine.strip(by < 0 ? hindrance : hindrance.substring(0, by));
+        return by < 0 ? hindrance : hindrance.substring(0, by);
     }
 
     /** The fingerprint of a class in the jars; 0 if it is not known without looking into them. */

@@ -1,11 +1,12 @@
 package io.akkord.core.graph;
 
-import java.util.Optional;
-import java.util.Base64;
 import io.akkord.api.internal.QueryLabel;
-import java.util.regex.Pattern;
-import java.util.regex.Matcher;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
 /** Stores a {@link QueryLabel} as the first line of {@link ProgramCode#hindrance}, from cluster version 3 on. */
 public final class QueryLine {
     private static final Pattern LINE = Pattern.compile("Query (\\w++) (\\w++) ([\\w+/=]*+)\n");
@@ -21,7 +22,10 @@ public final class QueryLine {
     }
 
     public static Optional<QueryLabel> of(CompiledGraph graph) {
-        Matcher line = LINE.matcher(graph.operationCount() == 0 ? "" : graph.operationAt(0).program().hindrance());
+        Matcher line = LINE.matcher(
+                graph.operationCount() == 0
+                        ? ""
+                        : graph.operationAt(0).program().hindrance());
         if (!line.lookingAt()) {
             return Optional.empty();
         }
@@ -33,7 +37,8 @@ public final class QueryLine {
         }
     }
 
-    static String strip(String hindrance) {
+    /** The text without this line, for messages. */
+    public static String strip(String hindrance) {
         Matcher line = LINE.matcher(hindrance);
         return line.lookingAt() ? hindrance.substring(line.end()) : hindrance;
     }

@@ -1,6 +1,5 @@
 package io.akkord.core.history;
 
-import io.akkord.core.supervisor.status.Summaries;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.explain.EventSink;
@@ -9,6 +8,7 @@ import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.core.supervisor.state.GraphView;
 import io.akkord.core.supervisor.state.WorkerTable;
+import io.akkord.core.supervisor.status.Summaries;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -45,7 +45,8 @@ public final class RunHistory implements EventSink {
         shape.grow();
         runs.accept(number, wallMillis, event);
         GraphStatus status = past.status(id, 1);
-entries.add(new Entry(wallMillis, status, Summaries.recorded(state, status).word(), phases.after(event)));
+        entries.add(
+                new Entry(wallMillis, status, Summaries.recorded(state, status).word(), phases.after(event)));
     }
 
     /** Above 1 if older events were deleted; 0 if there is none. */
@@ -64,7 +65,9 @@ entries.add(new Entry(wallMillis, status, Summaries.recorded(state, status).word
         return new Moment(
                 event,
                 entry.wallMillis(),
-                entry.status(), entry.word(), phases.replay(entry.changes(), entry.status().tasks()));
+                entry.status(),
+                entry.word(),
+                phases.replay(entry.changes(), entry.status().tasks()));
     }
 
     /** For people. */
@@ -81,9 +84,11 @@ entries.add(new Entry(wallMillis, status, Summaries.recorded(state, status).word
         return state.graph();
     }
 
-    public GraphView state() { return state; }
+    public GraphView state() {
+        return state;
+    }
 
-public WorkerTable workers() {
+    public WorkerTable workers() {
         return state.workers();
     }
 

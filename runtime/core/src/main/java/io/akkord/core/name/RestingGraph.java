@@ -1,10 +1,10 @@
 package io.akkord.core.name;
 
-import io.akkord.core.admin.ListedGraph;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.admin.Condition;
 import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.admin.ListedGraph;
 import io.akkord.core.admin.StatusPrefix;
 import io.akkord.core.graph.Provenance;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -22,7 +22,12 @@ import java.util.Optional;
  * @param endedMillis 0 unless it has ended
  * @param provenance empty if its client has not said
  */
-public record RestingGraph(GraphStatus status, long wakeMillis, long endedMillis, Optional<Provenance> provenance, ListedGraph.Details details) {
+public record RestingGraph(
+        GraphStatus status,
+        long wakeMillis,
+        long endedMillis,
+        Optional<Provenance> provenance,
+        ListedGraph.Details details) {
 
     /** Empty unless the graph rests. */
     public static Optional<RestingGraph> of(GraphId id, GraphView state) {
@@ -37,7 +42,8 @@ public record RestingGraph(GraphStatus status, long wakeMillis, long endedMillis
                 StatusReport.of(state, id, 0, message),
                 passivation.map(event -> Passivation.wakeMillis(event)).orElse(0L),
                 state.endedMillis(),
-                Summaries.provenance(state), Summaries.details(state));
+                Summaries.provenance(state),
+                Summaries.details(state));
     }
 
     /**
@@ -60,11 +66,11 @@ public record RestingGraph(GraphStatus status, long wakeMillis, long endedMillis
     }
 
     /** As {@link #summary}, for a search. */
-public ListedGraph listed(String coordinator, Optional<String> pause) {
-return ListedGraph.of(summary(coordinator, pause), details);
-}
+    public ListedGraph listed(String coordinator, Optional<String> pause) {
+        return ListedGraph.of(summary(coordinator, pause), details);
+    }
 
-private GraphStatus pausedBy(String pause) {
+    private GraphStatus pausedBy(String pause) {
         return new GraphStatus(
                 status.id(),
                 status.state(),

@@ -1,15 +1,17 @@
 package io.akkord.core.admin;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.akkord.api.internal.QueryLabel;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.internal.QueryLabel;
 import java.util.List;
 import java.util.Map;
-import io.akkord.api.GraphId;
-import java.util.stream.IntStream;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+
 class GraphListingTest {
     private static final GraphQuery JOBS = GraphQuery.of(GraphQuery.Scope.JOBS);
 
@@ -17,7 +19,8 @@ class GraphListingTest {
 
     private void put(String name, long millis, GraphStatus.State state, QueryLabel query) {
         GraphStatus status = new GraphStatus(GraphId.of(name), state, 1, 0, 0, 0, 0, 0, 1, 0, Optional.empty());
-        listing.put(ListedGraph.of(GraphSummary.of(status), new ListedGraph.Details(millis, 0, Optional.ofNullable(query))));
+        listing.put(ListedGraph.of(
+                GraphSummary.of(status), new ListedGraph.Details(millis, 0, Optional.ofNullable(query))));
     }
 
     private static List<String> ids(GraphPage page) {
@@ -61,6 +64,7 @@ class GraphListingTest {
     void aSearchThatMayHaveMissedAGraphSaysSo() {
         put("silent", 0, GraphStatus.State.NOT_ANSWERING, null);
 
-        assertThatThrownBy(listing.searchAll(JOBS.withText("ada"))::requireComplete).hasMessageContaining("1 of the graphs did not answer");
+        assertThatThrownBy(listing.searchAll(JOBS.withText("ada"))::requireComplete)
+                .hasMessageContaining("1 of the graphs did not answer");
     }
 }

@@ -1,6 +1,7 @@
 package io.akkord.execution.code;
 
 import io.akkord.core.graph.ProgramCode;
+import io.akkord.core.graph.QueryLine;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.operation.OperationResolver;
 import io.akkord.execution.operation.ProgramClasses;
@@ -59,7 +60,7 @@ public final class WorkerCode {
             return installed;
         }
         if (program.hash().isEmpty()) {
-            return installed.because("The program's code was not sent: " + program.whyNotSent());
+            return installed.because("The program's code was not sent: " + QueryLine.strip(program.whyNotSent()));
         }
         if (stores == null) {
             return installed.because(

@@ -351,15 +351,15 @@ public final class ValueCodec {
     }
 
     /**
- * Reads a value for display. Objects come as {@link io.akkord.execution.value.layout.Classless} if the value names their members.
- *
- * @throws RuntimeException if it is damaged, or needs a class that is missing or not allowed
- */
-public @Nullable Object decodeWithoutClasses(byte[] bytes) {
-return reader(bytes).value(MemberFilter.ALL);
-}
+     * Reads a value for display. Objects come as {@link io.akkord.execution.value.layout.Classless} if the value names their members.
+     *
+     * @throws RuntimeException if it is damaged, or needs a class that is missing or not allowed
+     */
+    public @Nullable Object decodeWithoutClasses(byte[] bytes) {
+        return reader(bytes).value(MemberFilter.ALL);
+    }
 
-private ValueReader reader(byte[] bytes) {
+    private ValueReader reader(byte[] bytes) {
         return new ValueReader(bytes, 0, bytes.length, classes);
     }
 

@@ -1,15 +1,15 @@
 package io.akkord.cluster.console;
 
-import io.akkord.cluster.console.page.Site;
-import io.akkord.core.admin.GraphQuery;
 import io.akkord.api.SettingsException;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.JournalSource;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
+import io.akkord.cluster.console.page.Site;
 import io.akkord.cluster.console.run.ClosedJournal;
 import io.akkord.cluster.console.run.GraphSource;
 import io.akkord.cluster.console.run.RunningCluster;
+import io.akkord.core.admin.GraphQuery;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -39,8 +39,11 @@ final class ConsoleCommand implements Callable<Integer> {
     @Option(names = "--images", paramLabel = "DIR", description = "Show the newest small PNG and JPEG files in here.")
     private @Nullable Path images;
 
-@Option(names = "--full-access", description = "Let the printed key also read values and logs, and act on graphs with the rights of this command.")
-private boolean fullAccess;
+    @Option(
+            names = "--full-access",
+            description =
+                    "Let the printed key also read values and logs, and act on graphs with the rights of this command.")
+    private boolean fullAccess;
 
     ConsoleCommand(CommandContext context) {
         this.context = context;
@@ -54,16 +57,23 @@ private boolean fullAccess;
         return journal.use(
                 context,
                 () -> serve(new ClosedJournal(
-                        journal.options().open(), journal.options().measurements(""), () -> journal.options().checkpoints(""))),
+                        journal.options().open(), journal.options().measurements(""), () -> journal.options()
+                                .checkpoints(""))),
                 access -> serve(RunningCluster.of(access.session())));
     }
 
     /** A source that refuses does so here, not in the browser. */
     private int serve(GraphSource opened) {
         try (GraphSource source = opened) {
-            int graphs = source.search(GraphQuery.of(GraphQuery.Scope.ALL), "", 1).total();
+            int graphs =
+                    source.search(GraphQuery.of(GraphQuery.Scope.ALL), "", 1).total();
             try (ConsoleServer server = new ConsoleServer(
-                    new Site(source, Optional.ofNullable(images), Runtime.getRuntime().maxMemory() / 2, fullAccess), port)) {
+                    new Site(
+                            source,
+                            Optional.ofNullable(images),
+                            Runtime.getRuntime().maxMemory() / 2,
+                            fullAccess),
+                    port)) {
                 String address = server.address().toString();
                 context.terminal()
                         .say("The console shows " + graphs + (graphs == 1 ? " graph" : " graphs")

@@ -2,7 +2,6 @@ package io.akkord.cluster.console;
 
 import io.akkord.api.Session;
 import io.akkord.cluster.console.page.Site;
-import io.akkord.cluster.console.run.GraphSource;
 import io.akkord.cluster.console.run.RunningCluster;
 import io.akkord.cluster.http.server.Server;
 import io.akkord.cluster.settings.HttpSettings;

@@ -1,8 +1,5 @@
 package io.akkord.cluster.console;
 
-import io.akkord.core.admin.ListedGraph;
-import io.akkord.cluster.console.run.RunningCluster;
-import io.akkord.core.admin.GraphQuery;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphStatus;
@@ -11,8 +8,11 @@ import io.akkord.cluster.cli.graph.Answers;
 import io.akkord.cluster.cli.node.NodesCommand;
 import io.akkord.cluster.cli.output.HumanFormat;
 import io.akkord.cluster.cli.output.TextTable;
+import io.akkord.cluster.console.run.RunningCluster;
 import io.akkord.cluster.node.ClusterAccess;
+import io.akkord.core.admin.GraphQuery;
 import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.admin.ListedGraph;
 import io.akkord.core.admin.NodeReport;
 import io.akkord.core.graph.Provenance;
 import io.akkord.core.liveness.WorkerInfo;
@@ -30,21 +30,27 @@ final class TopView {
 
     private final ClusterAccess access;
     private final RunningCluster cluster;
-private final int rows;
+    private final int rows;
     private Map<GraphId, Integer> recorded = Map.of();
     private long nanos;
 
     TopView(ClusterAccess access, int rows) {
         this.access = access;
         this.cluster = RunningCluster.of(access.session());
-this.rows = rows;
+        this.rows = rows;
     }
 
     String next() {
         List<NodeReport> nodes = access.admin().nodes();
-        List<GraphSummary> open = cluster.searchAll(GraphQuery.of(GraphQuery.Scope.OPEN)).graphs().stream().map(ListedGraph::summary)
-.sorted(Comparator.comparing(GraphSummary::status, Comparator.comparingInt(GraphStatus::dispatched).reversed().thenComparing(GraphStatus::id))).toList();
-List<GraphSummary> shown = open.stream().limit(rows).toList();
+        List<GraphSummary> open = cluster.searchAll(GraphQuery.of(GraphQuery.Scope.OPEN)).graphs().stream()
+                .map(ListedGraph::summary)
+                .sorted(Comparator.comparing(
+                        GraphSummary::status,
+                        Comparator.comparingInt(GraphStatus::dispatched)
+                                .reversed()
+                                .thenComparing(GraphStatus::id)))
+                .toList();
+        List<GraphSummary> shown = open.stream().limit(rows).toList();
         return String.join(
                 System.lineSeparator().repeat(2),
                 String.format(

@@ -1,7 +1,5 @@
 package io.akkord.cluster.console;
 
-import io.akkord.persistence.store.StoreLocation;
-import io.akkord.cluster.console.page.Site;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -20,6 +18,7 @@ import io.akkord.api.TaskFailedException;
 import io.akkord.cluster.cli.Main;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.output.Terminal;
+import io.akkord.cluster.console.page.Site;
 import io.akkord.cluster.console.run.ClosedJournal;
 import io.akkord.cluster.console.run.Follower;
 import io.akkord.cluster.console.run.RunningCluster;
@@ -27,6 +26,7 @@ import io.akkord.cluster.node.AkkordNode;
 import io.akkord.cluster.node.ClusterClient;
 import io.akkord.cluster.terminal.TestTerminal;
 import io.akkord.persistence.replay.GraphJournal;
+import io.akkord.persistence.store.StoreLocation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -69,9 +69,11 @@ class ConsoleTest {
 
     record Login(String user, String password, String url, Thread.State state) {}
 
-static String repeat(Login login, int times) { return login.user().repeat(times); }
+    static String repeat(Login login, int times) {
+        return login.user().repeat(times);
+    }
 
-private static AkkordNode node(Path directory, String roles) {
+    private static AkkordNode node(Path directory, String roles) {
         return AkkordNode.start(ConfigFactory.parseMap(Map.of(
                         "akkord.profile", List.of(roles.split(",")),
                         "akkord.directory", directory.toString(),
@@ -93,12 +95,17 @@ private static AkkordNode node(Path directory, String roles) {
                                     .toList()));
             assertThatThrownBy(rows::await).isInstanceOf(TaskFailedException.class);
             awaitEnd(rows);
-Login login = new Login("ada", "hunter2", "postgresql://ada:hunter2@db/shop", Thread.State.NEW);
-awaitEnd(node.akkord().submit("long", Task.call(ConsoleTest::repeat, login, 100_000).map(String::strip)));
+            Login login = new Login("ada", "hunter2", "postgresql://ada:hunter2@db/shop", Thread.State.NEW);
+            awaitEnd(node.akkord()
+                    .submit(
+                            "long",
+                            Task.call(ConsoleTest::repeat, login, 100_000).map(String::strip)));
             awaitEnd(node.akkord().submit("sound", Task.call(ConsoleTest::parse, "1")));
         }
         journal = new ClosedJournal(
-                GraphJournal.open(closed.resolve("journal")), MeasurementFiles.beside(closed.resolve("journal")), () -> StoreLocation.of(closed.resolve("checkpoints")));
+                GraphJournal.open(closed.resolve("journal")),
+                MeasurementFiles.beside(closed.resolve("journal")),
+                () -> StoreLocation.of(closed.resolve("checkpoints")));
         server = new ConsoleServer(new Site(journal, Optional.empty(), Long.MAX_VALUE, true), 0);
     }
 
@@ -186,33 +193,43 @@ awaitEnd(node.akkord().submit("long", Task.call(ConsoleTest::repeat, login, 100_
     }
 
     @Test
-void valuesAreShownBoundedAndWithoutSecrets() throws Exception {
-awaitRead("long");
-List<String> texts = JSON.readTree(get("values?graph=long").body()).findValuesAsText("text");
+    void valuesAreShownBoundedAndWithoutSecrets() throws Exception {
+        awaitRead("long");
+        List<String> texts = JSON.readTree(get("values?graph=long").body()).findValuesAsText("text");
 
-assertThat(texts.get(0)).startsWith("\"adaada").endsWith("(shortened)").hasSizeLessThan(4_100);
-assertThat(texts).endsWith("Login {password: ***, state: NEW, url: \"postgresql://***@db/shop\", user: \"ada\"}", "100000");
-}
+        assertThat(texts.get(0)).startsWith("\"adaada").endsWith("(shortened)").hasSizeLessThan(4_100);
+        assertThat(texts)
+                .endsWith(
+                        "Login {password: ***, state: NEW, url: \"postgresql://***@db/shop\", user: \"ada\"}",
+                        "100000");
+    }
 
-@Test
-void eventsNameTheirTasksAndKeepLongNumbersAsText() throws Exception {
-awaitRead("long");
-JsonNode page = JSON.readTree(get("events?graph=long").body());
+    @Test
+    void eventsNameTheirTasksAndKeepLongNumbersAsText() throws Exception {
+        awaitRead("long");
+        JsonNode page = JSON.readTree(get("events?graph=long").body());
 
-assertThat(page.findValuesAsText("key")).containsOnly("ConsoleTest.repeat..String.strip#0");
-assertThat(page.findValuesAsText("fields")).anyMatch(text -> text.contains("digest=" + page.findValue("digest").asLong()));
-assertThat(get("task?graph=long&task=fused%230").body()).contains("ConsoleTest.repeat + String.strip");
-}
+        assertThat(page.findValuesAsText("key")).containsOnly("ConsoleTest.repeat..String.strip#0");
+        assertThat(page.findValuesAsText("fields"))
+                .anyMatch(text ->
+                        text.contains("digest=" + page.findValue("digest").asLong()));
+        assertThat(get("task?graph=long&task=fused%230").body()).contains("ConsoleTest.repeat + String.strip");
+    }
 
-@Test
-void aClosedJournalRefusesActionsEvenWithFullAccess() throws Exception {
-HttpRequest retry = HttpRequest.newBuilder(server.address().resolve("/api/act?" + server.address().getQuery())).header("Content-Type", "application/json")
-.POST(HttpRequest.BodyPublishers.ofString("{\"action\":\"retry\",\"graphs\":[\"rows\"],\"dryRun\":false,\"fields\":{}}")).build();
+    @Test
+    void aClosedJournalRefusesActionsEvenWithFullAccess() throws Exception {
+        HttpRequest retry = HttpRequest.newBuilder(
+                        server.address().resolve("/api/act?" + server.address().getQuery()))
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(
+                        "{\"action\":\"retry\",\"graphs\":[\"rows\"],\"dryRun\":false,\"fields\":{}}"))
+                .build();
 
-assertThat(HTTP.send(retry, HttpResponse.BodyHandlers.ofString()).body()).contains("cannot be changed");
-}
+        assertThat(HTTP.send(retry, HttpResponse.BodyHandlers.ofString()).body())
+                .contains("cannot be changed");
+    }
 
-@Test
+    @Test
     void aGraphThatIsTooLargeForTheHeapIsRefused() {
         assertThatThrownBy(new Follower(journal, new GraphId("rows"), 10_000)::readOn)
                 .isInstanceOf(SettingsException.class)

@@ -119,16 +119,25 @@ class CoordinatorConsoleTest {
     }
 
     @Test
-void theKeyOnlyLooksAndNoTokenCountsWhileNoUserIsListed() throws Exception {
-for (HttpRequest asked : List.of(request("values?graph=a"), request("log?graph=a"),
-HttpRequest.newBuilder(request("act?").uri()).header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString("{}")).build())) {
-assertThat(HTTP.send(asked, HttpResponse.BodyHandlers.ofString()).body()).contains("the key gives no values");
-}
-HttpRequest signed = HttpRequest.newBuilder(request("visitor?").uri()).header("Authorization", "Bearer ada:" + "0".repeat(64)).build();
-assertThat(HTTP.send(signed, HttpResponse.BodyHandlers.ofString()).body()).contains("lists no users");
-}
+    void theKeyOnlyLooksAndNoTokenCountsWhileNoUserIsListed() throws Exception {
+        for (HttpRequest asked : List.of(
+                request("values?graph=a"),
+                request("log?graph=a"),
+                HttpRequest.newBuilder(request("act?").uri())
+                        .header("Content-Type", "application/json")
+                        .POST(HttpRequest.BodyPublishers.ofString("{}"))
+                        .build())) {
+            assertThat(HTTP.send(asked, HttpResponse.BodyHandlers.ofString()).body())
+                    .contains("the key gives no values");
+        }
+        HttpRequest signed = HttpRequest.newBuilder(request("visitor?").uri())
+                .header("Authorization", "Bearer ada:" + "0".repeat(64))
+                .build();
+        assertThat(HTTP.send(signed, HttpResponse.BodyHandlers.ofString()).body())
+                .contains("lists no users");
+    }
 
-@Test
+    @Test
     void aWorkerServesNone() {
         assertThat(worker.http()).isPresent();
         assertThat(worker.console()).isEmpty();

@@ -1,16 +1,16 @@
 package io.akkord.cluster.sql;
 
-import io.akkord.api.internal.QueryLabel;
-import io.akkord.actors.client.ClusterSession;
-import io.akkord.api.Session;
-import io.akkord.cluster.node.ForwardingSession;
-import io.akkord.core.admin.GraphQuery;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.akkord.actors.client.ClusterSession;
 import io.akkord.api.GraphId;
+import io.akkord.api.Session;
+import io.akkord.api.internal.QueryLabel;
 import io.akkord.cluster.cli.command.JournalOptions;
 import io.akkord.cluster.node.AkkordNode;
+import io.akkord.cluster.node.ForwardingSession;
+import io.akkord.core.admin.GraphQuery;
 import io.akkord.core.history.RunHistory;
 import io.akkord.core.history.Shape;
 import io.akkord.persistence.replay.GraphJournal;
@@ -38,19 +38,30 @@ class TableStagesTest {
             assertThat(totals.rows()).hasSize(2);
             explained = totals.explain();
 
-String secret = "select {'password': 'hunter2', 'url': 'postgresql://ada:hunter2@db/shop'}";
-for (int run = 0; run < 2; run++) {
-assertThat(Tables.in(node.akkord()).sql(secret).named("again").rows()).hasSize(1);
-}
-Session session = node.akkord();
-while (session instanceof ForwardingSession outer) { session = outer.inner(); }
-List<QueryLabel> labels = ((ClusterSession) session).admin().searchAll(GraphQuery.of(GraphQuery.Scope.QUERIES)).graphs().stream().map(graph -> graph.details().query().orElseThrow()).toList();
-assertThat(labels).filteredOn(label -> label.step().equals("run")).extracting(QueryLabel::text)
-.containsExactly("select {'password': ***, 'url': 'postgresql://***@db/shop'}", "select shop, sum(amount) from '" + file + "' group by shop");
+            String secret = "select {'password': 'hunter2', 'url': 'postgresql://ada:hunter2@db/shop'}";
+            for (int run = 0; run < 2; run++) {
+                assertThat(Tables.in(node.akkord()).sql(secret).named("again").rows())
+                        .hasSize(1);
+            }
+            Session session = node.akkord();
+            while (session instanceof ForwardingSession outer) {
+                session = outer.inner();
+            }
+            List<QueryLabel> labels = ((ClusterSession) session)
+                    .admin().searchAll(GraphQuery.of(GraphQuery.Scope.QUERIES)).graphs().stream()
+                            .map(graph -> graph.details().query().orElseThrow())
+                            .toList();
+            assertThat(labels)
+                    .filteredOn(label -> label.step().equals("run"))
+                    .extracting(QueryLabel::text)
+                    .containsExactly(
+                            "select {'password': ***, 'url': 'postgresql://***@db/shop'}",
+                            "select shop, sum(amount) from '" + file + "' group by shop");
         }
 
         try (GraphJournal journal = GraphJournal.open(directory.resolve("journal"))) {
-            List<Shape.Group> stages = JournalOptions.graphs(journal).stream().filter(graph -> !graph.equals("again"))
+            List<Shape.Group> stages = JournalOptions.graphs(journal).stream()
+                    .filter(graph -> !graph.equals("again"))
                     .flatMap(graph -> groups(journal, graph).stream())
                     .filter(group -> group.plan().isPresent())
                     .toList();

@@ -1,7 +1,7 @@
 package io.akkord.table.engine;
 
-import io.akkord.api.internal.RowCount;
 import io.akkord.api.TaskEnvironment;
+import io.akkord.api.internal.RowCount;
 import io.akkord.api.scratch.ScratchFolder;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
@@ -40,7 +40,7 @@ public final class Workspace implements AutoCloseable {
     private final List<Closeable> checks = new ArrayList<>();
 
     private @Nullable TableException thrownInside;
-private long produced = RowCount.NONE;
+    private long produced = RowCount.NONE;
 
     private Workspace(String setup, boolean hasFiles) throws SQLException {
         Engines engines = Engines.of(environment);
@@ -73,19 +73,19 @@ private long produced = RowCount.NONE;
     }
 
     /** Counts rows that a {@link Sink} has taken, and returns their number. */
-public long produced(long rows) {
-produced = Math.max(0, produced) + rows;
-return rows;
-}
+    public long produced(long rows) {
+        produced = Math.max(0, produced) + rows;
+        return rows;
+    }
 
-/** Returns the rows that were counted since the last call, or {@link RowCount#NONE}. */
-public long takeProduced() {
-long rows = produced;
-produced = RowCount.NONE;
-return rows;
-}
+    /** Returns the rows that were counted since the last call, or {@link RowCount#NONE}. */
+    public long takeProduced() {
+        long rows = produced;
+        produced = RowCount.NONE;
+        return rows;
+    }
 
-/** Has a check run last of all; what it throws fails the task. */
+    /** Has a check run last of all; what it throws fails the task. */
     public synchronized void onClose(Closeable check) {
         checks.add(check);
     }

@@ -1,14 +1,15 @@
 package io.akkord.table.query;
 
-import io.akkord.api.internal.Redaction;
 import io.akkord.api.internal.QueryLabel;
+import io.akkord.api.internal.Redaction;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
-import java.util.UUID;
-import java.util.TreeMap;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import java.util.Map;
+
 /**
  * Labels the graphs of queries for the console. An action is parsed, planned and run by several graphs in one thread. They
  * get the same id, and the next query begins when that thread plans again after a run. Safe for use by several threads.
@@ -57,7 +58,8 @@ public final class QueryLabels {
     private QueryLabel next(String step, String text) {
         QueryLabel before = last.get();
         String id = before == null || before.step().equals(RUN)
-                ? "q" + Long.toUnsignedString(UUID.randomUUID().getLeastSignificantBits(), Character.MAX_RADIX) : before.id();
+                ? "q" + Long.toUnsignedString(UUID.randomUUID().getLeastSignificantBits(), Character.MAX_RADIX)
+                : before.id();
         QueryLabel label = new QueryLabel(id, step, redacted(text.strip())).abbreviated(LONGEST_TEXT);
         last.set(label);
         return label;
@@ -65,7 +67,9 @@ public final class QueryLabels {
 
     /** Removes the secrets from an SQL text. */
     public static String redacted(String sql) {
-        return Redaction.message(ASSIGNMENT.matcher(sql).replaceAll(found -> Redaction.namesSecret(found.group(1)) ? "$1$2" + Redaction.MASK : "$0"));
+        return Redaction.message(ASSIGNMENT
+                .matcher(sql)
+                .replaceAll(found -> Redaction.namesSecret(found.group(1)) ? "$1$2" + Redaction.MASK : "$0"));
     }
 
     private void append(Relation relation, int depth, StringBuilder text) {

@@ -1,7 +1,7 @@
 package io.akkord.table.stage;
 
-import io.akkord.api.internal.RowCount;
 import io.akkord.api.Operation2;
+import io.akkord.api.internal.RowCount;
 import io.akkord.table.engine.Binding;
 import io.akkord.table.engine.Partition;
 import io.akkord.table.engine.Rows;
@@ -75,9 +75,9 @@ public record StageTask<R>(Stage stage, List<Binding> bindings, String engine, S
                     tables.add(given.input().define(given.open(workspace)));
                 }
                 workspace.takeProduced();
-R result = sink.take(workspace, Sql.with(tables, stage.select()), stage.columns(), task);
-RowCount.report(workspace.takeProduced());
-return result;
+                R result = sink.take(workspace, Sql.with(tables, stage.select()), stage.columns(), task);
+                RowCount.report(workspace.takeProduced());
+                return result;
             } catch (SQLException failure) {
                 blameAnInput(inputs, workspace, failure);
                 throw failure;

@@ -50,7 +50,7 @@ public record Batch(List<List<@Nullable Object>> rows, Size size) {
                         return values;
                     });
             workspace.produced(all.size());
-return new Batch(all, taken[0]);
+            return new Batch(all, taken[0]);
         }
     }
 

@@ -31,7 +31,7 @@ public record RecordSink<T>(ClassToken type) implements Sink<List<T>> {
                         "column " + Sql.name(columns.get(0).name()) + " has a NULL; filter it out, or take a record");
             }
             workspace.produced(1);
-return (T) made;
+            return (T) made;
         }));
     }
 }

@@ -1,13 +1,13 @@
 package io.akkord.core.supervisor.status;
 
-import io.akkord.core.supervisor.state.TaskTable;
-import io.akkord.core.graph.QueryLine;
-import io.akkord.core.admin.ListedGraph;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.admin.Condition;
 import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.admin.ListedGraph;
 import io.akkord.core.graph.Provenance;
+import io.akkord.core.graph.QueryLine;
 import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.state.TaskTable;
 import io.akkord.core.supervisor.state.WorkerTable;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +18,7 @@ public final class Summaries {
 
     private static final int LISTED_QUERY_LENGTH = 500;
 
-private Summaries() {}
+    private Summaries() {}
 
     /** Without the time of its submission, which only the journal has. */
     public static GraphSummary of(GraphView state, GraphStatus status, Condition condition, String node) {
@@ -33,18 +33,28 @@ private Summaries() {}
     }
 
     /** What the journal alone says of a graph. It knows that a graph waits only once the graph is passivated. */
-public static GraphSummary recorded(GraphView state, GraphStatus status) {
-Condition told = GraphSummary.of(status).condition();
-boolean waits = told == Condition.NONE && status.state() == GraphStatus.State.RUNNING && state.passivation().isPresent();
-return new GraphSummary(status, waits ? Condition.WAITING : told, provenance(state), 0, state.endedMillis(), "", List.of());
-}
+    public static GraphSummary recorded(GraphView state, GraphStatus status) {
+        Condition told = GraphSummary.of(status).condition();
+        boolean waits = told == Condition.NONE
+                && status.state() == GraphStatus.State.RUNNING
+                && state.passivation().isPresent();
+        return new GraphSummary(
+                status, waits ? Condition.WAITING : told, provenance(state), 0, state.endedMillis(), "", List.of());
+    }
 
-public static ListedGraph.Details details(GraphView state) {
-long failed = state.counts().failed() == 0 ? 0 : IntStream.range(0, state.tasks().count()).filter(task -> state.halt(task) == TaskTable.FAILED).count();
-return new ListedGraph.Details(state.isSubmitted() ? state.submittedMillis() : 0, (int) failed, QueryLine.of(state.graph()).map(label -> label.abbreviated(LISTED_QUERY_LENGTH)));
-}
+    public static ListedGraph.Details details(GraphView state) {
+        long failed = state.counts().failed() == 0
+                ? 0
+                : IntStream.range(0, state.tasks().count())
+                        .filter(task -> state.halt(task) == TaskTable.FAILED)
+                        .count();
+        return new ListedGraph.Details(
+                state.isSubmitted() ? state.submittedMillis() : 0,
+                (int) failed,
+                QueryLine.of(state.graph()).map(label -> label.abbreviated(LISTED_QUERY_LENGTH)));
+    }
 
-/** Empty while the graph has no task, or if its client has not said. */
+    /** Empty while the graph has no task, or if its client has not said. */
     public static Optional<Provenance> provenance(GraphView state) {
         return state.graph().operationCount() == 0
                 ? Optional.empty()

@@ -131,7 +131,8 @@ class ChainFusionTest {
                 Task.call(LOAD, 1L).map(NEXT),
                 Task.call(LOAD, 2L).map(NEXT),
                 Task.call(LOAD, 3L).map(TWICE));
-        assertThat(keys(graph)).containsExactly("Sums.load..Sums.next#0", "Sums.load..Sums.next#1", "Sums.load..Sums.twice#2");
+        assertThat(keys(graph))
+                .containsExactly("Sums.load..Sums.next#0", "Sums.load..Sums.next#1", "Sums.load..Sums.twice#2");
         assertThat(graph.operationRow(0)).isEqualTo(graph.operationRow(1)).isNotEqualTo(graph.operationRow(2));
     }
 

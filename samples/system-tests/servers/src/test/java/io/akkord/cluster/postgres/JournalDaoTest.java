@@ -1,6 +1,5 @@
 package io.akkord.cluster.postgres;
 
-import io.akkord.persistence.store.IndexChanges;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -35,6 +34,7 @@ import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.GraphIndex;
 import io.akkord.persistence.store.HistoryChangedException;
+import io.akkord.persistence.store.IndexChanges;
 import io.akkord.persistence.store.IndexedState;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.StoredName;
@@ -179,22 +179,22 @@ class JournalDaoTest {
     }
 
     @Test
-void theIndexTellsWhichGraphsAnyWriterHasChanged() {
-PostgresIndex index = new PostgresIndex(system);
-Life one = begin("graph|one");
-one.write(SUBMITTED).join();
-begin("graph|two").write(SUBMITTED).join();
-assertThat(Results.await(index.changes(true)).kept()).containsExactlyInAnyOrder("one", "two");
+    void theIndexTellsWhichGraphsAnyWriterHasChanged() {
+        PostgresIndex index = new PostgresIndex(system);
+        Life one = begin("graph|one");
+        one.write(SUBMITTED).join();
+        begin("graph|two").write(SUBMITTED).join();
+        assertThat(Results.await(index.changes(true)).kept()).containsExactlyInAnyOrder("one", "two");
 
-one.write(1).join();
-assertThat(Results.await(index.changes(false))).isEqualTo(new IndexChanges(false, List.of("one"), List.of()));
+        one.write(1).join();
+        assertThat(Results.await(index.changes(false))).isEqualTo(new IndexChanges(false, List.of("one"), List.of()));
 
-one.write(FAILED).join();
-Results.await(index.giveUp(List.of(one.tombstone(Optional.empty()))));
-assertThat(Results.await(index.changes(false))).isEqualTo(new IndexChanges(false, List.of(), List.of("one")));
-}
+        one.write(FAILED).join();
+        Results.await(index.giveUp(List.of(one.tombstone(Optional.empty()))));
+        assertThat(Results.await(index.changes(false))).isEqualTo(new IndexChanges(false, List.of(), List.of("one")));
+    }
 
-@Test
+    @Test
     void nothingIsAppendedBehindALostEnd() throws Exception {
         Life life = begin("graph|one");
         life.write(1).join();

@@ -74,6 +74,10 @@ final class ActionTarget {
 
     private List<GraphSummary> matches(ClusterAccess access) {
         long now = System.currentTimeMillis();
-        return filter.searchIndex(access).orElseGet(() -> access.admin().describe(Results.await(access.session().graphs(filter.search()))).stream().filter(each -> filter.accepts(each, now)).toList());
+        return filter.searchIndex(access)
+                .orElseGet(() ->
+                        access.admin().describe(Results.await(access.session().graphs(filter.search()))).stream()
+                                .filter(each -> filter.accepts(each, now))
+                                .toList());
     }
 }

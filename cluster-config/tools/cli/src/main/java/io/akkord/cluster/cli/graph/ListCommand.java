@@ -46,7 +46,7 @@ public final class ListCommand implements Callable<Integer> {
     public Integer call() {
         try (ClusterAccess access = cluster.connect(context)) {
             long now = System.currentTimeMillis();
-List<GraphSummary> graphs = filter.searchIndex(access).orElseGet(() -> askEach(access, now));
+            List<GraphSummary> graphs = filter.searchIndex(access).orElseGet(() -> askEach(access, now));
             print(
                     graphs,
                     StreamListEntry.among(
@@ -57,11 +57,16 @@ List<GraphSummary> graphs = filter.searchIndex(access).orElseGet(() -> askEach(a
     }
 
     private List<GraphSummary> askEach(ClusterAccess access, long nowMillis) {
-List<GraphStatus> found = filter.isGiven() ? Results.await(access.session().graphs(filter.search())) : Answers.of(access.graphs());
-return describe(access, found).stream().filter(graph -> filter.accepts(graph, nowMillis)).sorted(Comparator.comparing(graph -> graph.status().id())).toList();
-}
+        List<GraphStatus> found = filter.isGiven()
+                ? Results.await(access.session().graphs(filter.search()))
+                : Answers.of(access.graphs());
+        return describe(access, found).stream()
+                .filter(graph -> filter.accepts(graph, nowMillis))
+                .sorted(Comparator.comparing(graph -> graph.status().id()))
+                .toList();
+    }
 
-/** During a rolling restart, what older coordinators tell is better than nothing. */
+    /** During a rolling restart, what older coordinators tell is better than nothing. */
     private List<GraphSummary> describe(ClusterAccess access, List<GraphStatus> graphs) {
         try {
             return access.admin().describe(graphs);

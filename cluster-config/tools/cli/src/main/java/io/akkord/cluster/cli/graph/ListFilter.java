@@ -1,21 +1,21 @@
 package io.akkord.cluster.cli.graph;
 
-import io.akkord.core.admin.GraphQuery;
 import io.akkord.api.ClusterVersionException;
-import io.akkord.core.admin.ListedGraph;
-import java.util.Comparator;
-import io.akkord.cluster.node.ClusterAccess;
-import io.akkord.core.admin.GraphPage;
-import java.util.Optional;
 import io.akkord.api.GraphFilter;
 import io.akkord.api.GraphStatus;
 import io.akkord.cluster.cli.command.DurationConverter;
+import io.akkord.cluster.node.ClusterAccess;
 import io.akkord.core.admin.Condition;
+import io.akkord.core.admin.GraphPage;
+import io.akkord.core.admin.GraphQuery;
 import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.admin.ListedGraph;
 import io.akkord.core.graph.Provenance;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ITypeConverter;
@@ -96,20 +96,26 @@ final class ListFilter {
     }
 
     /** The graphs that match, in the order of their ids; empty if the cluster has no index to search. */
-Optional<List<GraphSummary>> searchIndex(ClusterAccess access) {
-GraphFilter filter = search();
-GraphPage found;
-try {
-found = access.admin().searchAll(GraphQuery.of(isGiven() ? GraphQuery.Scope.ALL : GraphQuery.Scope.RECENT).withPrefix(filter.prefix()));
-} catch (ClusterVersionException withoutIndex) {
-return Optional.empty();
-}
-long now = System.currentTimeMillis();
-return Optional.of((isGiven() ? found.requireComplete() : found.graphs()).stream().sorted(Comparator.comparing(ListedGraph::id)).map(ListedGraph::summary)
-.filter(graph -> filter.accepts(graph.status()) && accepts(graph, now)).toList());
-}
+    Optional<List<GraphSummary>> searchIndex(ClusterAccess access) {
+        GraphFilter filter = search();
+        GraphPage found;
+        try {
+            found = access.admin()
+                    .searchAll(GraphQuery.of(isGiven() ? GraphQuery.Scope.ALL : GraphQuery.Scope.RECENT)
+                            .withPrefix(filter.prefix()));
+        } catch (ClusterVersionException withoutIndex) {
+            return Optional.empty();
+        }
+        long now = System.currentTimeMillis();
+        return Optional.of((isGiven() ? found.requireComplete() : found.graphs())
+                .stream()
+                        .sorted(Comparator.comparing(ListedGraph::id))
+                        .map(ListedGraph::summary)
+                        .filter(graph -> filter.accepts(graph.status()) && accepts(graph, now))
+                        .toList());
+    }
 
-boolean accepts(GraphSummary graph, long nowMillis) {
+    boolean accepts(GraphSummary graph, long nowMillis) {
         Provenance from = graph.provenance().orElse(new Provenance("", ""));
         return (states.isEmpty()
                         || states.contains(graph.word())

@@ -1,6 +1,5 @@
 package io.akkord.cluster.cli.graph;
 
-import java.util.function.Supplier;
 import io.akkord.api.AkkordException;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
@@ -19,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * What commands show of a stream.
@@ -39,7 +39,8 @@ public record StreamListEntry(
         graphs.forEach(
                 graph -> StandingGraphs.streamOf(graph.id().value()).ifPresent(name -> listed.put(name, graph.id())));
         Map<GraphId, StreamListEntry> entries = new LinkedHashMap<>();
-        listed.forEach((name, graph) -> of(name, access.session(), () -> StandingGraphs.rounds(access.session(), name)).ifPresent(entry -> entries.put(graph, entry)));
+        listed.forEach((name, graph) -> of(name, access.session(), () -> StandingGraphs.rounds(access.session(), name))
+                .ifPresent(entry -> entries.put(graph, entry)));
         return entries;
     }
 

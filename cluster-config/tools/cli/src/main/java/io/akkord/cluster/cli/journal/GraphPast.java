@@ -1,14 +1,14 @@
 package io.akkord.cluster.cli.journal;
 
-import io.akkord.core.admin.ListedGraph;
-import io.akkord.core.supervisor.status.Summaries;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.cluster.cli.command.JournalOptions;
 import io.akkord.cluster.cli.graph.StatusView;
 import io.akkord.cluster.cli.output.Json;
+import io.akkord.core.admin.ListedGraph;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
+import io.akkord.core.supervisor.status.Summaries;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.schema.GraphEventSchema;
@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public record GraphPast(GraphStatus status, long events, Optional<Damage> damage, ListedGraph listed) {
 
-/** All graphs of a journal but those that are deleted, by their ids. */
+    /** All graphs of a journal but those that are deleted, by their ids. */
     public static List<GraphPast> all(GraphJournal journal) {
         List<GraphPast> all = new ArrayList<>();
         for (String graph : JournalOptions.graphs(journal)) {
@@ -50,7 +50,11 @@ public record GraphPast(GraphStatus status, long events, Optional<Damage> damage
         });
         GraphStatus status = offline(state, new GraphId(JournalOptions.graphOf(persistenceId)));
         GraphStatus shown = damage.map(found -> damaged(status, found)).orElse(status);
-return new GraphPast(shown, last.get(), damage, ListedGraph.of(Summaries.recorded(state.view(), shown), Summaries.details(state.view())));
+        return new GraphPast(
+                shown,
+                last.get(),
+                damage,
+                ListedGraph.of(Summaries.recorded(state.view(), shown), Summaries.details(state.view())));
     }
 
     /** The state without the advice that only a running cluster can use. */

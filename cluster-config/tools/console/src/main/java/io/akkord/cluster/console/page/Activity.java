@@ -1,23 +1,26 @@
 package io.akkord.cluster.console.page;
 
-import io.akkord.cluster.cli.output.Json;
-import io.akkord.api.ClusterVersionException;
-import io.akkord.cluster.console.run.GraphSource;
-import io.akkord.api.GraphNotFoundException;
-import io.akkord.core.admin.GraphSummary;
-import io.akkord.core.graph.TaskNames;
 import io.akkord.actors.client.ClusterAdmin;
-import io.akkord.api.GraphId;
-import io.akkord.api.SettingsException;
 import io.akkord.actors.client.LiveTasks;
-import io.akkord.core.admin.WorkerActivity;
-import io.akkord.core.admin.PendingTasks;
+import io.akkord.api.ClusterVersionException;
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphNotFoundException;
+import io.akkord.api.SettingsException;
 import io.akkord.cluster.cli.graph.ActivityView;
+import io.akkord.cluster.cli.output.Json;
+import io.akkord.cluster.console.run.GraphSource;
+import io.akkord.core.admin.GraphSummary;
+import io.akkord.core.admin.PendingTasks;
+import io.akkord.core.admin.WorkerActivity;
+import io.akkord.core.graph.TaskNames;
+
 /** Answers about the present, which only a running cluster knows. */
 record Activity(GraphSource source) {
 
     private ClusterAdmin admin() {
-        return source.session().orElseThrow(() -> new SettingsException("this console shows a closed journal, in which nothing runs")).admin();
+        return source.session()
+                .orElseThrow(() -> new SettingsException("this console shows a closed journal, in which nothing runs"))
+                .admin();
     }
 
     Json running() {
@@ -28,21 +31,33 @@ record Activity(GraphSource source) {
     Json ofGraph(Query query) {
         ClusterAdmin admin = admin();
         GraphId graph = query.graph();
-        GraphSummary summary = admin.describe(graph).orElseThrow(() -> new GraphNotFoundException("the cluster has no graph " + graph));
+        GraphSummary summary = admin.describe(graph)
+                .orElseThrow(() -> new GraphNotFoundException("the cluster has no graph " + graph));
         Json json = Search.json(summary);
         try {
-            ActivityView.addTo(json, summary.status().state().isFinal() ? PendingTasks.NONE : admin.tasks().pending(graph));
-            return ActivityView.addTo(json, summary.status().dispatched() == 0 ? WorkerActivity.NONE : admin.tasks().running(graph));
+            ActivityView.addTo(
+                    json,
+                    summary.status().state().isFinal()
+                            ? PendingTasks.NONE
+                            : admin.tasks().pending(graph));
+            return ActivityView.addTo(
+                    json,
+                    summary.status().dispatched() == 0
+                            ? WorkerActivity.NONE
+                            : admin.tasks().running(graph));
         } catch (ClusterVersionException older) {
-            return ActivityView.addTo(ActivityView.addTo(json, PendingTasks.NONE), WorkerActivity.NONE).put("note", String.valueOf(older.getMessage()));
+            return ActivityView.addTo(ActivityView.addTo(json, PendingTasks.NONE), WorkerActivity.NONE)
+                    .put("note", String.valueOf(older.getMessage()));
         }
     }
 
     /** The log of a graph, or the log and the stack of one task. */
     Json log(Query query) {
         LiveTasks tasks = admin().tasks();
-        WorkerActivity found = query.optional("task").isEmpty() ? tasks.log(query.graph())
+        WorkerActivity found = query.optional("task").isEmpty()
+                ? tasks.log(query.graph())
                 : tasks.task(query.graph(), TaskNames.ofNumber((int) query.number("task", 0, 0, Integer.MAX_VALUE)));
-        return ActivityView.addTo(Json.object(), found).put("lines", found.log().stream().map(ActivityView::json).toList());
+        return ActivityView.addTo(Json.object(), found)
+                .put("lines", found.log().stream().map(ActivityView::json).toList());
     }
 }

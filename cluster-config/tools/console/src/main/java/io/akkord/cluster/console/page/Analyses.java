@@ -18,30 +18,23 @@ import io.akkord.core.history.Speedups;
 import io.akkord.core.message.Failure;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
 import io.akkord.core.supervisor.event.GraphEvent;
-import io.akkord.persistence.replay.EventRenderer;
-import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.simulation.recorded.RecordedRun;
 import io.akkord.simulation.recorded.RunRecorder;
 import io.akkord.simulation.workload.WorkloadException;
 import java.util.List;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Answers that are those of commands, made by their code from the events up to a moment. */
 final class Analyses {
 
-    
     static final int CAUSES_A_PAGE = 50;
 
     private static final int SPEEDUPS = 8;
     private static final int MOST_SIMULATED = 100_000;
     private static final int MOST_WORKERS = 1_000;
     private static final int MOST_MEGABITS = 1_000_000;
-    
 
     private Analyses() {}
-
-    
 
     /** As {@code akkord explain GRAPH --json}, with what the slowest operations could gain. */
     static Json profile(Run run, Query query) {
@@ -115,8 +108,8 @@ final class Analyses {
             if (stored.event() instanceof GraphEvent.TaskFailed failed && failed.task() == found.task()) {
                 json.put("failure", thrown(failed.failure()));
             } else if (stored.event() instanceof GraphEvent.RetryScheduled retry && retry.task() == found.task()) {
-json.put("failure", thrown(retry.failure()));
-}
+                json.put("failure", thrown(retry.failure()));
+            }
         });
         return json;
     }

@@ -1,15 +1,16 @@
 package io.akkord.cluster.console.page;
 
 import io.akkord.cluster.cli.output.Json;
-import java.util.stream.IntStream;
-import java.util.stream.Collectors;
+import io.akkord.cluster.console.run.Run;
+import io.akkord.core.graph.CompiledGraph;
+import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.persistence.replay.EventRenderer;
 import io.akkord.persistence.replay.StoredEvent;
 import io.akkord.persistence.schema.GraphEventSchema;
 import java.util.List;
-import io.akkord.core.graph.CompiledGraph;
-import io.akkord.core.supervisor.event.GraphEvent;
-import io.akkord.cluster.console.run.Run;
-import io.akkord.persistence.replay.EventRenderer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
 /** The page Journal. */
 final class Events {
     static final int A_PAGE = 50;
@@ -27,31 +28,61 @@ final class Events {
         long first = query.number("page", 0, 0, run.history().lastEvent()) * A_PAGE + 1;
         List<StoredEvent<GraphEvent>> events = run.events(first, first + A_PAGE - 1);
         return Json.object()
-                .putRaw("events", events.stream().map(stored -> RENDERER.json(stored, false)).collect(Collectors.joining(",", "[", "]")))
-                .put("details", events.stream().map(stored -> details(run.history().graph(), stored)).toList());
+                .putRaw(
+                        "events",
+                        events.stream()
+                                .map(stored -> RENDERER.json(stored, false))
+                                .collect(Collectors.joining(",", "[", "]")))
+                .put(
+                        "details",
+                        events.stream()
+                                .map(stored -> details(run.history().graph(), stored))
+                                .toList());
     }
 
     private static Json details(CompiledGraph graph, StoredEvent<GraphEvent> stored) {
         int[] tasks = tasks(stored.event());
-        return Json.object().put("fields", RENDERER.fields(stored)).put("taskCount", tasks.length)
-                .put("tasks", IntStream.of(tasks).filter(task -> task >= 0 && task < graph.taskCount()).limit(NAMED_TASKS)
-                        .mapToObj(task -> Json.object().put("task", task).put("key", HistoryViews.shortKey(graph, task))).toList());
+        return Json.object()
+                .put("fields", RENDERER.fields(stored))
+                .put("taskCount", tasks.length)
+                .put(
+                        "tasks",
+                        IntStream.of(tasks)
+                                .filter(task -> task >= 0 && task < graph.taskCount())
+                                .limit(NAMED_TASKS)
+                                .mapToObj(task ->
+                                        Json.object().put("task", task).put("key", HistoryViews.shortKey(graph, task)))
+                                .toList());
     }
 
     private static int[] tasks(GraphEvent event) {
-        if (event instanceof GraphEvent.TasksCompleted completed) { return completed.completions().tasks();
-        } else if (event instanceof GraphEvent.ResultsRecomputed again) { return again.completions().tasks();
-} else if (event instanceof GraphEvent.TasksDispatched dispatched) { return dispatched.tasks();
-} else if (event instanceof GraphEvent.TasksRetracted retracted) { return retracted.tasks();
-} else if (event instanceof GraphEvent.TasksRevived revived) { return revived.tasks();
-} else if (event instanceof GraphEvent.TasksSkipped skipped) { return skipped.tasks();
-} else if (event instanceof GraphEvent.TimersSet timers) { return timers.tasks();
-} else if (event instanceof GraphEvent.WorkerLost lost) { return lost.tasks();
-} else if (event instanceof GraphEvent.TaskFailed failed) { return new int[] {failed.task()};
-} else if (event instanceof GraphEvent.RetryScheduled retry) { return new int[] {retry.task()};
-} else if (event instanceof GraphEvent.TaskCancelled cancelled) { return new int[] {cancelled.task()};
-} else if (event instanceof GraphEvent.SignalTaken taken) { return new int[] {taken.task()};
-}
-        return event instanceof GraphEvent.TasksCalled called ? new int[] {called.call().task()} : new int[0];
+        if (event instanceof GraphEvent.TasksCompleted completed) {
+            return completed.completions().tasks();
+        } else if (event instanceof GraphEvent.ResultsRecomputed again) {
+            return again.completions().tasks();
+        } else if (event instanceof GraphEvent.TasksDispatched dispatched) {
+            return dispatched.tasks();
+        } else if (event instanceof GraphEvent.TasksRetracted retracted) {
+            return retracted.tasks();
+        } else if (event instanceof GraphEvent.TasksRevived revived) {
+            return revived.tasks();
+        } else if (event instanceof GraphEvent.TasksSkipped skipped) {
+            return skipped.tasks();
+        } else if (event instanceof GraphEvent.TimersSet timers) {
+            return timers.tasks();
+        } else if (event instanceof GraphEvent.WorkerLost lost) {
+            return lost.tasks();
+        } else if (event instanceof GraphEvent.TaskFailed failed) {
+            return new int[] {failed.task()};
+        } else if (event instanceof GraphEvent.RetryScheduled retry) {
+            return new int[] {retry.task()};
+        } else if (event instanceof GraphEvent.TaskCancelled cancelled) {
+            return new int[] {cancelled.task()};
+        } else if (event instanceof GraphEvent.SignalTaken taken) {
+            return new int[] {taken.task()};
+        }
+        return event instanceof GraphEvent.TasksCalled called
+                ? new int[] {called.call().task()}
+                : new int[0];
     }
 }

@@ -28,7 +28,8 @@ final class HistoryViews {
         int[][] counts = shape.count(moment.phases());
         List<Shape.Group> groups = shape.groups();
         return StatusView.counts(moment.status())
-                .put("condition", moment.word()).put("at", moment.event())
+                .put("condition", moment.word())
+                .put("at", moment.event())
                 .put("storedMillis", moment.wallMillis())
                 .put("message", moment.status().message())
                 .put(
@@ -86,7 +87,7 @@ final class HistoryViews {
     }
 
     private static Json node(RunHistory history, int task) {
-        
+
         return Json.object()
                 .put("task", task)
                 .put("key", shortKey(history.graph(), task))
@@ -105,5 +106,7 @@ final class HistoryViews {
                                 .collect(Collectors.joining()));
     }
 
-static String shortKey(CompiledGraph graph, int task) { return UnicodeText.abbreviate(graph.key(task), LONGEST_KEY, "…"); }
+    static String shortKey(CompiledGraph graph, int task) {
+        return UnicodeText.abbreviate(graph.key(task), LONGEST_KEY, "…");
+    }
 }

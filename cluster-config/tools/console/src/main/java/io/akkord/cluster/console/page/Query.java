@@ -1,9 +1,9 @@
 package io.akkord.cluster.console.page;
 
 import io.akkord.api.GraphId;
-import java.util.Optional;
 import io.akkord.api.SettingsException;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -27,11 +27,15 @@ record Query(Map<String, String> parameters) {
     }
 
     /** Empty if it is missing or has no characters. */
-Optional<String> optional(String name) { return Optional.ofNullable(parameters.get(name)).filter(value -> !value.isEmpty()); }
+    Optional<String> optional(String name) {
+        return Optional.ofNullable(parameters.get(name)).filter(value -> !value.isEmpty());
+    }
 
-GraphId graph() { return GraphId.of(text("graph")); }
+    GraphId graph() {
+        return GraphId.of(text("graph"));
+    }
 
-/** The nearest within the range. */
+    /** The nearest within the range. */
     long number(String name, long otherwise, long low, long high) {
         try {
             long value = parameters.containsKey(name) ? Long.parseLong(text(name)) : otherwise;

@@ -1,11 +1,11 @@
 package io.akkord.cluster.console.page;
 
-import io.akkord.core.supervisor.status.Summaries;
-import io.akkord.core.supervisor.state.GraphView;
-import io.akkord.core.graph.QueryLine;
 import io.akkord.api.StandingGraphs;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.console.run.Run;
+import io.akkord.core.graph.QueryLine;
+import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.status.Summaries;
 import java.util.Locale;
 import java.util.function.BiFunction;
 
@@ -17,7 +17,7 @@ enum Question {
     TIMELINE(TimelinePicture::of),
     LOAD(Measurements::load),
     EVENTS(Events::page),
-PLAN(QueryPlan::of),
+    PLAN(QueryPlan::of),
     PROFILE(Analyses::profile),
     FAILURES(Analyses::failures),
     TASK(Analyses::task),
@@ -48,12 +48,17 @@ PLAN(QueryPlan::of),
     }
 
     /** Which events there are, and what holds at all of them. */
-static Json extent(Run run) {
-GraphView state = run.history().state();
-Json json = Json.object().put("graph", run.id().value()).put("first", run.history().firstEvent()).put("last", run.history().lastEvent())
-.put("submittedMillis", state.submittedMillis()).put("stream", StandingGraphs.streamOf(run.id().value()));
-Summaries.provenance(state).ifPresent(from -> json.put("owner", from.owner()).put("program", from.program()));
-QueryLine.of(state.graph()).ifPresent(label -> json.put("query", Search.json(label)));
-return json;
-}
+    static Json extent(Run run) {
+        GraphView state = run.history().state();
+        Json json = Json.object()
+                .put("graph", run.id().value())
+                .put("first", run.history().firstEvent())
+                .put("last", run.history().lastEvent())
+                .put("submittedMillis", state.submittedMillis())
+                .put("stream", StandingGraphs.streamOf(run.id().value()));
+        Summaries.provenance(state)
+                .ifPresent(from -> json.put("owner", from.owner()).put("program", from.program()));
+        QueryLine.of(state.graph()).ifPresent(label -> json.put("query", Search.json(label)));
+        return json;
+    }
 }

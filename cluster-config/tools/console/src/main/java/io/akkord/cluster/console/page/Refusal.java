@@ -1,9 +1,9 @@
 package io.akkord.cluster.console.page;
 
-import io.akkord.api.GraphRejectedException;
-import io.akkord.api.ClusterVersionException;
 import io.akkord.api.AkkordException;
+import io.akkord.api.ClusterVersionException;
 import io.akkord.api.GraphNotFoundException;
+import io.akkord.api.GraphRejectedException;
 import io.akkord.api.SettingsException;
 import io.akkord.cluster.cli.output.ErrorReport;
 import org.slf4j.LoggerFactory;
@@ -17,8 +17,10 @@ record Refusal(int status, String message) {
         if (cause instanceof GraphNotFoundException) {
             return new Refusal(404, message);
         } else if (cause instanceof GraphRejectedException) {
-return new Refusal(403, message);
-} else if (cause instanceof SettingsException || cause instanceof ClusterVersionException || cause instanceof IllegalArgumentException) {
+            return new Refusal(403, message);
+        } else if (cause instanceof SettingsException
+                || cause instanceof ClusterVersionException
+                || cause instanceof IllegalArgumentException) {
             return new Refusal(400, message);
         } else if (cause instanceof AkkordException) {
             return new Refusal(503, message);

@@ -50,7 +50,8 @@ public final class Report {
         Stream.of(
                         Question.TASKS,
                         Question.TIMELINE,
-                        Question.LOAD, Question.PLAN,
+                        Question.LOAD,
+                        Question.PLAN,
                         Question.PROFILE,
                         Question.FAILURES,
                         Question.FORECAST)

@@ -1,26 +1,27 @@
 package io.akkord.cluster.console.page;
 
-import java.util.concurrent.TimeUnit;
+import io.akkord.actors.access.Pass;
+import io.akkord.actors.client.ClusterAdmin;
+import io.akkord.actors.client.ClusterSession;
+import io.akkord.api.ClusterUnavailableException;
+import io.akkord.api.GraphRejectedException;
+import io.akkord.api.Results;
 import io.akkord.api.internal.DaemonThreads;
 import io.akkord.cluster.console.run.GraphSource;
-import java.util.Map;
-import io.akkord.api.ClusterUnavailableException;
-import java.security.MessageDigest;
-import java.util.concurrent.ConcurrentHashMap;
 import io.akkord.cluster.http.server.Exchange;
-import io.akkord.core.access.Right;
-import java.nio.charset.StandardCharsets;
-import io.akkord.api.GraphRejectedException;
-import io.akkord.execution.handshake.ClusterSecret;
-import java.util.HexFormat;
 import io.akkord.cluster.tls.Tokens;
-import io.akkord.actors.client.ClusterAdmin;
-import java.util.Optional;
-import io.akkord.api.Results;
-import java.util.concurrent.CompletableFuture;
-import io.akkord.actors.access.Pass;
-import io.akkord.actors.client.ClusterSession;
+import io.akkord.core.access.Right;
+import io.akkord.execution.handshake.ClusterSecret;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
 import java.time.Duration;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
 /**
  * Finds out who has sent a request. It carries a user's token in a header, which the cluster checks, or the console's key in its
  * address. There is no cookie, so a browser adds no credential to the requests of other sites. Safe for use by several threads.
@@ -62,14 +63,18 @@ final class SignIn {
     Visitor visitor(Exchange exchange) {
         Optional<String> token = exchange.header("Authorization").filter(header -> header.startsWith(BEARER));
         if (token.isPresent()) {
-            Pass pass = Tokens.parse(token.get().substring(BEARER.length())).orElseThrow(() -> new GraphRejectedException("this is not a token; give the line NAME:DIGITS from the file that akkord token wrote"));
+            Pass pass = Tokens.parse(token.get().substring(BEARER.length()))
+                    .orElseThrow(() -> new GraphRejectedException(
+                            "this is not a token; give the line NAME:DIGITS from the file that akkord token wrote"));
             return new Visitor(Optional.of(pass), check(pass), true);
         }
         byte[] given = exchange.parameters().getOrDefault("key", "").getBytes(StandardCharsets.UTF_8);
         if (!exchange.isTrusted()) {
-            throw new GraphRejectedException("the key needs a client certificate on this port; sign in with a token instead");
+            throw new GraphRejectedException(
+                    "the key needs a client certificate on this port; sign in with a token instead");
         } else if (!MessageDigest.isEqual(given, key.getBytes(StandardCharsets.UTF_8))) {
-            throw new GraphRejectedException("the key in this address is not that of the console; open the one that it has printed, or sign in with a token");
+            throw new GraphRejectedException(
+                    "the key in this address is not that of the console; open the one that it has printed, or sign in with a token");
         }
         return new Visitor(Optional.empty(), Right.VIEWER, keyHasFullAccess);
     }
@@ -83,7 +88,8 @@ final class SignIn {
         }
         ClusterAdmin admin = cluster().admin();
         // The server has few threads, and they must not wait for a cluster that is away.
-        Right right = Results.await(CompletableFuture.supplyAsync(() -> Optional.of(admin.identify(pass)), DaemonThreads.executor("akkord-console"))
+        Right right = Results.await(CompletableFuture.supplyAsync(
+                                () -> Optional.of(admin.identify(pass)), DaemonThreads.executor("akkord-console"))
                         .completeOnTimeout(Optional.empty(), BELIEVED.toSeconds() / 2, TimeUnit.SECONDS))
                 .orElseThrow(() -> new ClusterUnavailableException("no coordinator answers"));
         accepted.put(pass, new Checked(right, System.nanoTime()));
@@ -105,6 +111,8 @@ final class SignIn {
     }
 
     private ClusterSession cluster() {
-        return source.session().orElseThrow(() -> new GraphRejectedException("this console shows a closed journal, which has no users and cannot be changed"));
+        return source.session()
+                .orElseThrow(() -> new GraphRejectedException(
+                        "this console shows a closed journal, which has no users and cannot be changed"));
     }
 }

@@ -1,23 +1,24 @@
 package io.akkord.cluster.console.page;
 
-import io.akkord.api.internal.DaemonThreads;
-import java.util.function.Function;
-import java.util.ArrayList;
-import java.util.List;
-import java.nio.file.Path;
-import java.io.IOException;
-import io.akkord.persistence.chain.Damage;
-import java.util.Optional;
-import java.time.Duration;
-import io.akkord.cluster.cli.output.Json;
-import io.akkord.cluster.console.run.GraphSource;
-import io.akkord.cluster.console.run.Followers;
 import io.akkord.api.GraphRejectedException;
-import io.akkord.cluster.http.ConsoleRoutes;
-import java.util.function.Supplier;
+import io.akkord.api.internal.DaemonThreads;
+import io.akkord.cluster.cli.output.Json;
+import io.akkord.cluster.console.run.Followers;
+import io.akkord.cluster.console.run.GraphSource;
 import io.akkord.cluster.console.run.Run;
+import io.akkord.cluster.http.ConsoleRoutes;
 import io.akkord.cluster.http.server.Exchange;
 import io.akkord.cluster.http.server.Route;
+import io.akkord.persistence.chain.Damage;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
 /** The page, which holds no data, and the answers to it, which need a {@linkplain SignIn credential}. */
 public final class Site implements ConsoleRoutes {
     static final Duration MEASUREMENTS_WITHIN = Duration.ofSeconds(1);
@@ -60,20 +61,32 @@ public final class Site implements ConsoleRoutes {
     public List<Route> routes() {
         Activity activity = new Activity(source);
         List<Route> routes = new ArrayList<>(List.of(
-                new Route("/", Route.Audience.BROWSERS, exchange -> exchange.send(200, "text/html; charset=utf-8", Page.served())),
+                new Route(
+                        "/",
+                        Route.Audience.BROWSERS,
+                        exchange -> exchange.send(200, "text/html; charset=utf-8", Page.served())),
                 get("visitor", (exchange, query, visitor) -> send(exchange, json(visitor))),
                 get("graphs", pushed(EACH_SECOND, query -> Search.page(source, query))),
                 get("streams", pushed(EACH_SECOND, new StreamViews(source)::answer)),
                 get("running", pushed(EACH_SECOND, query -> activity.running())),
                 get("activity", pushed(EACH_SECOND, activity::ofGraph)),
                 get("nodes", pushed(EACH_SECOND, query -> Json.object().put("nodes", source.nodes()))),
-                get("cluster", pushed(OFTEN, query -> Measurements.cluster(source.measured().all(MEASUREMENTS_WITHIN)))),
+                get(
+                        "cluster",
+                        pushed(
+                                OFTEN,
+                                query -> Measurements.cluster(source.measured().all(MEASUREMENTS_WITHIN)))),
                 get("version", pushed(OFTEN, query -> Json.object().put("version", source.version(query.graph())))),
-                get("images", pushed(OFTEN, query -> Json.object().put("images", images.map(Gallery::newest).orElse(List.of())))),
+                get("images", pushed(OFTEN, query -> Json.object()
+                        .put("images", images.map(Gallery::newest).orElse(List.of())))),
                 get("run", asked(this::run)),
                 get("log", restricted(pushed(EACH_SECOND, activity::log))),
-                get("values", restricted(asked(query -> look(query, run -> Values.of(run, query)).fetch(source)))),
-                get("matches", restricted((exchange, query, visitor) -> sendLater(exchange, () -> Search.matches(source, query)))),
+                get("values", restricted(asked(query -> look(query, run -> Values.of(run, query))
+                        .fetch(source)))),
+                get(
+                        "matches",
+                        restricted((exchange, query, visitor) ->
+                                sendLater(exchange, () -> Search.matches(source, query)))),
                 route(Route.Method.POST, "act", restricted((exchange, query, visitor) -> act(exchange, visitor)))));
         for (Question question : Question.values()) {
             routes.add(get(question.word(), asked(query -> answer(question, query))));
@@ -83,7 +96,8 @@ public final class Site implements ConsoleRoutes {
 
     private Json json(SignIn.Visitor visitor) {
         Json json = Json.object().put("live", source.isLive()).put("hasFullAccess", visitor.hasFullAccess());
-        visitor.pass().ifPresent(pass -> json.put("user", pass.name()).put("right", visitor.right().word()));
+        visitor.pass().ifPresent(pass -> json.put("user", pass.name())
+                .put("right", visitor.right().word()));
         return json;
     }
 
@@ -94,7 +108,10 @@ public final class Site implements ConsoleRoutes {
 
     private Json run(Query query) {
         Followers.Sight sight = followers.of(query.graph());
-        return sight.follower().look(Question::extent).put("behind", sight.isBehind()).put("hasImages", images.isPresent())
+        return sight.follower()
+                .look(Question::extent)
+                .put("behind", sight.isBehind())
+                .put("hasImages", images.isPresent())
                 .put("damage", sight.follower().damage().map(Damage::message));
     }
 
@@ -120,7 +137,8 @@ public final class Site implements ConsoleRoutes {
     private static Answering restricted(Answering answering) {
         return (exchange, query, visitor) -> {
             if (!visitor.hasFullAccess()) {
-                throw new GraphRejectedException("the key gives no values, logs or actions; sign in with a token, or run: akkord console --full-access");
+                throw new GraphRejectedException(
+                        "the key gives no values, logs or actions; sign in with a token, or run: akkord console --full-access");
             }
             answering.answer(exchange, query, visitor);
         };
@@ -131,8 +149,12 @@ public final class Site implements ConsoleRoutes {
     }
 
     private Route route(Route.Method method, String word, Answering answering) {
-        return new Route(method, "/api/" + word, Route.Audience.BROWSERS,
-                exchange -> orRefuse(exchange, own -> answering.answer(own, new Query(own.parameters()), signIn.visitor(own))));
+        return new Route(
+                method,
+                "/api/" + word,
+                Route.Audience.BROWSERS,
+                exchange -> orRefuse(
+                        exchange, own -> answering.answer(own, new Query(own.parameters()), signIn.visitor(own))));
     }
 
     private static void orRefuse(Exchange exchange, Route.Handler handler) throws IOException {

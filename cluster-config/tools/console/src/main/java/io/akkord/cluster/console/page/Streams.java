@@ -1,6 +1,5 @@
 package io.akkord.cluster.console.page;
 
-import java.util.function.Function;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.internal.DaemonThreads;
 import io.akkord.cluster.cli.output.Json;
@@ -14,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -24,7 +23,7 @@ import java.util.stream.Stream;
 final class Streams implements AutoCloseable {
 
     private static final int MOST_LISTENERS = 200;
-    
+
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(3);
 
     /** The pause is so many times as long as the last answer took. */
@@ -34,19 +33,21 @@ final class Streams implements AutoCloseable {
     private static final Duration SILENCE = Duration.ofSeconds(8);
 
     /** A stream ends after this time. The page connects again, and so its token is checked again. */
-private static final Duration LIFETIME = Duration.ofMinutes(5);
+    private static final Duration LIFETIME = Duration.ofMinutes(5);
 
-/** A question, and the shortest pause between two answers. Listeners to equal subjects share the answers. */
-record Subject(Function<Query, Json> question, Query query, Duration pause) {}
+    /** A question, and the shortest pause between two answers. Listeners to equal subjects share the answers. */
+    record Subject(Function<Query, Json> question, Query query, Duration pause) {}
 
-private record Event(String text, CountDownLatch replaced) {}
+    private record Event(String text, CountDownLatch replaced) {}
 
     private final class Topic {
         final Subject subject;
         volatile Event latest = new Event("retry: 1000\n\n", new CountDownLatch(1));
         int listeners;
 
-        Topic(Subject subject) { this.subject = subject; }
+        Topic(Subject subject) {
+            this.subject = subject;
+        }
 
         void ask() {
             while (isWanted(this)) {
@@ -86,7 +87,7 @@ private record Event(String text, CountDownLatch replaced) {}
     private volatile boolean closed;
 
     /** Returns at once. */
-synchronized void add(Subject subject, Exchange exchange) {
+    synchronized void add(Subject subject, Exchange exchange) {
         if (listeners == MOST_LISTENERS) {
             throw new ClusterUnavailableException(MOST_LISTENERS + " pages are open already; close some");
         }
@@ -101,11 +102,14 @@ synchronized void add(Subject subject, Exchange exchange) {
     }
 
     private void serve(Topic topic, Exchange exchange) {
-long began = System.nanoTime();
+        long began = System.nanoTime();
         try {
             exchange.stream(
                     "text/event-stream",
-                    Stream.iterate(topic.latest, event -> !closed && System.nanoTime() - began < LIFETIME.toNanos(), event -> after(event, topic))
+                    Stream.iterate(
+                                    topic.latest,
+                                    event -> !closed && System.nanoTime() - began < LIFETIME.toNanos(),
+                                    event -> after(event, topic))
                             .map(Event::text)
                             .iterator());
         } catch (IOException gone) {

@@ -1,24 +1,25 @@
 package io.akkord.cluster.console.page;
 
+import io.akkord.api.GraphNotFoundException;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.console.run.GraphSource;
-import java.util.Map;
-import java.util.stream.IntStream;
-import java.util.TreeMap;
-import io.akkord.api.GraphNotFoundException;
-import io.akkord.core.graph.LiteralBlock;
-import java.util.LinkedHashMap;
-import io.akkord.cluster.console.run.StoredValue;
-import java.util.ArrayDeque;
-import java.util.List;
-import java.util.ArrayList;
-import java.util.stream.Stream;
-import io.akkord.core.graph.CompiledGraph;
-import io.akkord.core.supervisor.event.GraphEvent;
-import io.akkord.core.graph.OperationSpec;
 import io.akkord.cluster.console.run.Run;
-import java.util.Deque;
+import io.akkord.cluster.console.run.StoredValue;
+import io.akkord.core.graph.CompiledGraph;
+import io.akkord.core.graph.LiteralBlock;
+import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.PartColumn;
+import io.akkord.core.supervisor.event.GraphEvent;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
 /** The inputs and results of a graph or a task, as of the last event. */
 final class Values {
     private static final int MOST_OF_A_KIND = 20;
@@ -45,13 +46,19 @@ final class Values {
         run.replay(run.history().lastEvent(), (number, millis, event) -> {
             GraphEvent plain = event instanceof GraphEvent.TypedSignalReceived typed ? typed.signal() : event;
             if (plain instanceof GraphEvent.SignalReceived signal) {
-                signals.addFirst(new Named(signal.name(), signal.value().stored() == 0 ? StoredValue.of(signal.value().inline()) : StoredValue.absent("It is too large for the journal. See the task that took it.")));
+                signals.addFirst(new Named(
+                        signal.name(),
+                        signal.value().stored() == 0
+                                ? StoredValue.of(signal.value().inline())
+                                : StoredValue.absent("It is too large for the journal. See the task that took it.")));
             } else if (plain instanceof GraphEvent.ValueExposed value) {
                 exposed.put(value.name(), new Named(value.name(), StoredValue.of(value.value())));
             }
         });
         return new Values()
-                .add("Results", sent.outputNames().stream().map(name -> new Named(name, StoredValue.ofOutput(run, name))))
+                .add(
+                        "Results",
+                        sent.outputNames().stream().map(name -> new Named(name, StoredValue.ofOutput(run, name))))
                 .add("Inputs", IntStream.range(0, sent.taskCount()).boxed().flatMap(task -> literals(sent, task)))
                 .add("Signals, newest first", signals.stream())
                 .add("Exposed values", exposed.values().stream());
@@ -59,8 +66,11 @@ final class Values {
 
     private static Values ofTask(Run run, int task) {
         CompiledGraph graph = run.history().graph();
-        Stream<Named> read = IntStream.range(0, graph.inputCount(task)).mapToObj(i -> new Named(
-                (graph.partAt(task, i) == PartColumn.WHOLE ? "from " : "one part of ") + graph.key(graph.inputAt(task, i)), StoredValue.ofTask(run, graph.inputAt(task, i))));
+        Stream<Named> read = IntStream.range(0, graph.inputCount(task))
+                .mapToObj(i -> new Named(
+                        (graph.partAt(task, i) == PartColumn.WHOLE ? "from " : "one part of ")
+                                + graph.key(graph.inputAt(task, i)),
+                        StoredValue.ofTask(run, graph.inputAt(task, i))));
         return new Values()
                 .add("Result", Stream.of(new Named(graph.key(task), StoredValue.ofTask(run, task))))
                 .add("Inputs", Stream.concat(literals(graph, task), read));
@@ -69,12 +79,22 @@ final class Values {
     /** The literal of a wait says what it waits for, and is no value. */
     private static Stream<Named> literals(CompiledGraph graph, int task) {
         OperationSpec whole = graph.operation(task);
-        List<OperationSpec> steps = whole.steps().length == 0 ? List.of(whole) : IntStream.of(whole.steps()).mapToObj(graph::operationAt).toList();
-        Stream<Named> captured = steps.stream().filter(step -> step.lambda() && step.captured().length > 0)
+        List<OperationSpec> steps = whole.steps().length == 0
+                ? List.of(whole)
+                : IntStream.of(whole.steps()).mapToObj(graph::operationAt).toList();
+        Stream<Named> captured = steps.stream()
+                .filter(step -> step.lambda() && step.captured().length > 0)
                 .map(step -> new Named("captured by " + step.displayName(), StoredValue.of(step.captured())));
-        return Stream.concat(captured, LiteralBlock.decode(graph.literalBlock(task)).stream()
-                .filter(entry -> steps.get(entry.step()).kind() != OperationSpec.Kind.AWAIT)
-                .map(entry -> new Named("argument " + (entry.position() + 1) + " of " + (steps.size() == 1 && graph.hasKey(task) ? graph.key(task) : steps.get(entry.step()).displayName()), StoredValue.of(entry.value()))));
+        return Stream.concat(
+                captured,
+                LiteralBlock.decode(graph.literalBlock(task)).stream()
+                        .filter(entry -> steps.get(entry.step()).kind() != OperationSpec.Kind.AWAIT)
+                        .map(entry -> new Named(
+                                "argument " + (entry.position() + 1) + " of "
+                                        + (steps.size() == 1 && graph.hasKey(task)
+                                                ? graph.key(task)
+                                                : steps.get(entry.step()).displayName()),
+                                StoredValue.of(entry.value()))));
     }
 
     private Values add(String kind, Stream<Named> values) {
@@ -84,8 +104,15 @@ final class Values {
 
     Json fetch(GraphSource source) {
         List<Json> sections = new ArrayList<>();
-        byKind.forEach((kind, values) -> sections.add(Json.object().put("title", kind).put("hasMore", values.size() > MOST_OF_A_KIND)
-                .put("values", values.stream().limit(MOST_OF_A_KIND).map(each -> each.value().addTo(Json.object().put("name", each.name()), source)).toList())));
+        byKind.forEach((kind, values) -> sections.add(Json.object()
+                .put("title", kind)
+                .put("hasMore", values.size() > MOST_OF_A_KIND)
+                .put(
+                        "values",
+                        values.stream()
+                                .limit(MOST_OF_A_KIND)
+                                .map(each -> each.value().addTo(Json.object().put("name", each.name()), source))
+                                .toList())));
         return Json.object().put("sections", sections);
     }
 }

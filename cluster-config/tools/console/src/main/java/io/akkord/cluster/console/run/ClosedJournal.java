@@ -1,30 +1,30 @@
 package io.akkord.cluster.console.run;
 
-import io.akkord.core.admin.GraphPage;
-import io.akkord.core.admin.GraphQuery;
-import io.akkord.api.internal.StreamDetails;
-import java.util.Map;
-import io.akkord.persistence.store.StoreLocation;
-import io.akkord.cluster.cli.graph.StreamListEntry;
-import io.akkord.api.GraphStatus;
-import io.akkord.api.StreamFigures;
-import io.akkord.persistence.checkpoint.CheckpointStore;
-import java.util.function.Supplier;
-import io.akkord.core.admin.GraphListing;
 import io.akkord.actors.client.ClusterSession;
 import io.akkord.actors.measure.MeasurementFiles;
 import io.akkord.api.GraphId;
+import io.akkord.api.GraphStatus;
+import io.akkord.api.StreamFigures;
+import io.akkord.api.internal.StreamDetails;
 import io.akkord.cluster.cli.command.JournalOptions;
+import io.akkord.cluster.cli.graph.StreamListEntry;
 import io.akkord.cluster.cli.journal.GraphPast;
 import io.akkord.cluster.cli.output.Json;
+import io.akkord.core.admin.GraphListing;
+import io.akkord.core.admin.GraphPage;
+import io.akkord.core.admin.GraphQuery;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.Damage;
+import io.akkord.persistence.checkpoint.CheckpointStore;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.replay.StoredEvent;
 import io.akkord.persistence.schema.GraphEventSchema;
+import io.akkord.persistence.store.StoreLocation;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A journal as it was when it was opened. */
@@ -33,46 +33,68 @@ public final class ClosedJournal implements GraphSource {
     private final GraphJournal journal;
     private final MeasurementCache measured;
     private final Supplier<StoreLocation> checkpoints;
-private @Nullable GraphListing graphs;
+    private @Nullable GraphListing graphs;
 
     /** @param journal is closed with this */
     public ClosedJournal(GraphJournal journal, MeasurementFiles measurements, Supplier<StoreLocation> checkpoints) {
-this.checkpoints = checkpoints;
+        this.checkpoints = checkpoints;
         this.journal = journal;
         this.measured = new MeasurementCache(measurements::read);
     }
 
     @Override
-    public Optional<ClusterSession> session() { return Optional.empty(); }
+    public Optional<ClusterSession> session() {
+        return Optional.empty();
+    }
 
-/** The first search reads all graphs. */
-@Override
-public synchronized GraphPage search(GraphQuery query, String cursor, int limit) {
-if (graphs == null) {
-GraphListing all = new GraphListing();
-GraphPast.all(journal).forEach(past -> all.put(past.listed()));
-graphs = all;
-}
-return graphs.search(query, cursor, limit);
-}
+    /** The first search reads all graphs. */
+    @Override
+    public synchronized GraphPage search(GraphQuery query, String cursor, int limit) {
+        if (graphs == null) {
+            GraphListing all = new GraphListing();
+            GraphPast.all(journal).forEach(past -> all.put(past.listed()));
+            graphs = all;
+        }
+        return graphs.search(query, cursor, limit);
+    }
 
-@Override
-public Optional<StreamListEntry> stream(String name, List<GraphStatus> rounds) {
-GraphStatus newest = rounds.get(rounds.size() - 1);
-Optional<GraphId> completed = rounds.stream().filter(round -> round.state() == GraphStatus.State.COMPLETED).map(GraphStatus::id).reduce((older, newer) -> newer);
-StreamDetails details = StreamDetails.ofOutput(completed.flatMap(round -> output(round, StreamDetails.OUTPUT)).orElse("") instanceof Map<?, ?> map ? map : Map.of());
-return completed.flatMap(round -> output(round, StreamFigures.OUTPUT)).filter(StreamFigures.class::isInstance).map(StreamFigures.class::cast)
-.map(figures -> new StreamListEntry(name, figures.stateWith(newest), figures, details.stateBytes(), details.losses(), newest.message().or(details::message)));
-}
+    @Override
+    public Optional<StreamListEntry> stream(String name, List<GraphStatus> rounds) {
+        GraphStatus newest = rounds.get(rounds.size() - 1);
+        Optional<GraphId> completed = rounds.stream()
+                .filter(round -> round.state() == GraphStatus.State.COMPLETED)
+                .map(GraphStatus::id)
+                .reduce((older, newer) -> newer);
+        StreamDetails details = completed
+                .flatMap(round -> output(round, StreamDetails.OUTPUT))
+                .map(map -> StreamDetails.of((Map<?, ?>) map))
+                .orElse(new StreamDetails(0, 0, ""));
+        return completed
+                .flatMap(round -> output(round, StreamFigures.OUTPUT))
+                .filter(StreamFigures.class::isInstance)
+                .map(StreamFigures.class::cast)
+                .map(figures -> new StreamListEntry(
+                        name,
+                        figures.stateWith(newest),
+                        figures,
+                        details.stateBytes(),
+                        details.losses(),
+                        newest.message().or(details::message)));
+    }
 
-private Optional<Object> output(GraphId graph, String name) {
-Follower follower = new Follower(this, graph, Long.MAX_VALUE);
-follower.readOn();
-return follower.look(run -> StoredValue.ofOutput(run, name)).bytes().apply(this).map(ValueText.CODEC::decode);
-}
+    private Optional<Object> output(GraphId graph, String name) {
+        Follower follower = new Follower(this, graph, Long.MAX_VALUE);
+        follower.readOn();
+        return follower.look(run -> StoredValue.ofOutput(run, name))
+                .bytes()
+                .apply(this)
+                .map(ValueText.CODEC::decode);
+    }
 
-@Override
-public Optional<byte[]> storedResult(GraphId graph, int task) { return new CheckpointStore(checkpoints.get()).read(graph, task); }
+    @Override
+    public Optional<byte[]> storedResult(GraphId graph, int task) {
+        return new CheckpointStore(checkpoints.get()).read(graph, task);
+    }
 
     @Override
     public List<Json> nodes() {

@@ -1,11 +1,11 @@
 package io.akkord.cluster.console.run;
 
-import io.akkord.core.admin.GraphPage;
-import io.akkord.cluster.cli.graph.StreamListEntry;
-import io.akkord.api.GraphStatus;
 import io.akkord.actors.client.ClusterSession;
 import io.akkord.api.GraphId;
+import io.akkord.api.GraphStatus;
+import io.akkord.cluster.cli.graph.StreamListEntry;
 import io.akkord.cluster.cli.output.Json;
+import io.akkord.core.admin.GraphPage;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.replay.StoredEvent;
@@ -28,16 +28,18 @@ public interface GraphSource extends GraphPage.Source, AutoCloseable {
     }
 
     /** The session on the cluster; empty for a closed journal. */
-Optional<ClusterSession> session();
+    Optional<ClusterSession> session();
 
-/** Whether more may come. */
-default boolean isLive() { return session().isPresent(); }
+    /** Whether more may come. */
+    default boolean isLive() {
+        return session().isPresent();
+    }
 
-/** The state of the stream with these rounds, of which the oldest comes first. It is empty if they cannot be read now. */
-Optional<StreamListEntry> stream(String name, List<GraphStatus> rounds);
+    /** The state of the stream with these rounds, of which the oldest comes first. It is empty if they cannot be read now. */
+    Optional<StreamListEntry> stream(String name, List<GraphStatus> rounds);
 
-/** An encoded result from the checkpoint store; empty if it is not there intact. */
-Optional<byte[]> storedResult(GraphId graph, int task);
+    /** An encoded result from the checkpoint store; empty if it is not there intact. */
+    Optional<byte[]> storedResult(GraphId graph, int task);
 
     /** As {@code akkord nodes --json}; none of a closed journal. */
     List<Json> nodes();

@@ -1,27 +1,26 @@
 package io.akkord.cluster.console.run;
 
-import io.akkord.core.admin.GraphPage;
-import io.akkord.core.admin.GraphQuery;
-import io.akkord.api.ClusterVersionException;
-import io.akkord.cluster.cli.graph.StreamListEntry;
-import io.akkord.api.GraphStatus;
-import java.util.Optional;
 import io.akkord.actors.client.ClusterAdmin;
 import io.akkord.actors.client.ClusterSession;
+import io.akkord.api.ClusterVersionException;
 import io.akkord.api.GraphId;
+import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
 import io.akkord.api.SettingsException;
 import io.akkord.cluster.cli.command.JournalOptions;
-import io.akkord.cluster.cli.graph.ListCommand;
+import io.akkord.cluster.cli.graph.StreamListEntry;
 import io.akkord.cluster.cli.node.NodesCommand;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.node.ForwardingSession;
+import io.akkord.core.admin.GraphPage;
+import io.akkord.core.admin.GraphQuery;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.replay.HistoryVerifier;
 import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.persistence.store.HistoryChangedException;
 import io.akkord.persistence.store.JournalStore;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** A cluster, asked as any client asks it. Its coordinators hand over records, and analyse nothing. */
@@ -55,24 +54,28 @@ public final class RunningCluster implements GraphSource {
     }
 
     @Override
-    public Optional<ClusterSession> session() { return Optional.of(session.get()); }
+    public Optional<ClusterSession> session() {
+        return Optional.of(session.get());
+    }
 
-@Override
-public GraphPage search(GraphQuery query, String cursor, int limit) {
-try {
-return admin().search(query, cursor, limit);
-} catch (ClusterVersionException withoutIndex) {
-return unindexed.search(admin(), query, cursor, limit);
-}
-}
+    @Override
+    public GraphPage search(GraphQuery query, String cursor, int limit) {
+        try {
+            return admin().search(query, cursor, limit);
+        } catch (ClusterVersionException withoutIndex) {
+            return unindexed.search(admin(), query, cursor, limit);
+        }
+    }
 
-@Override
-public Optional<StreamListEntry> stream(String name, List<GraphStatus> rounds) {
-return StreamListEntry.of(name, session.get(), () -> rounds);
-}
+    @Override
+    public Optional<StreamListEntry> stream(String name, List<GraphStatus> rounds) {
+        return StreamListEntry.of(name, session.get(), () -> rounds);
+    }
 
-@Override
-public Optional<byte[]> storedResult(GraphId graph, int task) { return admin().storedResult(graph, task); }
+    @Override
+    public Optional<byte[]> storedResult(GraphId graph, int task) {
+        return admin().storedResult(graph, task);
+    }
 
     @Override
     public List<Json> nodes() {

@@ -1,14 +1,15 @@
 package io.akkord.cluster.console.run;
 
-import io.akkord.core.admin.GraphPage;
-import io.akkord.core.admin.GraphQuery;
-import java.util.HashSet;
 import io.akkord.actors.client.ClusterAdmin;
-import io.akkord.core.admin.ListedGraph;
 import io.akkord.api.GraphId;
 import io.akkord.core.admin.GraphListing;
-import java.util.Set;
+import io.akkord.core.admin.GraphPage;
+import io.akkord.core.admin.GraphQuery;
+import io.akkord.core.admin.ListedGraph;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+
 /**
  * Searches a cluster that has no index yet, by asking each graph. That is costly, so a graph that has ended is asked only every
  * few minutes, and the longer a survey takes, the longer its result is used. Safe for use by several threads.
@@ -38,8 +39,10 @@ final class UnindexedGraphs {
         Set<GraphId> open = new HashSet<>(admin.ids(false));
         GraphListing next = new GraphListing();
         for (GraphId graph : admin.ids(true)) {
-            listing.get(graph).filter(known -> known.summary().status().state().isFinal() && !open.contains(graph))
-                    .or(() -> admin.describe(graph).map(ListedGraph::of)).ifPresent(next::put);
+            listing.get(graph)
+                    .filter(known -> known.summary().status().state().isFinal() && !open.contains(graph))
+                    .or(() -> admin.describe(graph).map(ListedGraph::of))
+                    .ifPresent(next::put);
         }
         return next;
     }

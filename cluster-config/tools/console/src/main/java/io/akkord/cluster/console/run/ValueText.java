@@ -1,28 +1,30 @@
 package io.akkord.cluster.console.run;
 
-import java.util.function.Consumer;
-import java.util.Map;
-import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
-import java.util.LinkedHashMap;
-import java.util.Collection;
-import io.akkord.execution.allow.AllowList;
-import io.akkord.execution.value.layout.Classless;
-import java.util.List;
-import io.akkord.execution.value.ValueCodec;
-import java.util.Optional;
-import io.akkord.api.internal.Redaction;
-import io.akkord.cluster.cli.output.ValueView;
-import java.util.Iterator;
 import io.akkord.api.Parts;
+import io.akkord.api.internal.Redaction;
 import io.akkord.api.internal.UnicodeText;
-import java.util.Collections;
-import java.lang.reflect.RecordComponent;
+import io.akkord.cluster.cli.output.ValueView;
+import io.akkord.execution.allow.AllowList;
+import io.akkord.execution.value.ValueCodec;
+import io.akkord.execution.value.layout.Classless;
 import java.lang.reflect.Array;
 import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
 /** Writes an encoded value as text of bounded length. It loads no class of the user's, and masks what looks like a secret. */
 public final class ValueText {
-    static final ValueCodec CODEC = new ValueCodec(AllowList.of(List.of("io.akkord.api.**", "io.akkord.table.**")), ValueText.class.getClassLoader());
+    static final ValueCodec CODEC = new ValueCodec(
+            AllowList.of(List.of("io.akkord.api.**", "io.akkord.table.**")), ValueText.class.getClassLoader());
 
     private static final int LONGEST = 4_000;
 
@@ -95,15 +97,21 @@ public final class ValueText {
     }
 
     private void writeEntries(Map<?, ?> map, Consumer<Object> key) {
-        writeAll("{", map.entrySet().iterator(), entry -> {
-            key.accept(entry.getKey());
-            text.append(": ");
-            if (entry.getKey() instanceof String name && Redaction.namesSecret(name) && !(entry.getValue() instanceof Boolean)) {
-                text.append(Redaction.MASK);
-            } else {
-                write(entry.getValue());
-            }
-        }, "}");
+        writeAll(
+                "{",
+                map.entrySet().iterator(),
+                entry -> {
+                    key.accept(entry.getKey());
+                    text.append(": ");
+                    if (entry.getKey() instanceof String name
+                            && Redaction.namesSecret(name)
+                            && !(entry.getValue() instanceof Boolean)) {
+                        text.append(Redaction.MASK);
+                    } else {
+                        write(entry.getValue());
+                    }
+                },
+                "}");
     }
 
     private <T> void writeAll(String open, Iterator<T> elements, Consumer<T> each, String close) {

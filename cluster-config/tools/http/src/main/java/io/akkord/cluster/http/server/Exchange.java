@@ -1,6 +1,5 @@
 package io.akkord.cluster.http.server;
 
-import java.util.Optional;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsExchange;
@@ -11,6 +10,7 @@ import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
@@ -42,29 +42,32 @@ public final class Exchange {
     }
 
     /**
- * A page of another site cannot send JSON without a permission that this server never gives. Browsers also say where a request
- * comes from. The origin only counts if they do not say more, because a proxy may have changed the host.
- */
-boolean isFromOwnSite() {
-boolean isOwn = header("Sec-Fetch-Site").map("same-origin"::equals)
-.or(() -> header("Origin").map(origin -> origin.endsWith("://" + header("Host").orElse("")))).orElse(true);
-return isOwn && header("Content-Type").orElse("").matches("(?i)application/json\\s*(;.*)?");
-}
+     * A page of another site cannot send JSON without a permission that this server never gives. Browsers also say where a request
+     * comes from. The origin only counts if they do not say more, because a proxy may have changed the host.
+     */
+    boolean isFromOwnSite() {
+        boolean isOwn = header("Sec-Fetch-Site")
+                .map("same-origin"::equals)
+                .or(() -> header("Origin")
+                        .map(origin -> origin.endsWith("://" + header("Host").orElse(""))))
+                .orElse(true);
+        return isOwn && header("Content-Type").orElse("").matches("(?i)application/json\\s*(;.*)?");
+    }
 
-public Optional<String> header(String name) {
-return Optional.ofNullable(exchange.getRequestHeaders().getFirst(name));
-}
+    public Optional<String> header(String name) {
+        return Optional.ofNullable(exchange.getRequestHeaders().getFirst(name));
+    }
 
-/** @throws IllegalArgumentException if the body has more bytes than the limit */
-public byte[] body(int limit) throws IOException {
-byte[] bytes = exchange.getRequestBody().readNBytes(limit + 1);
-if (bytes.length > limit) {
-throw new IllegalArgumentException("the request has more than " + limit + " bytes; send less");
-}
-return bytes;
-}
+    /** @throws IllegalArgumentException if the body has more bytes than the limit */
+    public byte[] body(int limit) throws IOException {
+        byte[] bytes = exchange.getRequestBody().readNBytes(limit + 1);
+        if (bytes.length > limit) {
+            throw new IllegalArgumentException("the request has more than " + limit + " bytes; send less");
+        }
+        return bytes;
+    }
 
-/** Those of the query, decoded; of a name that is there twice, the last. */
+    /** Those of the query, decoded; of a name that is there twice, the last. */
     public Map<String, String> parameters() {
         Map<String, String> all = new HashMap<>();
         for (String pair : Objects.requireNonNullElse(exchange.getRequestURI().getRawQuery(), "")
@@ -104,7 +107,7 @@ return bytes;
         headers.set("Content-Type", contentType);
         headers.set("Cache-Control", "no-store");
         headers.set("X-Content-Type-Options", "nosniff");
-headers.set("X-Frame-Options", "DENY");
+        headers.set("X-Frame-Options", "DENY");
         boolean head = exchange.getRequestMethod().equals("HEAD");
         exchange.sendResponseHeaders(status, head ? -1 : length);
         return !head;

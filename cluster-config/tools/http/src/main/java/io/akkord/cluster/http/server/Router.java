@@ -27,11 +27,11 @@ final class Router implements HttpHandler {
         if (route == null) {
             exchange.refuse(404, "there is no such path; there are " + String.join(", ", routes.keySet()));
         } else if (!methods(route).contains(request.getRequestMethod())) {
-request.getResponseHeaders().set("Allow", String.join(", ", methods(route)));
-exchange.refuse(405, route.path() + " is asked by " + route.method());
-} else if (route.method() == Route.Method.POST && !exchange.isFromOwnSite()) {
-exchange.refuse(403, route.path() + " takes only application/json, and nothing from pages of other sites");
-} else if (!admits(route, exchange, request instanceof HttpsExchange)) {
+            request.getResponseHeaders().set("Allow", String.join(", ", methods(route)));
+            exchange.refuse(405, route.path() + " is asked by " + route.method());
+        } else if (route.method() == Route.Method.POST && !exchange.isFromOwnSite()) {
+            exchange.refuse(403, route.path() + " takes only application/json, and nothing from pages of other sites");
+        } else if (!admits(route, exchange, request instanceof HttpsExchange)) {
             exchange.refuse(
                     403,
                     route.path()
@@ -44,18 +44,18 @@ exchange.refuse(403, route.path() + " takes only application/json, and nothing f
     }
 
     private static List<String> methods(Route route) {
-return route.method() == Route.Method.GET ? List.of("GET", "HEAD") : List.of("POST");
-}
+        return route.method() == Route.Method.GET ? List.of("GET", "HEAD") : List.of("POST");
+    }
 
-private static boolean admits(Route route, Exchange exchange, boolean hasTls) {
-return switch (route.audience()) {
-case ANYBODY -> true;
-case BROWSERS -> hasTls || exchange.isTrusted();
-case TRUSTED -> exchange.isTrusted();
-};
-}
+    private static boolean admits(Route route, Exchange exchange, boolean hasTls) {
+        return switch (route.audience()) {
+            case ANYBODY -> true;
+            case BROWSERS -> hasTls || exchange.isTrusted();
+            case TRUSTED -> exchange.isTrusted();
+        };
+    }
 
-private static void answer(Route route, Exchange exchange) throws IOException {
+    private static void answer(Route route, Exchange exchange) throws IOException {
         try {
             route.handler().answer(exchange);
         } catch (RuntimeException e) {

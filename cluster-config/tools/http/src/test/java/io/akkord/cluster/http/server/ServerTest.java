@@ -17,8 +17,12 @@ class ServerTest {
     private static final List<Route> ROUTES = List.of(
             new Route("/open", Route.Audience.ANYBODY, exchange -> exchange.send(200, "text/plain", "for all")),
             new Route("/own", Route.Audience.TRUSTED, exchange -> exchange.send(200, "text/plain", "for us")),
-            new Route(Route.Method.POST, "/post", Route.Audience.BROWSERS, exchange -> exchange.send(200, "text/plain", "done")),
-new Route("/broken", Route.Audience.ANYBODY, exchange -> {
+            new Route(
+                    Route.Method.POST,
+                    "/post",
+                    Route.Audience.BROWSERS,
+                    exchange -> exchange.send(200, "text/plain", "done")),
+            new Route("/broken", Route.Audience.ANYBODY, exchange -> {
                 throw new IllegalStateException("a secret");
             }));
 
@@ -47,16 +51,21 @@ new Route("/broken", Route.Audience.ANYBODY, exchange -> {
     }
 
     @Test
-void aChangeIsTakenOnlyAsJsonFromTheOwnSite() throws IOException {
-String json = "\r\nContent-Type: application/json";
-assertThat(ask("POST /post", "localhost" + json + "\r\nOrigin: http://localhost")).endsWith("done");
-assertThat(ask("GET /post", "localhost")).startsWith("HTTP/1.1 405");
-for (String headers : List.of("localhost\r\nContent-Type: text/plain", "localhost" + json + "\r\nOrigin: http://localhost:81", "localhost" + json + "\r\nSec-Fetch-Site: same-site", "other.example" + json)) {
-assertThat(ask("POST /post", headers)).startsWith("HTTP/1.1 403");
-}
-}
+    void aChangeIsTakenOnlyAsJsonFromTheOwnSite() throws IOException {
+        String json = "\r\nContent-Type: application/json";
+        assertThat(ask("POST /post", "localhost" + json + "\r\nOrigin: http://localhost"))
+                .endsWith("done");
+        assertThat(ask("GET /post", "localhost")).startsWith("HTTP/1.1 405");
+        for (String headers : List.of(
+                "localhost\r\nContent-Type: text/plain",
+                "localhost" + json + "\r\nOrigin: http://localhost:81",
+                "localhost" + json + "\r\nSec-Fetch-Site: same-site",
+                "other.example" + json)) {
+            assertThat(ask("POST /post", headers)).startsWith("HTTP/1.1 403");
+        }
+    }
 
-@Test
+    @Test
     void headIsAnsweredWithoutTheBody() throws IOException {
         assertThat(ask("HEAD /open?any=1", "localhost"))
                 .startsWith("HTTP/1.1 200")
