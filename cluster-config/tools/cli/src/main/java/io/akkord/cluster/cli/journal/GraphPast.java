@@ -30,7 +30,7 @@ public record GraphPast(GraphStatus status, long events, Optional<Damage> damage
     public static List<GraphPast> all(GraphJournal journal) {
         List<GraphPast> all = new ArrayList<>();
         for (String graph : JournalOptions.graphs(journal)) {
-            String id = JournalOptions.persistenceId(journal, graph);
+            String id = JournalOptions.historyOf(graph);
             journal.readAgainIfChanged(id, () -> all.add(read(journal, id)));
         }
         all.removeIf(past -> past.events() == 0 && past.damage().isEmpty());
