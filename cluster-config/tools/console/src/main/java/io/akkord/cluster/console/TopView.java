@@ -10,6 +10,7 @@ import io.akkord.cluster.cli.output.HumanFormat;
 import io.akkord.cluster.cli.output.TextTable;
 import io.akkord.cluster.console.run.RunningCluster;
 import io.akkord.cluster.node.ClusterAccess;
+import io.akkord.core.admin.GraphPage;
 import io.akkord.core.admin.GraphQuery;
 import io.akkord.core.admin.GraphSummary;
 import io.akkord.core.admin.ListedGraph;
@@ -21,12 +22,17 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The frames of {@code akkord top}. Rates are since the frame before. */
 final class TopView {
 
     /** Tasks are listed page by page, which would keep the supervisor of a larger graph from its work. */
     private static final int MOST_LISTED = 10_000;
+
+    /** Of the other open graphs, which may be very many, only the newest are fetched. */
+    private static final GraphQuery BUSY = new GraphQuery(
+            GraphQuery.Scope.OPEN, "", "", List.of(GraphStatus.State.RUNNING.name(), GraphSummary.RETRYING), "", 0);
 
     private final ClusterAccess access;
     private final RunningCluster cluster;
@@ -42,21 +48,24 @@ final class TopView {
 
     String next() {
         List<NodeReport> nodes = access.admin().nodes();
-        List<GraphSummary> open = cluster.searchAll(GraphQuery.of(GraphQuery.Scope.OPEN)).graphs().stream()
-                .map(ListedGraph::summary)
+        GraphPage open = cluster.search(GraphQuery.of(GraphQuery.Scope.OPEN), "", rows);
+        List<GraphSummary> shown = Stream.concat(cluster.searchAll(BUSY).graphs().stream(), open.graphs().stream())
+                .collect(Collectors.toMap(ListedGraph::id, ListedGraph::summary, (newer, older) -> newer))
+                .values()
+                .stream()
                 .sorted(Comparator.comparing(
                         GraphSummary::status,
                         Comparator.comparingInt(GraphStatus::dispatched)
                                 .reversed()
                                 .thenComparing(GraphStatus::id)))
+                .limit(rows)
                 .toList();
-        List<GraphSummary> shown = open.stream().limit(rows).toList();
         return String.join(
                 System.lineSeparator().repeat(2),
                 String.format(
                         Locale.ROOT,
                         "open graphs %,d   nodes %,d   busy slots %,d of %,d",
-                        open.size(),
+                        open.total(),
                         nodes.size(),
                         nodes.stream().mapToInt(TopView::busy).sum(),
                         nodes.stream()

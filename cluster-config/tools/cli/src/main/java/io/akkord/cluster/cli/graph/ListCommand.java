@@ -30,6 +30,8 @@ import picocli.CommandLine.Mixin;
                 "Show the graphs that the cluster knows: what each does or waits for, since when, and whose it is; of streams also rate, lag, watermark and state size.")
 public final class ListCommand implements Callable<Integer> {
 
+    private static final int EXPLAINED = 20;
+
     private final CommandContext context;
 
     @Mixin
@@ -98,11 +100,18 @@ public final class ListCommand implements Callable<Integer> {
             if (!streams.isEmpty()) {
                 terminal.data(System.lineSeparator() + StreamListEntry.text(streams.values()));
             }
-            graphs.stream()
+            List<GraphStatus> held = graphs.stream()
                     .filter(graph -> graph.condition().needsAttention())
                     .map(GraphSummary::status)
+                    .toList();
+            held.stream()
+                    .limit(EXPLAINED)
                     .forEach(status ->
                             terminal.say(status.id() + ": " + status.message().orElse("")));
+            if (held.size() > EXPLAINED) {
+                terminal.say("For the other " + (held.size() - EXPLAINED)
+                        + " graphs that are held up, see: akkord status GRAPH");
+            }
         }
     }
 

@@ -25,6 +25,7 @@ public final class Site implements ConsoleRoutes {
 
     private static final Duration OFTEN = Duration.ofMillis(500);
     private static final Duration EACH_SECOND = Duration.ofSeconds(1);
+    private static final Duration SELDOM = Duration.ofSeconds(2);
 
     private interface Answering {
         void answer(Exchange exchange, Query query, SignIn.Visitor visitor) throws IOException;
@@ -66,8 +67,8 @@ public final class Site implements ConsoleRoutes {
                         Route.Audience.BROWSERS,
                         exchange -> exchange.send(200, "text/html; charset=utf-8", Page.served())),
                 get("visitor", (exchange, query, visitor) -> send(exchange, json(visitor))),
-                get("graphs", pushed(EACH_SECOND, query -> Search.page(source, query))),
-                get("streams", pushed(EACH_SECOND, new StreamViews(source)::answer)),
+                get("graphs", pushed(SELDOM, query -> Search.page(source, query))),
+                get("streams", pushed(SELDOM, new StreamViews(source)::answer)),
                 get("running", pushed(EACH_SECOND, query -> activity.running())),
                 get("activity", pushed(EACH_SECOND, activity::ofGraph)),
                 get("nodes", pushed(EACH_SECOND, query -> Json.object().put("nodes", source.nodes()))),
