@@ -1,5 +1,6 @@
 package io.akkord.actors.admin;
 
+import io.akkord.persistence.checkpoint.CodeFiles;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -112,7 +113,9 @@ public final class AdminEndpoint {
                     .toList()));
         } else if (command instanceof AdminCommand.ReadStateFile read) {
             return fromFiles(() -> new AdminReply.StateBytes(stateFiles().read(read.file(), read.offset())));
-        }
+        } else if (command instanceof AdminCommand.ReadCode read) {
+CodeFiles code = new CodeFiles(node.settings().storage().checkpoints());
+return fromFiles(() -> new AdminReply.StateBytes(code.read(read.hash(), read.offset()))); }
         return CompletableFuture.completedStage(
                 command instanceof AdminCommand.LocateResults
                         ? new AdminReply.ResultsAt(node.settings().transfer().host(), node.transferPort())

@@ -1,5 +1,6 @@
 package io.akkord.actors.node;
 
+import io.akkord.core.graph.ProgramCode;
 import io.akkord.execution.code.CodeStore;
 import io.akkord.execution.code.SharedCode;
 import io.akkord.persistence.checkpoint.Bucket;
@@ -25,7 +26,7 @@ public record BucketCode(Bucket bucket, CodeStore gathered) implements SharedCod
         return place.directory()
                 .<SharedCode>map(CodeStore::among)
                 .orElseGet(() -> new BucketCode(
-                        new Bucket(new StoreLocation(place.resolve(FOLDER)), waits),
+                        new Bucket(new StoreLocation(place.resolve(ProgramCode.FOLDER)), waits),
                         new CodeStore(settings.code().kept())));
     }
 

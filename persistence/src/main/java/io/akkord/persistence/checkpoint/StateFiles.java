@@ -1,5 +1,10 @@
 package io.akkord.persistence.checkpoint;
 
+import java.io.DataInputStream;
+import java.io.EOFException;
+import java.io.OutputStream;
+import java.util.zip.CheckedOutputStream;
+import java.util.zip.CRC32C;
 import io.akkord.persistence.store.StoreLocation;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -47,10 +52,27 @@ public record StateFiles(StoreLocation checkpoints) {
 
     /** The part of a file that begins at an offset; empty if the file is missing. */
     public Optional<byte[]> read(String file, long offset) throws IOException {
-        try {
-            return Optional.of(ResultFiles.of(checkpoints, false).range(pathOf(file), offset, PART_BYTES));
-        } catch (NoSuchFileException deleted) {
-            return Optional.empty();
-        }
+        return new SupportFiles(checkpoints).part(pathOf(file), offset);
     }
+
+static boolean isPath(String path) {
+    String folder = CheckpointStore.STATE_FOLDER + "/";
+    return path.startsWith(folder) && NAME.matcher(path.substring(folder.length())).matches();
+}
+
+/** Whether a change log or a snapshot contradicts the checksum behind its format byte. The tables of RocksDB have no such header. */
+public boolean isDamaged(String file) throws IOException {
+    if (file.endsWith(".sst")) {
+        return false;
+    }
+    try (DataInputStream in = new DataInputStream(new SupportFiles(checkpoints).open(pathOf(file)))) {
+        in.skipNBytes(1);
+        int expected = in.readInt();
+        CRC32C crc = new CRC32C();
+        in.transferTo(new CheckedOutputStream(OutputStream.nullOutputStream(), crc));
+        return expected != (int) crc.getValue();
+    } catch (EOFException cutShort) {
+        return true;
+    }
+}
 }

@@ -1,5 +1,6 @@
 package io.akkord.persistence.manage;
 
+import io.akkord.persistence.checkpoint.StateFiles;
 import io.akkord.persistence.chain.Chain;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.JournalRecordSerializer;
@@ -27,18 +28,21 @@ import java.util.zip.CheckedOutputStream;
  * The file of a {@link GraphArchive}, written and read one record or result at a time. Big-endian: {@code AKEX} (4), format
  * 1 (4), persistence id; number (8) and hash (8) of the last record; how many records (4), each with wall time (8), length
  * (4) and bytes; how many results (4), each with task (4), length (4) and bytes; CRC32C of everything before (4).
+ *
+ * <p>A graph with sent code or stream state has format 2. The number of these files (4) follows the format, and the files follow the
+ * results, each with its path, its length (8) and its bytes.
  */
 record ArchiveFile(Path path) {
 
     private static final int MAGIC = 0x414B4558;
-    private static final int FORMAT = 1;
+    private static final int FORMAT = 2; private static final int WITHOUT_FILES = 1;
 
     static void write(FileChannel file, GraphArchive archive) throws IOException {
         CRC32C crc = new CRC32C();
         DataOutputStream out = new DataOutputStream(
                 new CheckedOutputStream(new BufferedOutputStream(Channels.newOutputStream(file)), crc));
         out.writeInt(MAGIC);
-        out.writeInt(FORMAT);
+        if (archive.files().size() == 0) { out.writeInt(WITHOUT_FILES); } else { out.writeInt(FORMAT); out.writeInt(archive.files().size()); }
         out.writeUTF(archive.persistenceId());
         out.writeLong(archive.end().number());
         out.writeLong(archive.end().hash());
@@ -50,7 +54,8 @@ record ArchiveFile(Path path) {
             out.writeInt(result.task());
             write(out, result.bytes());
         });
-        out.writeInt((int) crc.getValue());
+        writeEach(archive.files(), each -> { out.writeUTF(each.path()); out.writeLong(each.size()); each.content().writeTo(out); });
+out.writeInt((int) crc.getValue());
         out.flush();
     }
 
@@ -60,7 +65,9 @@ record ArchiveFile(Path path) {
     }
 
     private static <T> void writeAll(DataOutputStream out, Series<T> series, Writer<T> writer) throws IOException {
-        out.writeInt(series.size());
+        out.writeInt(series.size()); writeEach(series, writer); }
+
+private static <T> void writeEach(Series<T> series, Writer<T> writer) {
         series.forEach(each -> {
             try {
                 writer.write(each);
@@ -92,12 +99,12 @@ record ArchiveFile(Path path) {
     }
 
     /** A graph that is known to be in the file. */
-    GraphArchive archive(String persistenceId, ChainPosition end, int events, int results) {
+    GraphArchive archive(String persistenceId, ChainPosition end, int events, int results, int files) {
         return new GraphArchive(
                 persistenceId,
                 end,
                 new Series<>(events, consumer -> read(in -> readEvents(in, consumer))),
-                new Series<>(results, consumer -> read(in -> readResults(in, consumer))));
+                new Series<>(results, consumer -> read(in -> readResults(in, consumer))), new Series<>(files, consumer -> read(in -> readFiles(in, consumer))));
     }
 
     /** Reads the file, or the beginning of it. */
@@ -127,21 +134,20 @@ record ArchiveFile(Path path) {
         return true;
     }
 
-    private void requireFormat(DataInputStream in) throws IOException {
+    private int requireFormat(DataInputStream in) throws IOException {
         if (in.readInt() != MAGIC) {
             throw new UnreadableArchiveException(path + " is no exported graph", null);
         }
         int format = in.readInt();
-        if (format != FORMAT) {
+        if (format != FORMAT && format != WITHOUT_FILES) {
             throw new JournalVersionException(
                     path + " is an exported graph of format " + format + ", and this program knows " + FORMAT
                             + "; start an Akkord at least as new as the one that made it");
-        }
+        } return format;
     }
 
     private GraphArchive readEvents(DataInputStream in, Consumer<JournalEntry> consumer) throws IOException {
-        requireFormat(in);
-        String id = in.readUTF();
+        int files = requireFormat(in) == WITHOUT_FILES ? 0 : in.readInt(); String id = in.readUTF();
         ChainPosition end = new ChainPosition(in.readLong(), in.readLong());
         int events = in.readInt();
         for (long number = end.number() - events + 1; number <= end.number(); number++) {
@@ -149,7 +155,7 @@ record ArchiveFile(Path path) {
             consumer.accept(
                     new JournalEntry(number, JournalRecordSerializer.IDENTIFIER, bytes(in), "import", wallMillis));
         }
-        return archive(id, end, events, in.readInt());
+        return archive(id, end, events, in.readInt(), files);
     }
 
     private GraphArchive readResults(DataInputStream in, Consumer<StoredResult> consumer) throws IOException {
@@ -160,7 +166,20 @@ record ArchiveFile(Path path) {
         return archive;
     }
 
-    static byte[] bytes(DataInputStream in) throws IOException {
+    private GraphArchive readFiles(DataInputStream in, Consumer<GraphArchive.SupportFile> consumer) throws IOException {
+GraphArchive archive = readResults(in, result -> {});
+byte[] buffer = new byte[StateFiles.PART_BYTES];
+for (int i = 0; i < archive.files().size(); i++) {
+String name = in.readUTF();
+long size = in.readLong();
+consumer.accept(new GraphArchive.SupportFile(name, size, out -> {
+for (long left = size; left > 0; left -= buffer.length) {
+int length = (int) Math.min(left, buffer.length);
+in.readFully(buffer, 0, length);
+out.write(buffer, 0, length); } })); }
+return archive; }
+
+static byte[] bytes(DataInputStream in) throws IOException {
         byte[] bytes = new byte[in.readInt()];
         in.readFully(bytes);
         return bytes;

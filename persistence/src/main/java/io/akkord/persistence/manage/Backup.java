@@ -1,5 +1,9 @@
 package io.akkord.persistence.manage;
 
+import java.util.TreeMap;
+import io.akkord.persistence.checkpoint.StateFiles;
+import io.akkord.persistence.verify.BackupManifest;
+import io.akkord.persistence.checkpoint.SupportFiles;
 import io.akkord.api.GraphId;
 import io.akkord.api.StandingGraphs;
 import io.akkord.persistence.chain.ChainPosition;
@@ -33,7 +37,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Copies the journal of a running cluster, with its stored results, into a directory that a coordinator can start from.
+ * Copies the journal of a running cluster, with its stored results, sent code and stream state, into a directory that a coordinator can start from.
  *
  * <p>Each history is copied up to one of its commits, so it is what a crash at that moment would have left. Histories do not depend
  * on each other's state, but may name graphs that began meanwhile, as a schedule names its runs: the ids are listed a second time. The
@@ -58,6 +62,8 @@ public final class Backup {
      * @param missing stored results that are left out, for people
      * @param stateBytes the size of the streams' state files
      * @param brokenStreams for each stream that cannot continue from the backup, the reason
+     * @param programs the number of programs whose sent code was copied
+     * @param missingCode the graphs whose sent code is left out, for people
      */
     public record Report(
             int graphs,
@@ -67,14 +73,14 @@ public final class Backup {
             List<Damage> damaged,
             List<String> missing,
             long stateBytes,
-            Map<String, String> brokenStreams) {}
+            Map<String, String> brokenStreams, int programs, List<String> missingCode) {}
 
     private final Path directory;
     private final Optional<ResultSource> source;
-    private final RunningStreams streams;
+    private final BackupSource cluster;
     private final Set<String> seenStreams = new HashSet<>();
     private final Map<String, String> brokenStreams = new LinkedHashMap<>();
-    private final CheckpointStore checkpoints;
+    private final CheckpointStore checkpoints; private final StoreLocation store; private final CodeCopies code;
     private final Set<String> seen = new HashSet<>(Set.of(CatalogueHistory.ID));
     private final Map<String, ChainPosition> ends = new LinkedHashMap<>();
     private final List<CatalogueEvent.GraphOpened> open = new ArrayList<>();
@@ -86,11 +92,11 @@ public final class Backup {
     private long results;
     private long stateBytes;
 
-    private Backup(Path directory, Optional<ResultSource> source, RunningStreams streams) {
-        this.streams = streams;
+    private Backup(Path directory, Optional<ResultSource> source, BackupSource cluster) {
+        this.cluster = cluster;
         this.directory = directory;
         this.source = source;
-        this.checkpoints = new CheckpointStore(StoreLocation.of(directory.resolve("checkpoints")));
+        this.store = StoreLocation.of(directory.resolve("checkpoints")); this.checkpoints = new CheckpointStore(store); this.code = new CodeCopies(cluster, store);
     }
 
     /**
@@ -101,7 +107,7 @@ public final class Backup {
      * @throws JournalUnavailableException if the directory is there already, or cannot be written
      */
     public static Report take(
-            Supplier<GraphJournal> journal, Optional<ResultSource> results, RunningStreams streams, Path directory) {
+            Supplier<GraphJournal> journal, Optional<ResultSource> results, BackupSource cluster, Path directory) {
         Path target = directory.toAbsolutePath().normalize();
         if (Files.exists(target, LinkOption.NOFOLLOW_LINKS)) {
             throw new JournalUnavailableException(target + " is there already; name a new directory for the backup");
@@ -110,7 +116,7 @@ public final class Backup {
             Path above = Files.createDirectories(Objects.requireNonNull(target.getParent()));
             Path unfinished = Files.createTempDirectory(above, target.getFileName() + ".unfinished-");
             try {
-                Report report = new Backup(unfinished, results, streams).write(journal);
+                Report report = new Backup(unfinished, results, cluster).write(journal);
                 Files.move(unfinished, target);
                 DurableFiles.sync(above);
                 return report;
@@ -139,18 +145,35 @@ public final class Backup {
             ends.put(CatalogueHistory.ID, catalogue.end());
         }
         new HighWaterMarkChanges(Set.of(), ends).carryOut(HighWaterMark.directoryBeside(copy));
-        DurableFiles.deleteTree(spools());
+        DurableFiles.deleteTree(spools()); writeManifest();
         DurableFiles.sync(directory);
         return new Report(
-                open.size() + closed.size(), open.size(), events, results, damaged, missing, stateBytes, brokenStreams);
+                open.size() + closed.size(), open.size(), events, results, damaged, missing, stateBytes, brokenStreams, code.programs(), code.lacking()); }
+
+private void writeManifest() throws IOException {
+    StateFiles state = new StateFiles(store);
+    Map<String, Long> checksums = new TreeMap<>();
+    for (String stream : seenStreams) {
+        for (String file : state.of(stream)) {
+            checksums.put(file, new SupportFiles(store).checksum(StateFiles.pathOf(file)));
+            if (state.isDamaged(file)) {
+                brokenStreams.putIfAbsent(stream, StateFiles.pathOf(file) + " is damaged");
+            }
+        }
     }
+    List<String> flaws = new ArrayList<>();
+    damaged.forEach(damage -> flaws.add("the damaged history " + damage.persistenceId() + " was left out"));
+    brokenStreams.forEach((stream, flaw) -> flaws.add("stream " + stream + " is not whole: " + flaw));
+    long journal = BackupManifest.digest(ends.keySet(), id -> Objects.requireNonNull(ends.get(id)).number());
+    new BackupManifest(journal, checksums, flaws).writeBeside(directory.resolve("journal"));
+}
 
     /** After the histories, because a graph gets the record of its name before it loses its history. */
     private static void copyNames(GraphJournal opened, LevelDbRewriter.NewJournal target, Path copy)
             throws IOException {
         try (GraphJournal histories = opened) {
             if (target.addNames(histories::forEachName) > 0 || histories.isOfNewestCluster()) {
-                // Only the newest version keeps names and rewinds streams with state files.
+                // Only the newest version keeps names and rewinds cluster with state files.
                 new LevelDbVersion(copy).raise();
             }
         }
@@ -171,7 +194,7 @@ public final class Backup {
                     new Copying(histories, id, target).run();
                 } else if (stream.isPresent() && seenStreams.add(stream.get())) {
                     StreamCopy.Outcome copy = new StreamCopy(
-                                    stream.get(), streams, directory.resolve("checkpoints"), spools())
+                                    stream.get(), cluster, directory.resolve("checkpoints"), spools())
                             .take(journal);
                     for (Map.Entry<String, HistoryCopy> round : copy.histories().entrySet()) {
                         new Copying(histories, round.getKey(), target).add(round.getValue(), Optional.empty());
@@ -214,7 +237,8 @@ public final class Backup {
                 damaged.add(history.damage().get());
             } else if (!history.isEmpty()) {
                 stored.ifPresent(from -> copyResults(from, history));
-                target.add(id, history.events());
+                for (String program : history.programs()) { code.add(graph(), program); }
+target.add(id, history.events());
                 note(history);
             }
         }

@@ -1,5 +1,9 @@
 package io.akkord.persistence.manage;
 
+import io.akkord.persistence.store.StoreLocation;
+import io.akkord.persistence.checkpoint.SupportFiles;
+import io.akkord.persistence.store.JournalUnavailableException;
+import io.akkord.storage.Storage;
 import io.akkord.api.AkkordException;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.checkpoint.DurableFiles;
@@ -16,9 +20,17 @@ import org.jspecify.annotations.Nullable;
  * @param end the last record's place in the chain
  * @param events the records, without a gap
  * @param results stored results
+ * @param files its sent code, and the state of its stream
  */
 public record GraphArchive(
-        String persistenceId, ChainPosition end, Series<JournalEntry> events, Series<StoredResult> results) {
+        String persistenceId, ChainPosition end, Series<JournalEntry> events, Series<StoredResult> results, Series<SupportFile> files) {
+
+/** One of the {@link SupportFiles}. If it comes from an archive, its content must be read exactly once, while it is handed over. */
+public record SupportFile(String path, long size, Storage.Content content) {
+void storeIn(StoreLocation checkpoints) {
+try { new SupportFiles(checkpoints).write(path, content); } catch (IOException e) {
+throw new JournalUnavailableException(path + " cannot be stored in " + checkpoints + ": " + e, e); } } }
+
 
     /** What a task gave. */
     public record StoredResult(int task, byte[] bytes) {}
@@ -39,7 +51,7 @@ public record GraphArchive(
      */
     public GraphArchive writeTo(Path file) throws IOException {
         DurableFiles.write(file, channel -> ArchiveFile.write(channel, this));
-        return new ArchiveFile(file).archive(persistenceId, end, events.size(), results.size());
+        return new ArchiveFile(file).archive(persistenceId, end, events.size(), results.size(), files.size());
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.akkord.persistence.manage;
 
+import io.akkord.persistence.verify.CodeLedger;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -39,14 +40,14 @@ public final class GraphTransfer {
     private final String place;
     private final Supplier<GraphJournal> open;
     private final Supplier<HistoryEdit> edits;
-    private final CheckpointStore checkpoints;
+    private final StoreLocation store; private final CheckpointStore checkpoints;
 
     private GraphTransfer(
-            String place, Supplier<GraphJournal> open, Supplier<HistoryEdit> edits, CheckpointStore checkpoints) {
+            String place, Supplier<GraphJournal> open, Supplier<HistoryEdit> edits, StoreLocation store) {
         this.place = place;
         this.open = open;
         this.edits = edits;
-        this.checkpoints = checkpoints;
+        this.store = store; this.checkpoints = new CheckpointStore(store);
     }
 
     /** Of one coordinator's directories. */
@@ -55,7 +56,7 @@ public final class GraphTransfer {
                 journal.toString(),
                 () -> JournalEdit.read(journal),
                 () -> JournalEdit.open(journal),
-                new CheckpointStore(checkpoints));
+                checkpoints);
     }
 
     /** Of a database and the place of the stored results. */
@@ -64,22 +65,23 @@ public final class GraphTransfer {
                 database.toString(),
                 () -> GraphJournal.open(database),
                 () -> PostgresEdit.open(database),
-                new CheckpointStore(checkpoints));
+                checkpoints);
     }
 
     /**
      * Writes the graph as it is into a file; results that cannot be trusted are left out, and their tasks would run again.
      *
      * @param leftOut is told of each result that is left out, and why
+     * @param lacking is told likewise of sent code and stream state
      * @throws GraphRejectedException if its history is damaged
      */
-    public GraphArchive take(GraphId graph, Path file, Consumer<String> leftOut) throws IOException {
+    public GraphArchive take(GraphId graph, Path file, Consumer<String> leftOut, Consumer<String> lacking) throws IOException {
         try (GraphJournal histories = open.get()) {
             String id = GraphHistories.idOf(graph);
             int[] events = new int[1];
-            CheckpointLedger stored = new CheckpointLedger();
+            CheckpointLedger stored = new CheckpointLedger(); CodeLedger sent = new CodeLedger();
             Optional<Damage> damage = histories.forEach(id, GraphEventSchema.INSTANCE, event -> {
-                stored.apply(event.event());
+                stored.apply(event.event()); sent.apply(event.event());
                 events[0]++;
             });
             damage.ifPresent(found -> {
@@ -88,7 +90,7 @@ public final class GraphTransfer {
             HistoryVerifier<GraphEvent> verifier = new HistoryVerifier<>(id, GraphEventSchema.INSTANCE, null);
             histories.forEachStored(id, verifier::next);
             Series<JournalEntry> all = new Series<>(events[0], consumer -> histories.forEachStored(id, consumer));
-            return new GraphArchive(id, verifier.head(), all, results(graph, stored, leftOut)).writeTo(file);
+            NeededFiles files = new NeededFiles(store, lacking); files.add(graph, sent.programs(graph)); return new GraphArchive(id, verifier.head(), all, results(graph, stored, leftOut), files.all()).writeTo(file);
         }
     }
 
@@ -121,7 +123,7 @@ public final class GraphTransfer {
             Optional<ChainPosition> present = end(edit.histories(), archive.persistenceId());
             if (present.isPresent()) {
                 if (present.get().equals(archive.end())) {
-                    return false;
+                    archive.files().forEach(file -> file.storeIn(store)); return false;
                 }
                 throw new GraphRejectedException("graph " + graph + " is in " + place + " already, and ends at "
                         + present.get() + ", the file's at " + archive.digest()
@@ -132,7 +134,7 @@ public final class GraphTransfer {
                 checkpoints.setAside(graph);
             }
             archive.results().forEach(result -> checkpoints.store(graph, result.task(), result.bytes()));
-            CatalogueHistory catalogue = CatalogueHistory.read(edit.histories());
+            archive.files().forEach(file -> file.storeIn(store)); CatalogueHistory catalogue = CatalogueHistory.read(edit.histories());
             edit.put(archive.persistenceId(), archive.events(), archive.end())
                     .put(
                             CatalogueHistory.ID,

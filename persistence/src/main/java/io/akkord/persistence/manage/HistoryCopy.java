@@ -1,5 +1,8 @@
 package io.akkord.persistence.manage;
 
+import java.util.List;
+import io.akkord.persistence.verify.CodeLedger;
+import io.akkord.persistence.store.GraphHistories;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.Damage;
@@ -31,6 +34,7 @@ import java.util.function.Consumer;
  * @param isEmpty whether there is nothing, or nothing but the record that the graph was deleted
  * @param outcome how the graph has ended, if it has
  * @param stored task numbers and CRC32C of the stored results that it names
+ * @param programs the hashes of the sent code that it may still run
  */
 record HistoryCopy(
         Series<JournalEntry> events,
@@ -38,7 +42,7 @@ record HistoryCopy(
         Optional<Damage> damage,
         boolean isEmpty,
         Optional<GraphEvent.GraphCompleted> outcome,
-        Map<Integer, Integer> stored) {
+        Map<Integer, Integer> stored, List<String> programs) {
 
     static HistoryCopy of(GraphJournal histories, String id, Path spool) throws IOException {
         Reading reading = new Reading(id);
@@ -49,18 +53,27 @@ record HistoryCopy(
             });
         }
         int count = reading.count;
-        return new HistoryCopy(
-                new Series<>(count, consumer -> read(spool, count, consumer)),
+        return of(histories, id, reading, new Series<>(count, consumer -> read(spool, count, consumer))); }
+
+/** The history of a journal that does not change needs no file. Its events can be read while the journal is open. */
+static HistoryCopy inPlace(GraphJournal histories, String id) {
+Reading reading = new Reading(id);
+histories.forEachStored(id, reading::take);
+return of(histories, id, reading, new Series<>(reading.count, consumer -> histories.forEachStored(id, consumer))); }
+
+private static HistoryCopy of(GraphJournal histories, String id, Reading reading, Series<JournalEntry> events) {
+return new HistoryCopy(events,
                 reading.verifier.head(),
                 reading.verifier.end(histories.highestSequenceNumber(id)),
-                count == 0 || reading.isPruned,
+                events.size() == 0 || reading.isPruned,
                 reading.outcome,
-                reading.ledger.digests());
+                reading.ledger.digests(), GraphHistories.isGraph(id) ? reading.code.programs(GraphHistories.graphOf(id)) : List.of());
     }
 
     private static final class Reading {
         final HistoryVerifier<?> verifier;
         final CheckpointLedger ledger = new CheckpointLedger();
+final CodeLedger code = new CodeLedger();
         Optional<GraphEvent.GraphCompleted> outcome = Optional.empty();
         boolean isPruned;
         int count;
@@ -72,7 +85,7 @@ record HistoryCopy(
         void take(JournalEntry entry) {
             count++;
             if (verifier.next(entry).map(StoredEvent::event).orElse(null) instanceof GraphEvent event) {
-                ledger.apply(event);
+                ledger.apply(event); code.apply(event);
                 isPruned = event instanceof GraphEvent.GraphPruned;
                 outcome = GraphEvent.endAfter(event, outcome);
             }

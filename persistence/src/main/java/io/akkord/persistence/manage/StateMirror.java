@@ -1,5 +1,7 @@
 package io.akkord.persistence.manage;
 
+import io.akkord.persistence.checkpoint.SupportFiles;
+import io.akkord.persistence.store.StoreLocation;
 import io.akkord.api.Results;
 import io.akkord.api.internal.DaemonThreads;
 import io.akkord.persistence.checkpoint.DurableFiles;
@@ -23,11 +25,11 @@ import java.util.stream.Stream;
 final class StateMirror {
     private static final int AT_A_TIME = 4;
 
-    private final RunningStreams cluster;
+    private final BackupSource cluster;
     private final Path checkpoints;
     private final Map<String, Long> sizes = new ConcurrentHashMap<>();
 
-    StateMirror(RunningStreams cluster, Path checkpoints) {
+    StateMirror(BackupSource cluster, Path checkpoints) {
         this.cluster = cluster;
         this.checkpoints = checkpoints;
     }
@@ -62,14 +64,8 @@ final class StateMirror {
     private void fetch(String file) {
         Path copy = checkpoints.resolve(StateFiles.pathOf(file));
         try {
-            DurableFiles.makeFolder(copy.resolveSibling(""));
-            DurableFiles.write(copy, out -> {
-                byte[] part;
-                do {
-                    part = cluster.stateFilePart(file, out.position()).orElseThrow(() -> new NoSuchFileException(file));
-                    Channels.newOutputStream(out).write(part);
-                } while (part.length == StateFiles.PART_BYTES);
-            });
+            SupportFiles.Parts parts = offset -> cluster.stateFilePart(file, offset);
+new SupportFiles(StoreLocation.of(checkpoints)).write(StateFiles.pathOf(file), parts::writeTo);
             sizes.put(file, Files.size(copy));
         } catch (NoSuchFileException deleted) {
             // The caller finds that the file has no size.

@@ -33,14 +33,14 @@ final class StreamCopy {
     record Outcome(Map<String, HistoryCopy> histories, long stateBytes, Optional<String> flaw) {}
 
     private final String stream;
-    private final RunningStreams cluster;
+    private final BackupSource cluster;
     private final StateMirror state;
     private final CheckpointStore results;
     private final Path spools;
     private final Map<String, HistoryCopy> histories = new LinkedHashMap<>();
 
     /** @param spools a folder for the histories, which they are read from until the next stream is copied */
-    StreamCopy(String stream, RunningStreams cluster, Path checkpoints, Path spools) {
+    StreamCopy(String stream, BackupSource cluster, Path checkpoints, Path spools) {
         this.stream = stream;
         this.cluster = cluster;
         this.state = new StateMirror(cluster, checkpoints);

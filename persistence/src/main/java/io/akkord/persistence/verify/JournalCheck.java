@@ -41,15 +41,15 @@ public final class JournalCheck {
 
     private final Path journal;
     private final LocalSnapshots snapshots;
-    private final CheckpointStore checkpoints;
+    private final StoreCheck store;
     private final DatabaseFiles files;
     private final Consumer<Finding> findings;
     private boolean historiesWhole = true;
 
-    private JournalCheck(Path journal, Path snapshots, StoreLocation checkpoints, Consumer<Finding> findings) {
+    private JournalCheck(Path journal, Path snapshots, StoreCheck store, Consumer<Finding> findings) {
         this.journal = journal;
         this.snapshots = new LocalSnapshots(snapshots);
-        this.checkpoints = new CheckpointStore(checkpoints);
+        this.store = store;
         this.files = DatabaseFiles.read(journal);
         this.findings = findings;
     }
@@ -64,11 +64,11 @@ public final class JournalCheck {
     public static void run(
             Path journal,
             Path snapshots,
-            StoreLocation checkpoints,
-            Predicate<String> wanted,
-            Consumer<Finding> findings) {
-        new JournalCheck(journal, snapshots, checkpoints, findings).run(wanted);
-    }
+            StoreCheck store, Predicate<String> wanted, Consumer<Finding> findings) { new JournalCheck(journal, snapshots, store, findings).run(wanted); }
+
+/** As above, for a caller that cannot decode values. */
+public static void run(Path journal, Path snapshots, StoreLocation checkpoints, Predicate<String> wanted, Consumer<Finding> findings) {
+run(journal, snapshots, new StoreCheck(checkpoints, bytes -> null), wanted, findings); }
 
     /** Checks the histories of a journal that has no files of its own, such as one in a database. */
     public static void run(GraphJournal histories, Predicate<String> wanted, Consumer<Finding> findings) {
@@ -118,7 +118,8 @@ public final class JournalCheck {
             ids.forEach(id -> check(histories, id));
             checkNames(histories, wanted, finding -> tell(histories, finding));
             StateCheck.run(histories, id -> historiesWhole && wanted.test(id), finding -> tell(histories, finding));
-            if (!files.damages().isEmpty()) {
+            if (historiesWhole) { checkStreams(histories, wanted); }
+if (!files.damages().isEmpty()) {
                 histories.requireUnchanged();
             }
         } catch (JournalUnavailableException e) {
@@ -146,19 +147,19 @@ public final class JournalCheck {
     }
 
     private void check(GraphJournal histories, String id) {
-        CheckpointLedger stored = new CheckpointLedger();
+        CheckpointLedger stored = new CheckpointLedger(); CodeLedger sent = new CodeLedger();
         long[] events = new long[1];
         Optional<Damage> damage = histories.forEach(id, schemaOf(id), event -> {
             events[0] = event.number();
             if (event.event() instanceof GraphEvent fact) {
-                stored.apply(fact);
+                stored.apply(fact); sent.apply(fact);
             }
         });
         historiesWhole &= damage.isEmpty();
         tell(histories, new Finding.History(id, events[0], damage, damage.flatMap(found -> place(histories, found))));
         checkSnapshots(histories, id);
         if (GraphHistories.isGraph(id)) {
-            checkCheckpoints(histories, GraphHistories.graphOf(id), stored);
+            store.graph(GraphHistories.graphOf(id), stored, sent, finding -> tell(histories, finding));
         }
     }
 
@@ -192,12 +193,15 @@ public final class JournalCheck {
         });
     }
 
-    private void checkCheckpoints(GraphJournal histories, GraphId graph, CheckpointLedger stored) {
-        stored.digests()
-                .forEach((task, digest) -> tell(
-                        histories,
-                        new Finding.Checkpoint(graph.value(), task, checkpoints.problem(graph, task, digest))));
-    }
+    private void checkStreams(GraphJournal histories, Predicate<String> wanted) {
+try {
+Optional<BackupManifest> manifest = BackupManifest.of(histories, journal);
+store.streams(histories).run(wanted, manifest.map(BackupManifest::stateFiles).orElse(Map.of()), finding -> tell(histories, finding));
+if (histories.persistenceIds().stream().allMatch(wanted)) {
+String backup = journal.toAbsolutePath().resolveSibling("").toString();
+manifest.map(BackupManifest::flaws).orElse(List.of()).forEach(flaw -> findings.accept(new Finding.Support("backup", backup, Optional.of(flaw))));
+}
+} catch (IOException e) { throw new UncheckedIOException("the manifest of the backup beside " + journal + " cannot be read", e); } }
 
     /** What seems to be damaged may only have changed since the journal was copied. */
     private void tell(GraphJournal histories, Finding finding) {

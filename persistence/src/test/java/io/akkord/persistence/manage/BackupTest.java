@@ -1,5 +1,6 @@
 package io.akkord.persistence.manage;
 
+import io.akkord.persistence.checkpoint.CodeFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
@@ -79,7 +80,7 @@ class BackupTest {
     }
 
     /** Each round writes a state file of several parts, and deletes the previous file and the round before the last. */
-    private final class MovingStream implements RunningStreams {
+    private final class MovingStream implements BackupSource {
         final byte[] content = new byte[2 * StateFiles.PART_BYTES];
         int round = 1;
         int movesLeft;
@@ -137,6 +138,8 @@ class BackupTest {
         public Optional<byte[]> read(GraphId graph, int task) {
             return Optional.of(VALUE);
         }
+
+@Override public Optional<byte[]> codePart(String hash, long offset) { return assertDoesNotThrow(() -> new CodeFiles(liveState().checkpoints()).read(hash, offset)); }
     }
 
     private StateFiles liveState() {
@@ -191,7 +194,7 @@ class BackupTest {
             return Optional.empty();
         });
 
-        assertThat(report).isEqualTo(new Backup.Report(1, 1, 1, 0, List.of(), List.of(), 0, Map.of()));
+        assertThat(report).isEqualTo(new Backup.Report(1, 1, 1, 0, List.of(), List.of(), 0, Map.of(), 0, List.of()));
         assertThat(copied()).containsExactlyInAnyOrder("graph|new", "catalogue");
     }
 

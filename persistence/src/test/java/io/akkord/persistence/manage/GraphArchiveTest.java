@@ -63,7 +63,7 @@ class GraphArchiveTest {
         });
         Path file = directory.resolve("file");
 
-        new GraphArchive(fixture.persistenceId(), fixture.end(), fixture.events(), results).writeTo(file);
+        new GraphArchive(fixture.persistenceId(), fixture.end(), fixture.events(), results, fixture.files()).writeTo(file);
 
         assertThat(all(GraphArchive.read(file).results()))
                 .hasSize(10)

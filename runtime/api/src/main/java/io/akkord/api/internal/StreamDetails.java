@@ -32,10 +32,7 @@ public record StreamDetails(long stateBytes, long losses, String waitsFor) {
 
     private static StreamDetails of(Session session, GraphStatus round) {
         try {
-            Map<?, ?> output =
-                    (Map<?, ?>) Results.await(session.attach(round.id()).result(OUTPUT));
-            return new StreamDetails(
-                    number(output, "stateBytes"), number(output, "losses"), String.valueOf(output.get("waitsFor")));
+            return of((Map<?, ?>) Results.await(session.attach(round.id()).result(OUTPUT)));
         } catch (GraphNotFoundException noSuchOutput) {
             // A round of cluster version 2 has none. If the round itself is gone, this throws again.
             Results.await(session.attach(round.id()).status());
@@ -43,7 +40,10 @@ public record StreamDetails(long stateBytes, long losses, String waitsFor) {
         }
     }
 
-    private static long number(Map<?, ?> output, String name) {
+    /** The inverse of {@link #toOutput}. */
+public static StreamDetails of(Map<?, ?> output) { return new StreamDetails(number(output, "stateBytes"), number(output, "losses"), String.valueOf(output.get("waitsFor"))); }
+
+private static long number(Map<?, ?> output, String name) {
         return output.get(name) instanceof Long value ? value : 0;
     }
 

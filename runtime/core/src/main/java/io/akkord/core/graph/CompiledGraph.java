@@ -186,7 +186,10 @@ public final class CompiledGraph {
         operationTable.set(0, first.withProgram(first.program().replacedBy(hash)));
     }
 
-    public int operationCount() {
+    /** The program that the graph runs with. */
+public ProgramCode program() { return operationCount() == 0 ? ProgramCode.NONE : operationAt(0).program(); }
+
+public int operationCount() {
         return operationTable.size();
     }
 

@@ -127,4 +127,7 @@ public record GraphSegment(
                 inputParts,
                 merged);
     }
+
+/** The program that the first segment of a graph names. */
+public ProgramCode program() { return operationTable.isEmpty() ? ProgramCode.NONE : operationTable.get(0).program(); }
 }

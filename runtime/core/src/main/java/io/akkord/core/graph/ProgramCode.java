@@ -21,7 +21,10 @@ public record ProgramCode(String hash, String hindrance, List<ClassVersion> clas
     /** Of a program that sends no code. */
     public static final ProgramCode NONE = new ProgramCode("", "", List.of());
 
-    private static final String BY = "\nSubmitted by ";
+    /** The folder of the checkpoint store that holds sent code. The key of a graph never begins with a dot. */
+public static final String FOLDER = ".code";
+
+private static final String BY = "\nSubmitted by ";
     private static final String WITH = " with ";
 
     /** A class as the program has it; the fingerprint is 0 if it holds no operation. */

@@ -1,5 +1,6 @@
 package io.akkord.execution.code;
 
+import io.akkord.core.graph.ProgramCode;
 import io.akkord.api.scratch.Fsync;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -45,7 +46,7 @@ public final class CodeStore implements SharedCode {
 
     /** The one of a cluster, in the directory of its stored results. */
     public static CodeStore among(Path checkpoints) {
-        return new CodeStore(checkpoints.resolve(FOLDER));
+        return new CodeStore(checkpoints.resolve(ProgramCode.FOLDER));
     }
 
     /** Whether a text can be the name of a file. */

@@ -7,8 +7,7 @@ import java.util.List;
 /** The {@link CodeFile}s that all nodes of a cluster reach. Safe for use by several threads and processes. */
 public interface SharedCode {
 
-    /** Its folder among the stored results: no graph has a name that begins with a dot. */
-    String FOLDER = ".code";
+    
 
     /** Those of the files that are not here. */
     List<String> lacking(List<String> hashes) throws IOException;

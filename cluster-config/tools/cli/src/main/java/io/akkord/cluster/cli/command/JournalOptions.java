@@ -1,5 +1,7 @@
 package io.akkord.cluster.cli.command;
 
+import io.akkord.persistence.manage.Restore;
+import io.akkord.cluster.tls.OwnerOnly;
 import com.typesafe.config.Config;
 import io.akkord.actors.measure.MeasurementFiles;
 import io.akkord.api.GraphNotFoundException;
@@ -75,7 +77,10 @@ public final class JournalOptions {
         return directory != null || conf != null || !profiles.isEmpty();
     }
 
-    /** The journal that should have a graph, if there is any journal; one that was asked for must be there. */
+    /** Whether the given settings say where the checkpoint store is. */
+public boolean namesCheckpoints() { return directory != null || written("directory").isPresent() || ConfigLayers.writtenText(given(), "akkord.storage.checkpoints").isPresent(); }
+
+/** The journal that should have a graph, if there is any journal; one that was asked for must be there. */
     public Optional<Path> find(String graph) {
         return directory != null || runOf(graph, HOME).isPresent() || Files.isDirectory(HOME.resolve("journal"))
                 ? Optional.of(journalOf(graph))
@@ -237,7 +242,13 @@ public final class JournalOptions {
                 .orElseGet(() -> new GraphTransfer(journal.get(), checkpointsBeside(journal.get())));
     }
 
-    /** The journal in words. */
+    /** What puts a backup into the journal, which is made if it is a directory that does not exist. */
+public Restore restore() throws IOException {
+if (database().isEmpty()) { OwnerOnly.directory(directory == null ? home() : directory); }
+makeJournalIfMissing();
+return database().map(database -> Restore.into(database, checkpoints(""))).orElseGet(() -> Restore.into(journal(), checkpoints(""))); }
+
+/** The journal in words. */
     public String place() {
         return database().map(PostgresAccess::toString).orElseGet(() -> journal()
                 .toString());

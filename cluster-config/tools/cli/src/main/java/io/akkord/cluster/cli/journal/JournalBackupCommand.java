@@ -1,5 +1,8 @@
 package io.akkord.cluster.cli.journal;
 
+import io.akkord.core.graph.ProgramCode;
+import java.util.List;
+import io.akkord.api.internal.RuntimeSession;
 import io.akkord.cluster.cli.command.ClusterOptions;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.JournalSource;
@@ -23,8 +26,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "backup",
         description = {
-            "Copy the journal of a running cluster, with its stored results and the state of streams, into a new directory.",
-            "To restore, start a coordinator with a copy of that as its --directory."
+            "Copy the journal of a running cluster, with its stored results, sent code and the state of streams, into a new directory.",
+            "\"akkord journal restore\" puts it back."
         })
 final class JournalBackupCommand implements Callable<Integer> {
 
@@ -40,7 +43,7 @@ final class JournalBackupCommand implements Callable<Integer> {
     @Option(
             names = "--journal-only",
             description =
-                    "Leave the stored results out, as for a bucket that is kept anyway. Streams are still copied whole.")
+                    "Leave the stored results out, as for a bucket that is kept anyway. Sent code and streams are still copied.")
     private boolean journalOnly;
 
     JournalBackupCommand(CommandContext context) {
@@ -55,13 +58,15 @@ final class JournalBackupCommand implements Callable<Integer> {
             Backup.Report report = Backup.take(
                     () -> JournalSource.journalOf(access),
                     results,
-                    new ClusterStreams(access.session(), access.admin()),
+                    new ClusterBackupSource(access.session(), access.admin()),
                     directory);
             if (cluster.json()) {
                 context.terminal().data(json(report));
             }
             say(report, context.terminal());
-            return report.missing().isEmpty() && report.brokenStreams().isEmpty()
+            boolean servesCode = RuntimeSession.of(access.session()).hasNewestVersion();
+sayMissingCode(report.missingCode(), servesCode);
+return report.missing().isEmpty() && (report.missingCode().isEmpty() || !servesCode) && report.brokenStreams().isEmpty()
                     ? ExitCode.of(report.damaged())
                     : ExitCode.DAMAGED;
         }
@@ -74,7 +79,7 @@ final class JournalBackupCommand implements Callable<Integer> {
                 .put("unfinished", report.unfinished())
                 .put("events", report.events())
                 .put("results", copied(report))
-                .put("stateBytes", report.stateBytes())
+                .put("programs", report.programs()).put("missingCode", report.missingCode()).put("stateBytes", report.stateBytes())
                 .put("brokenStreams", report.brokenStreams().keySet())
                 .put("missing", report.missing())
                 .put(
@@ -89,18 +94,8 @@ final class JournalBackupCommand implements Callable<Integer> {
     private void say(Backup.Report report, Terminal terminal) {
         terminal.say("Copied " + report.graphs() + " graphs (" + report.unfinished() + " unfinished), "
                 + report.events() + " events and " + copied(report) + " stored results to " + directory);
-        terminal.say(
-                journalOnly
-                        ? "A restore also needs akkord.storage.checkpoints, with " + report.results()
-                                + " stored results and the code that programs have sent"
-                        : "Code that programs have sent is not in it: if workers run such, copy the folder "
-                                + SharedCode.FOLDER + " of akkord.storage.checkpoints to "
-                                + directory.resolve("checkpoints"));
-        if (report.stateBytes() > 0) {
-            terminal.say("The state of streams, " + HumanFormat.bytes(report.stateBytes())
-                    + ", is in the hidden folder "
-                    + directory.resolve("checkpoints").resolve(CheckpointStore.STATE_FOLDER) + "; restore that too");
-        }
+        terminal.say("The backup has the sent code of " + report.programs() + " programs, and " + HumanFormat.bytes(report.stateBytes()) + " of stream state");
+if (journalOnly) { terminal.say("A restore also needs akkord.storage.checkpoints, with " + report.results() + " stored results"); }
         report.brokenStreams()
                 .forEach((stream, flaw) -> terminal.error("stream " + stream + " is not whole in the backup: " + flaw));
         report.damaged().forEach(damage -> terminal.error("left out of the backup: " + damage.message()));
@@ -111,4 +106,10 @@ final class JournalBackupCommand implements Callable<Integer> {
                             + "; check that all nodes share akkord.storage.checkpoints");
         }
     }
+
+private void sayMissingCode(List<String> graphs, boolean servesCode) {
+if (!graphs.isEmpty()) {
+context.terminal().error("the backup lacks the sent code of " + graphs.size() + " graphs, the first being " + graphs.get(0)
++ (servesCode ? ". The coordinator does not have it intact; run the program again, which sends it, or delete these graphs"
+: ". A cluster hands out code only after \"akkord upgrade\"; copy the folder " + ProgramCode.FOLDER + " of akkord.storage.checkpoints to " + directory.resolve("checkpoints"))); } }
 }

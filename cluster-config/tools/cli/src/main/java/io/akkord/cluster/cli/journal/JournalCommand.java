@@ -30,7 +30,7 @@ public final class JournalCommand implements Runnable {
                 .add("verify", () -> new JournalVerifyCommand(context))
                 .addContributions("journal")
                 .add("backup", () -> new JournalBackupCommand(context))
-                .add("export", () -> new JournalExportCommand(context))
+                .add("restore", () -> new JournalRestoreCommand(context)).add("export", () -> new JournalExportCommand(context))
                 .add("import", () -> new JournalImportCommand(context))
                 .add("prune", () -> new JournalPruneCommand(context))
                 .add("compact", () -> new JournalCompactCommand(context))

@@ -21,7 +21,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Writes a graph into one file. */
-@Command(name = "export", description = "Write a graph, with its events and stored results, into one checked file.")
+@Command(name = "export", description = "Write a graph, with its events, stored results, sent code and stream state, into one checked file.")
 final class JournalExportCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -46,13 +46,15 @@ final class JournalExportCommand implements Callable<Integer> {
             JournalOptions.persistenceId(histories, graph.name());
         }
         List<String> leftOut = new ArrayList<>();
-        GraphArchive archive = options.transfer(() -> options.journalOf(graph.name()))
-                .take(new GraphId(graph.name()), file, leftOut::add);
+        List<String> missingFiles = new ArrayList<>(); GraphArchive archive = options.transfer(() -> options.journalOf(graph.name()))
+                .take(new GraphId(graph.name()), file, leftOut::add, missingFiles::add);
         context.terminal()
                 .say("Wrote " + archive.events().size() + " events and "
                         + archive.results().size() + " stored results of " + graph.name() + " to " + file + ", digest "
                         + archive.digest());
-        if (!leftOut.isEmpty()) {
+        if (archive.files().size() > 0) { context.terminal().say("It also has " + archive.files().size() + " files of sent code and stream state"); }
+missingFiles.forEach(what -> context.terminal().error("the graph cannot continue from this file alone, because " + what + " in " + options.checkpoints(graph.name())));
+if (!leftOut.isEmpty()) {
             sayLeftOut(leftOut, archive.results().size());
         }
         lacking(graph.name()).ifPresent(context.terminal()::say);
@@ -64,19 +66,18 @@ final class JournalExportCommand implements Callable<Integer> {
                             .put("events", archive.events().size())
                             .put("results", archive.results().size())
                             .put("leftOut", leftOut.size())
-                            .put("lacks", lacking(graph.name()))
+                            .put("files", archive.files().size()).put("missingFiles", missingFiles).put("lacks", lacking(graph.name()))
                             .put("bytes", file.toFile().length())
                             .put("digest", archive.digest()));
         }
-        return ExitCode.OK;
+        return missingFiles.isEmpty() ? ExitCode.OK : ExitCode.DAMAGED;
     }
 
     /** What the file of a graph lacks because it is a round of a stream. */
     static Optional<String> lacking(String graph) {
         return StandingGraphs.streamOf(graph)
                 .map(stream -> "The file has only one round of stream " + stream
-                        + ". To continue, the stream also needs its other rounds, and its keyed state from the folders "
-                        + CheckpointStore.STATE_FOLDER + "/" + stream + ".* of akkord.storage.checkpoints");
+                        + ". To continue, the stream also needs its other rounds");
     }
 
     private void sayLeftOut(List<String> results, int taken) {

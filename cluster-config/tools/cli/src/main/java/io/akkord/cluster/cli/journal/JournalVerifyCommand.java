@@ -1,5 +1,11 @@
 package io.akkord.cluster.cli.journal;
 
+import io.akkord.execution.allow.AllowList;
+import io.akkord.persistence.verify.StoreCheck;
+import io.akkord.persistence.store.StoreLocation;
+import java.util.function.Consumer;
+import io.akkord.execution.value.ValueCodec;
+import io.akkord.api.StreamFigures;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.JournalOptions;
@@ -25,7 +31,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "verify",
         description = {
-            "Check every history, the files, snapshots and checkpoints of a journal, and name what is damaged and"
+            "Check every history, the files, snapshots, stored results, sent code and stream state of a journal, and name what is damaged and"
                     + " where.",
             "Writes nothing. Ends with 0 if everything that was acknowledged is there, with 7 if not."
         })
@@ -57,7 +63,7 @@ final class JournalVerifyCommand implements Callable<Integer> {
         Predicate<String> wanted = name == null || all ? id -> true : named(name);
         List<Finding> findings = new ArrayList<>();
         JournalCheck.run(
-                journal, options.beside(journal, "snapshots"), options.checkpointsBeside(journal), wanted, finding -> {
+                journal, options.beside(journal, "snapshots"), storeCheck(options.checkpointsBeside(journal)), wanted, finding -> {
                     findings.add(finding);
                     print(finding);
                 });
@@ -74,12 +80,11 @@ final class JournalVerifyCommand implements Callable<Integer> {
 
     private int database(@Nullable String name) {
         List<Finding> findings = new ArrayList<>();
-        try (GraphJournal histories = options.open()) {
-            JournalCheck.run(histories, name == null ? id -> true : named(name), finding -> {
-                findings.add(finding);
-                print(finding);
-            });
-        }
+        Predicate<String> wanted = name == null ? id -> true : named(name);
+Consumer<Finding> report = finding -> { findings.add(finding); print(finding); };
+try (GraphJournal histories = options.open()) { JournalCheck.run(histories, wanted, report); }
+if (options.namesCheckpoints()) { storeCheck(options.checkpoints("")).run(options::open, wanted, report); } else {
+context.terminal().say("Stored results, sent code and the state of streams were not checked; name their place with akkord.storage.checkpoints or --directory"); }
         if (name != null && findings.isEmpty()) {
             throw new GraphNotFoundException(
                     "the database has no graph \"" + name + "\"; \"akkord journal list\" shows all");
@@ -87,7 +92,11 @@ final class JournalVerifyCommand implements Callable<Integer> {
         return summarize("the database", findings);
     }
 
-    private static Predicate<String> named(String name) {
+    static StoreCheck storeCheck(StoreLocation checkpoints) {
+AllowList figures = AllowList.of(List.of(StreamFigures.class.getName()));
+return new StoreCheck(checkpoints, new ValueCodec(figures, StreamFigures.class.getClassLoader())::decode); }
+
+private static Predicate<String> named(String name) {
         String graph = new StoredGraphConverter().convert(name);
         return id -> id.equals(name)
                 || (JournalOptions.isGraph(id) && JournalOptions.graphOf(id).equals(graph));

@@ -4,8 +4,8 @@ import io.akkord.api.GraphStatus;
 import java.util.List;
 import java.util.Optional;
 
-/** What a {@link Backup} asks a cluster about its streams. Safe for use by several threads. */
-public interface RunningStreams extends Backup.ResultSource {
+/** What a {@link Backup} asks a cluster about its streams and its sent code. Safe for use by several threads. */
+public interface BackupSource extends Backup.ResultSource {
 
     /** The graphs that a stream has now, the oldest first. */
     List<GraphStatus> rounds(String stream);
@@ -22,4 +22,7 @@ public interface RunningStreams extends Backup.ResultSource {
 
     /** See {@link io.akkord.persistence.checkpoint.StateFiles#read}. */
     Optional<byte[]> stateFilePart(String file, long offset);
+
+/** See {@link io.akkord.persistence.checkpoint.CodeFiles#read}. */
+Optional<byte[]> codePart(String hash, long offset);
 }

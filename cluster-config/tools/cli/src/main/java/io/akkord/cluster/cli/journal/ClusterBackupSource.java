@@ -7,12 +7,12 @@ import io.akkord.api.Session;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.StreamFigures;
 import io.akkord.api.internal.StreamDetails;
-import io.akkord.persistence.manage.RunningStreams;
+import io.akkord.persistence.manage.BackupSource;
 import java.util.List;
 import java.util.Optional;
 
-/** Answers the questions of a backup about streams from a running cluster. */
-record ClusterStreams(Session session, ClusterAdmin admin) implements RunningStreams {
+/** Answers the questions of a backup about streams and sent code from a running cluster. */
+record ClusterBackupSource(Session session, ClusterAdmin admin) implements BackupSource {
 
     @Override
     public List<GraphStatus> rounds(String stream) {
@@ -40,4 +40,6 @@ record ClusterStreams(Session session, ClusterAdmin admin) implements RunningStr
     public Optional<byte[]> read(GraphId graph, int task) {
         return admin.storedResult(graph, task);
     }
+
+@Override public Optional<byte[]> codePart(String hash, long offset) { return admin.codePart(hash, offset); }
 }

@@ -1,0 +1,53 @@
+package io.akkord.persistence.manage;
+
+import java.util.HashSet;
+import io.akkord.persistence.store.StoreLocation;
+import java.io.IOException;
+import io.akkord.api.GraphId;
+import io.akkord.persistence.checkpoint.CodeFiles;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import io.akkord.persistence.checkpoint.SupportFiles;
+import java.nio.file.NoSuchFileException;
+/** The copies of sent code in a backup. Programs share most of their jars, and each is fetched once. One thread. */
+final class CodeCopies {
+
+    private final BackupSource cluster;
+    private final SupportFiles target;
+    private final CodeFiles copies;
+    private final Set<String> fetched = new HashSet<>();
+    private final Set<String> programs = new HashSet<>();
+    private final List<String> lacking = new ArrayList<>();
+
+    CodeCopies(BackupSource cluster, StoreLocation checkpoints) {
+        this.cluster = cluster;
+        this.target = new SupportFiles(checkpoints);
+        this.copies = new CodeFiles(checkpoints);
+    }
+
+    void add(GraphId graph, String program) throws IOException {
+        fetch(program);
+        for (String file : copies.of(program)) {
+            fetch(file);
+        }
+        copies.problem(program).ifPresentOrElse(problem -> lacking.add("graph " + graph + ": " + problem), () -> programs.add(program));
+    }
+
+    private void fetch(String hash) throws IOException {
+        if (fetched.add(hash)) {
+            try {
+                SupportFiles.Parts parts = offset -> cluster.codePart(hash, offset);
+                target.write(CodeFiles.pathOf(hash), parts::writeTo);
+            } catch (NoSuchFileException | CodeFiles.WrongHashException notIntact) {
+                // The check of the copies names the file.
+            }
+        }
+    }
+
+    /** The number of programs that were copied completely. */
+    int programs() { return programs.size(); }
+
+    /** Each graph whose code was not, with the reason. */
+    List<String> lacking() { return lacking; }
+}

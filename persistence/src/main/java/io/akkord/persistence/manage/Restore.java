@@ -1,0 +1,82 @@
+package io.akkord.persistence.manage;
+
+import io.akkord.persistence.postgres.PostgresAccess;
+import io.akkord.persistence.store.StoreLocation;
+import java.nio.file.Path;
+import java.io.IOException;
+import io.akkord.persistence.store.StoredVersion;
+import io.akkord.persistence.store.GraphHistories;
+import java.util.function.Supplier;
+import java.util.Optional;
+import io.akkord.persistence.leveldb.LevelDbVersion;
+import io.akkord.persistence.postgres.PostgresSchema;
+import io.akkord.api.GraphId;
+import io.akkord.persistence.checkpoint.CheckpointStore;
+import io.akkord.persistence.replay.GraphJournal;
+import io.akkord.persistence.store.JournalUnavailableException;
+/**
+ * Puts a {@link Backup} into an empty journal and its checkpoint store. The files are copied first, and the histories then appear
+ * all at once, so a restore that breaks off can be repeated. What the backup does not have intact is left out. One thread.
+ */
+public final class Restore {
+
+    private final String place;
+    private final Supplier<HistoryEdit> edits;
+    private final StoredVersion version;
+    private final StoreLocation checkpoints;
+
+    private Restore(String place, Supplier<HistoryEdit> edits, StoredVersion version, StoreLocation checkpoints) {
+        this.place = place;
+        this.edits = edits;
+        this.version = version;
+        this.checkpoints = checkpoints;
+    }
+
+    public static Restore into(Path journal, StoreLocation checkpoints) {
+        return new Restore(journal.toString(), () -> JournalEdit.open(journal), new LevelDbVersion(journal), checkpoints);
+    }
+
+    public static Restore into(PostgresAccess database, StoreLocation checkpoints) {
+        return new Restore(database.toString(), () -> PostgresEdit.open(database), new PostgresSchema(database), checkpoints);
+    }
+
+    /**
+     * Restores the journal and the store of a backup, and returns the number of graphs.
+     *
+     * @throws JournalUnavailableException if the target is in use or not empty, or if a history of the backup is damaged
+     */
+    public long from(Path journal, StoreLocation store) throws IOException {
+        try (GraphJournal backup = GraphJournal.open(journal); HistoryEdit edit = edits.get()) {
+            if (!edit.histories().persistenceIds().isEmpty()) {
+                throw new JournalUnavailableException("the journal " + place + " is not empty; restore into a new directory, or into a new schema that \"akkord journal create-schema\" has made");
+            }
+            NeededFiles files = new NeededFiles(store, leftOut -> {});
+            for (String id : backup.persistenceIds()) {
+                HistoryCopy history = HistoryCopy.inPlace(backup, id);
+                history.damage().ifPresent(damage -> { throw new JournalUnavailableException(damage.message()); });
+                if (!history.isEmpty()) {
+                    edit.put(id, history.events(), history.end());
+                }
+                if (GraphHistories.isGraph(id)) {
+                    copyResults(id, history, new CheckpointStore(store));
+                    files.add(GraphHistories.graphOf(id), history.programs());
+                }
+            }
+            files.all().forEach(file -> file.storeIn(checkpoints));
+            backup.forEachName(name -> edit.name(GraphId.ofKey(name.key()), Optional.of(name)));
+            if (new LevelDbVersion(journal).read() > version.read()) {
+                version.raise();
+            }
+            edit.apply();
+            return backup.persistenceIds().stream().filter(GraphHistories::isGraph).count();
+        }
+    }
+
+    private void copyResults(String id, HistoryCopy history, CheckpointStore from) {
+        CheckpointStore to = new CheckpointStore(checkpoints);
+        if (to.isAnothers(GraphHistories.graphOf(id), history.stored())) {
+            to.setAside(GraphHistories.graphOf(id));
+        }
+        new ResultCopies(id, to).fetch(from::read, history);
+    }
+}

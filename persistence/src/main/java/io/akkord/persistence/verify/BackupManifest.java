@@ -1,0 +1,73 @@
+package io.akkord.persistence.verify;
+
+import java.nio.file.Path;
+import java.nio.channels.Channels;
+import java.io.IOException;
+import java.util.ArrayList;
+import io.akkord.persistence.store.GraphHistories;
+import io.akkord.persistence.checkpoint.DurableFiles;
+import java.util.TreeMap;
+import java.nio.file.Files;
+import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.List;
+import io.akkord.core.graph.SegmentCodec;
+import java.util.function.ToLongFunction;
+import java.util.Set;
+import java.util.Map;
+import io.akkord.persistence.replay.GraphJournal;
+import java.nio.charset.StandardCharsets;
+/**
+ * What a backup knows beyond its histories, in a text file beside its journal. It applies only as long as no graph has changed,
+ * because a coordinator may run in a copy of the backup.
+ *
+ * @param journal the {@link #digest} of the histories
+ * @param stateFiles the CRC32C of each state file of the streams
+ * @param flaws the histories and streams that could not be copied, for people
+ */
+public record BackupManifest(long journal, Map<String, Long> stateFiles, List<String> flaws) {
+
+    private static final String FILE = "backup-manifest";
+
+    /** A number that changes when a graph comes, goes or gains an event. */
+    public static long digest(Set<String> histories, ToLongFunction<String> lastEvent) {
+        return digest(histories.stream().filter(GraphHistories::isGraph).sorted().map(id -> id + " " + lastEvent.applyAsLong(id)).toList());
+    }
+
+    private static long digest(List<String> lines) {
+        return SegmentCodec.digest(bytes(lines));
+    }
+
+    private static byte[] bytes(List<String> lines) {
+        return (String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8);
+    }
+
+    public void writeBeside(Path directory) throws IOException {
+        List<String> lines = new ArrayList<>(List.of("journal " + journal));
+        stateFiles.forEach((file, checksum) -> lines.add("state " + file + " " + checksum));
+        flaws.forEach(flaw -> lines.add("flaw " + flaw.replaceAll("\\R", " ")));
+        lines.add("end " + digest(lines));
+        DurableFiles.write(directory.resolveSibling(FILE), file -> Channels.newOutputStream(file).write(bytes(lines)));
+    }
+
+    /** The manifest beside the directory of these histories, if there is one that applies. Damage to the file is a flaw. */
+    static Optional<BackupManifest> of(GraphJournal histories, Path directory) throws IOException {
+        Path file = directory.resolveSibling(FILE);
+        if (Files.notExists(file)) {
+            return Optional.empty();
+        }
+        long journal = digest(histories.persistenceIds(), histories::highestSequenceNumber);
+        List<String> lines = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().toList();
+        int last = lines.size() - 1;
+        if (last < 1 || !lines.get(last).equals("end " + digest(lines.subList(0, last)))) {
+            return Optional.of(new BackupManifest(journal, Map.of(), List.of(file + " is damaged")));
+        }
+        Map<String, Long> files = new TreeMap<>();
+        behind("state ", lines).map(line -> line.split(" ")).forEach(words -> files.put(words[0], Long.valueOf(words[1])));
+        return lines.get(0).equals("journal " + journal) ? Optional.of(new BackupManifest(journal, files, behind("flaw ", lines).toList())) : Optional.empty();
+    }
+
+    private static Stream<String> behind(String word, List<String> lines) {
+        return lines.stream().filter(line -> line.startsWith(word)).map(line -> line.substring(word.length()));
+    }
+}
