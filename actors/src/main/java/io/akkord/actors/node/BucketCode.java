@@ -47,10 +47,7 @@ public record BucketCode(Bucket bucket, CodeStore gathered) implements SharedCod
         return next;
     }
 
-    @Override
-    public boolean mayHave(String hash) {
-        return CodeStore.isHash(hash);
-    }
+    
 
     @Override
     public void copy(String hash, Path to) throws IOException {

@@ -1,5 +1,8 @@
 package io.akkord.actors.worker;
 
+import io.akkord.execution.code.MissingProgramException;
+import io.akkord.execution.code.CodeWatch;
+import io.akkord.execution.task.TaskBodies;
 import io.akkord.actors.membership.AwakeClock;
 import io.akkord.api.internal.RescheduleException;
 import io.akkord.core.liveness.StuckBody;
@@ -22,11 +25,12 @@ import org.jspecify.annotations.Nullable;
 final class BodyEnds {
 
     private final WorkerHost host;
-    private final WorkerCore core;
+    private final WorkerCore core; private final CodeWatch missingCode;
 
     BodyEnds(WorkerHost host) {
         this.host = host;
-        this.core = host.core();
+        this.core = host.core(); this.missingCode = new CodeWatch(graph -> host.bodies(graph).filter(bodies -> !host.isClosed()).map(TaskBodies::code), graph -> {
+host.locked(() -> core.foundCode(graph)); host.port().send(PendingSend.NEWS); });
     }
 
     /** A run has ended. Its last task may have been told of by the slot already. */
@@ -62,7 +66,9 @@ final class BodyEnds {
     }
 
     private void countFailure(BodyRun run, @Nullable Throwable error) {
-        if (run.isPastDeadline()) {
+        if (error instanceof MissingProgramException && run.endedWithoutBody()) {
+core.failed(run.row(), Failures.of(error).with(Failure.Note.MISSING_PROGRAM, ""), false);
+missingCode.add(run.row().graphId()); } else if (run.isPastDeadline()) {
             late(run);
         } else {
             Throwable thrown = error == null ? new IllegalStateException("the run has no outcome") : error;
@@ -79,7 +85,8 @@ final class BodyEnds {
         if (UndecodableException.dependsOnCode(thrown)) {
             return failure.with(Failure.Note.UNDECODABLE, "");
         }
-        return thrown instanceof OperationMissingException && run.endedWithoutBody()
+        boolean refusesSentCode = thrown instanceof NotAllowedException && host.bodies(run.row().graphId()).filter(bodies -> !bodies.spec(0).program().hash().isEmpty()).isPresent();
+return (thrown instanceof OperationMissingException || refusesSentCode) && run.endedWithoutBody()
                 ? failure.with(Failure.Note.MISSING_CODE, "")
                 : failure;
     }

@@ -25,7 +25,9 @@ public record Failure(String type, String message, List<String> stack, List<Fail
         /** The task could not decode a value with the classes of its worker. */
         UNDECODABLE("#undecodable "),
         /** The worker does not have the operation of the task. */
-        MISSING_CODE("#missing-code ");
+        MISSING_CODE("#missing-code "),
+/** The worker cannot fetch the code that was sent with the graph, and will say when it can. */
+MISSING_PROGRAM("#missing-program ");
 
         private final String prefix;
 

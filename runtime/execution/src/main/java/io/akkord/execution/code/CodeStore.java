@@ -54,10 +54,7 @@ public final class CodeStore implements SharedCode {
         return HASH.matcher(text).matches();
     }
 
-    @Override
-    public boolean mayHave(String hash) {
-        return has(hash);
-    }
+    
 
     @Override
     public void copy(String hash, Path to) throws IOException {
@@ -123,7 +120,7 @@ public final class CodeStore implements SharedCode {
         try {
             from.copy(hash, copy);
         } catch (NoSuchFileException e) {
-            throw new IOException(from + "/" + hash + " is missing; start the program again, which sends it", e);
+            throw new IOException(from + "/" + hash + " is missing; restore it from a backup, or start the program again, which sends it, and give all nodes the same akkord.storage.checkpoints", e);
         }
         if (!finish(copy, hash)) {
             throw new IOException(

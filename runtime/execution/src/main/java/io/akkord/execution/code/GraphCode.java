@@ -8,7 +8,14 @@ import io.akkord.execution.value.ValueCodec;
 /** The classes with which a graph runs on one worker: the worker's own, or those that were sent. Safe for use by several threads. */
 public interface GraphCode {
 
-    /** Makes values of these classes. */
+    /**
+ * Makes sure that the classes are on this worker; may wait for a disk or a bucket.
+ *
+ * @throws MissingProgramException if they were sent, and cannot be fetched now
+ */
+default void fetch() {}
+
+/** Makes values of these classes. */
     ValueCodec codec();
 
     /** Finds operations among these classes. */

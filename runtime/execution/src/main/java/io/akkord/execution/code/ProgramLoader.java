@@ -65,7 +65,7 @@ final class ProgramLoader extends URLClassLoader {
             }
             return jars;
         } catch (IOException e) {
-            throw new OperationMissingException("the program's code cannot be brought to " + kept + ": " + e, e);
+            throw new MissingProgramException(e.getClass() == IOException.class ? String.valueOf(e.getMessage()) : "it cannot be copied to " + kept + ": " + e, e);
         }
     }
 

@@ -21,7 +21,9 @@ record SentCode(ProgramCode program, ProgramLoader loader, ValueCodec codec) imp
         return loader.resolver;
     }
 
-    /** Here is compared what {@link #presentFingerprint} does not know. */
+    @Override public void fetch() { loader.fetch(); }
+
+/** Here is compared what {@link #presentFingerprint} does not know. */
     @Override
     public ResolvedOperation resolve(OperationSpec spec) {
         loader.fetch();

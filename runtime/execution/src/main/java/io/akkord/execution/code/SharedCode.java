@@ -15,8 +15,7 @@ public interface SharedCode {
     /** Takes a part, also a second time; the index of the one that is wanted next, or {@link CodeStore#WHOLE}. */
     int take(CodeStore.Part part) throws IOException;
 
-    /** False only if the file is certainly missing. Waits for no network. */
-    boolean mayHave(String hash);
+    
 
     /**
      * Copies a file as it is.

@@ -65,12 +65,7 @@ public final class WorkerCode {
             return installed.because(
                     "The program has sent its code, which this worker takes with akkord.allow-code = on");
         }
-        ProgramLoader loader = loader(program.hash(), stores);
-        return loader != null
-                ? new SentCode(program, loader)
-                : installed.because(
-                        "The program has sent its code, but " + program.hash() + " is not in " + stores.shared()
-                                + "; give all nodes the same akkord.storage.checkpoints (on one machine: the same --directory)");
+        return new SentCode(program, loader(program.hash(), stores));
     }
 
     /** A client in this JVM may have several versions of a program, and the first one must not stand in for the code that is sent. */
@@ -88,13 +83,11 @@ public final class WorkerCode {
         return known.contains(name);
     }
 
-    private @Nullable ProgramLoader loader(String hash, Stores from) {
+    private ProgramLoader loader(String hash, Stores from) {
         WeakReference<ProgramLoader> known = loaders.get(hash);
         ProgramLoader loader = known == null ? null : known.get();
         if (loader == null) {
-            if (!from.kept().has(hash) && !from.shared().mayHave(hash)) {
-                return null;
-            }
+            
             loader = new ProgramLoader(hash, from.shared(), from.kept(), classPath);
             loaders.values().removeIf(each -> each.get() == null);
             loaders.put(hash, new WeakReference<>(loader));

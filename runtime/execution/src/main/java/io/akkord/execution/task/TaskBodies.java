@@ -104,7 +104,8 @@ public final class TaskBodies {
         Row found = row(row);
         TaskBody body = found.body;
         if (body == null) {
-            body = make(found.spec);
+            // The runtime's own operations decode the program's values too.
+code.fetch(); body = make(found.spec);
             found.body = body;
         }
         return body;

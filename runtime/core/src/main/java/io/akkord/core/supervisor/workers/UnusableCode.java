@@ -14,7 +14,7 @@ import java.util.Optional;
 /**
  * Lets a task wait instead of fail if its worker cannot decode one of its values, or has lost its operation in a deploy. That worker gets
  * no further task of the operation; every other one is tried, also one that starts later. This is not recorded: the next life of the
- * supervisor finds it out by another attempt.
+ * supervisor finds it out by another attempt. The same holds for sent code that is missing, until the worker says that it is back.
  */
 final class UnusableCode {
     private static final int MOST_REASON_CHARS = 1_000;
@@ -35,14 +35,14 @@ final class UnusableCode {
         Failure failure = report.failure();
         int row = state.graph().operationRow(report.task());
         boolean isUndecodable = failure.note(Failure.Note.UNDECODABLE).isPresent();
-        if (session == null
-                || !(isUndecodable
+        boolean lacksProgram = failure.note(Failure.Note.MISSING_PROGRAM).isPresent(); if (session == null
+                || !(isUndecodable || lacksProgram
                         || (failure.note(Failure.Note.MISSING_CODE).isPresent() && mayFindCode(session, row)))) {
             return false;
         }
-        String reason = "task " + state.graph().key(report.task())
-                + (isUndecodable ? " has a value that cannot be decoded on " : " has an operation that is missing on ")
-                + session.info.node() + ": " + UnicodeText.abbreviate(failure.message(), MOST_REASON_CHARS, "…");
+        String cause = session.info.node() + ": " + UnicodeText.abbreviate(failure.message(), MOST_REASON_CHARS, "…");
+String reason = lacksProgram ? "the code that was sent with it cannot be loaded on " + cause + ". The graph goes on when the code is back"
+: "task " + state.graph().key(report.task()) + (isUndecodable ? " has a value that cannot be decoded on " : " has an operation that is missing on ") + cause + ". The graph goes on when a worker starts that has the former code, or corrected code";
         if (session.unusableCode.putIfAbsent(row, reason) == null) {
             session.refusedOperations.set(row);
             sessions.changed();
@@ -68,7 +68,6 @@ final class UnusableCode {
                 .flatMap(session -> session.unusableCode.entrySet().stream())
                 .filter(each -> rows.get(each.getKey()))
                 .findFirst()
-                .map(each -> "waits because " + each.getValue()
-                        + ". The graph goes on when a worker starts that has the former code, or corrected code");
+                .map(each -> "waits because " + each.getValue());
     }
 }
