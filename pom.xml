@@ -50,6 +50,7 @@
     <module>cluster-config/client</module>
     <module>cluster-config/all</module>
     <module>cluster-config/spring</module>
+    <module>cluster-config/opentelemetry</module>
     <module>cluster-config/tools/sql</module>
     <module>cluster-config/tools/predict</module>
     <module>cluster-config/tools/launcher</module>
@@ -90,6 +91,7 @@
     <postgresql-server.platform>linux-amd64</postgresql-server.platform>
     <picocli.version>4.7.7</picocli.version>
     <micrometer.version>1.18.0</micrometer.version>
+    <opentelemetry.version>1.68.0</opentelemetry.version>
     <jline.version>4.6.0</jline.version>
     <opencv.version>4.13.0-1.5.13</opencv.version>
     <openblas.version>0.3.31-1.5.13</openblas.version>

@@ -193,6 +193,11 @@
         <artifactId>akkord-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.akkord</groupId>
+        <artifactId>akkord-opentelemetry</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

@@ -1,5 +1,7 @@
 package io.akkord.actors.client;
 
+import io.akkord.execution.trace.GraphSpans;
+import io.akkord.core.graph.GraphSegment;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.AkkordException;
@@ -84,9 +86,9 @@ final class ClusterOpenGraph implements OpenGraph {
             throw new GraphRejectedException("graph " + id + " is sealed and takes no further tasks; open another one");
         }
         String name = task.key().orElse(TaskNames.ofExtension(extensions));
-        Submitter.Encoded encoded = Submitter.Encoded.of(compiler.extend(Map.of(name, task)));
+        GraphSegment segment = compiler.extend(Map.of(name, task));
         long sequence = extensions++;
-        CompletionStage<GraphStatus> sent = send(sequence, encoded);
+        CompletionStage<GraphStatus> sent = sequence == 0 ? GraphSpans.submit(id, segment, traced -> send(0, Submitter.Encoded.of(traced))) : send(sequence, Submitter.Encoded.of(segment));
         if (sequence == 0) {
             sent.thenAccept(accepted -> StatusWatch.start(gateway, id.value(), status -> {}, lost -> {}));
         }

@@ -1,5 +1,7 @@
 package io.akkord.actors.client;
 
+import io.akkord.execution.trace.GraphSpans;
+import io.akkord.api.GraphStatus;
 import io.akkord.actors.access.StreamOwnership;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
@@ -141,17 +143,15 @@ final class GraphStarter {
             Results.await(gateway.version().confirmNewest());
             segment = new GraphCompiler(encoderOf(id), options).extend(graph.outputs());
         }
-        Submitter.Encoded encoded = Submitter.Encoded.of(segment);
+        
         GraphOptions journaled = options.withoutId();
         long life = names.life(id);
-        CompletionStage<?> accepted = submitter.send(
-                id.value(),
-                0,
-                encoded,
-                (last, client) -> new GraphCommand.SubmitGraph(
-                        encoded.parts().size(), encoded.digest(), journaled, false, life, last, client));
-        Map<String, CompletionStage<ClientReply>> early =
-                askEarly(id, encoded, graph.outputs().keySet());
+        Map<String, CompletionStage<ClientReply>> early = new HashMap<>();
+CompletionStage<?> accepted = GraphSpans.submit(id, segment, traced -> {
+Submitter.Encoded encoded = Submitter.Encoded.of(traced);
+CompletionStage<GraphStatus> sent = submitter.send(id.value(), 0, encoded, (last, client) -> new GraphCommand.SubmitGraph(encoded.parts().size(), encoded.digest(), journaled, false, life, last, client));
+early.putAll(askEarly(id, encoded, graph.outputs().keySet()));
+return sent; });
         GraphHandle<T> handle = new ClusterGraphHandle<>(
                 gateway,
                 fetcher,

@@ -1,5 +1,8 @@
 package io.akkord.actors.client;
 
+import java.util.concurrent.TimeUnit;
+import io.akkord.core.supervisor.SubmissionReply;
+import java.util.concurrent.ThreadLocalRandom;
 import akka.actor.typed.ActorRef;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
@@ -21,6 +24,11 @@ final class Submitter {
 
     /** Parts under way at a time. */
     private static final int WINDOW = 8;
+
+/** After so many tries, parts that do not fit together are an error, and the pauses between tries stop growing. */
+private static final int MOST_TRIES = 10;
+
+private static final long PAUSE_MILLIS = 20;
 
     /** An encoded segment or value with its digest. */
     record Encoded(List<byte[]> parts, long digest) {
@@ -70,27 +78,36 @@ final class Submitter {
     }
 
     CompletionStage<GraphStatus> send(String graph, Carrier carrier, Encoded encoded, Closing closing) {
-        return sendFrom(0, graph, carrier, encoded, closing);
-    }
+        return sendFrom(0, 0, new Upload(graph, carrier, encoded, closing)); }
+
+private record Upload(String graph, Carrier carrier, Encoded encoded, Closing closing) {}
 
     /** The supervisor may want parts again of a graph that it has, to compare them. */
     private CompletionStage<GraphStatus> sendFrom(
-            int part, String graph, Carrier carrier, Encoded encoded, Closing closing) {
-        int before = encoded.parts().size() - 1;
-        byte[] last = encoded.parts().get(before);
-        return parts(graph, carrier, encoded.parts().subList(0, before), part)
-                .thenCompose(done -> gateway.ask(graph, client -> closing.command(last, client)))
-                .thenCompose(reply -> {
-                    if (reply instanceof ClientReply.PartTaken wanted) {
-                        return sendFrom(wanted.next(), graph, carrier, encoded, closing);
-                    }
+            int part, int tries, Upload upload) {
+List<byte[]> parts = upload.encoded().parts();
+int before = parts.size() - 1;
+return parts(upload.graph(), upload.carrier(), parts.subList(0, before), part)
+.thenCompose(done -> gateway.ask(upload.graph(), client -> upload.closing().command(parts.get(before), client)))
+.thenCompose(reply -> {
+if (reply instanceof ClientReply.PartTaken wanted) { return sendAgain(wanted.next(), tries, upload); }
+if (reply instanceof ClientReply.Refused refused && refused.message().contains(SubmissionReply.MIXED_PARTS) && tries < MOST_TRIES) { return sendAgain(0, tries, upload); }
                     return reply instanceof ClientReply.Accepted accepted
                             ? CompletableFuture.completedFuture(accepted.status())
                             : CompletableFuture.failedFuture(ResultFetcher.exception(reply));
                 });
     }
 
-    private CompletionStage<Void> parts(String graph, Carrier carrier, List<byte[]> parts, int from) {
+    /**
+ * The same graph has other bytes if it comes from another trace or owner. Clients that send it at the same time spoil each other's
+ * parts, so they back off for a random time.
+ */
+private CompletionStage<GraphStatus> sendAgain(int part, int tries, Upload upload) {
+if (tries == 0) { return sendFrom(part, 1, upload); }
+long pause = ThreadLocalRandom.current().nextLong(PAUSE_MILLIS << Math.min(tries, MOST_TRIES));
+return new CompletableFuture<Integer>().completeOnTimeout(part, pause, TimeUnit.MILLISECONDS).thenCompose(from -> sendFrom(from, tries + 1, upload)); }
+
+private CompletionStage<Void> parts(String graph, Carrier carrier, List<byte[]> parts, int from) {
         if (from >= parts.size()) {
             return CompletableFuture.completedFuture(null);
         }

@@ -1,5 +1,6 @@
 package io.akkord.actors.errand;
 
+import io.akkord.execution.trace.GraphSpans;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
@@ -105,8 +106,7 @@ public final class ExternalRequests {
         } else if (instruction instanceof Instruction.SubmitRun run) {
             GraphId id = Schedule.runOf(values.graph().value(), Instant.ofEpochMilli(run.dueMillis()));
             begin(
-                    new RunSubmission(
-                            run,
+                    new RunSubmission(new Instruction.SubmitRun(run.dueMillis(), GraphSpans.beginRun(id, run.segment())),
                             refusal -> supervisor.later(() -> scheduler.runs().submitted(refusal))),
                     id);
         }

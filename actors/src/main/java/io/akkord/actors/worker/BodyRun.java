@@ -1,5 +1,6 @@
 package io.akkord.actors.worker;
 
+import io.akkord.execution.call.TracedBody;
 import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.worker.ResultEncoder.Encoded;
 import io.akkord.api.CurrentSession;
@@ -157,7 +158,7 @@ public final class BodyRun extends TaskRun {
         TaskBodies bodies = host.bodies(graph).orElseThrow(() -> new CancellationException("the graph has ended"));
         bodies.code().enter();
         isResolving = true;
-        TaskBody body = bodies.body(task.operation());
+        TaskBody body = TracedBody.of(bodies, task);
         isResolving = false;
         Object value = calls.run(task, body);
         if (recalled) {

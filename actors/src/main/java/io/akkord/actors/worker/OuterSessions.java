@@ -23,6 +23,6 @@ public final class OuterSessions {
     /** @param graph empty if the worker has forgotten it */
     Session of(Optional<TaskBodies> graph) {
         TaskBodies bodies = graph.orElseThrow(() -> new CancellationException("the graph of this task has ended"));
-        return node.apply(bodies.code().codec(), bodies.spec(0).program());
+        return node.apply(bodies.code().codec(), bodies.spec(0).program().inTrace(""));
     }
 }

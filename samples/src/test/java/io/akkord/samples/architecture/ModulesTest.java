@@ -48,7 +48,7 @@ class ModulesTest {
             "cli: simulation " + NODE,
             "http: " + NODE,
             "cluster-config: " + NODE,
-            "spring: cluster-config " + NODE,
+            "spring: cluster-config " + NODE, "opentelemetry: api core execution",
             "testkit: " + TOOLS,
             "console: http " + TOOLS,
             "sql: storage table " + TOOLS,

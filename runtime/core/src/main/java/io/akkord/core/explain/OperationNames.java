@@ -1,5 +1,6 @@
 package io.akkord.core.explain;
 
+import java.util.function.IntFunction;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.OperationSpec;
 import java.util.Arrays;
@@ -12,11 +13,13 @@ public final class OperationNames {
 
     /** A fused chain is named by its operations, each once. */
     public static String of(CompiledGraph graph, int row) {
-        OperationSpec spec = graph.operationAt(row);
+        return of(graph::operationAt, row); }
+
+public static String of(IntFunction<OperationSpec> table, int row) { OperationSpec spec = table.apply(row);
         return spec.kind() != OperationSpec.Kind.FUSED
                 ? spec.displayName()
                 : Arrays.stream(spec.steps())
-                        .mapToObj(step -> graph.operationAt(step).displayName())
+                        .mapToObj(step -> table.apply(step).displayName())
                         .distinct()
                         .collect(Collectors.joining(" + "));
     }

@@ -12,7 +12,7 @@ import java.util.Optional;
  * worker gets before any task. Like a fingerprint it is a version, and no part of the graph's content.
  *
  * @param hash SHA-256 of the list of its jars, by which workers find them; empty if they were not sent
- * @param hindrance why they were not sent, and what to do, if they were not; then a line with the {@link Provenance}, which
+ * @param hindrance why they were not sent, and what to do, if they were not; then lines with the trace context and the {@link Provenance}, which
  *     builds that know none store and pass on with the rest
  * @param classes those of the submitted operations: a worker that has all of them needs nothing else; see also {@link #reading}
  */
@@ -25,7 +25,8 @@ public record ProgramCode(String hash, String hindrance, List<ClassVersion> clas
 public static final String FOLDER = ".code";
 
 private static final String BY = "\nSubmitted by ";
-    private static final String WITH = " with ";
+    private static final String TRACE = "\nTrace context: ";
+private static final String WITH = " with ";
 
     /** A class as the program has it; the fingerprint is 0 if it holds no operation. */
     public record ClassVersion(String name, long fingerprint) {}
@@ -71,7 +72,7 @@ private static final String BY = "\nSubmitted by ";
     }
 
     public ProgramCode from(Provenance client) {
-        return new ProgramCode(hash, whyNotSent() + BY + client.owner() + WITH + client.program(), classes);
+        return new ProgramCode(hash, beforeProvenance() + BY + client.owner() + WITH + client.program(), classes);
     }
 
     public Optional<Provenance> provenance() {
@@ -83,8 +84,18 @@ private static final String BY = "\nSubmitted by ";
                         hindrance.substring(by + BY.length(), with), hindrance.substring(with + WITH.length())));
     }
 
-    /** Empty if the jars were sent. */
-    public String whyNotSent() {
+    /** The same program in another trace, or in none if the context is empty. */
+public ProgramCode inTrace(String context) {
+String line = context.isEmpty() ? "" : TRACE + context.replace('\n', ' ');
+return new ProgramCode(hash, whyNotSent() + line + hindrance.substring(beforeProvenance().length()), classes); }
+
+/** The context of the span that submitted the graph; empty if the graph is not traced. */
+public String traceContext() { String head = beforeProvenance(); int at = head.lastIndexOf(TRACE); return at < 0 ? "" : head.substring(at + TRACE.length()); }
+
+/** Empty if the jars were sent. */
+public String whyNotSent() { String head = beforeProvenance(); int at = head.lastIndexOf(TRACE); return at < 0 ? head : head.substring(0, at); }
+
+private String beforeProvenance() {
         int by = hindrance.lastIndexOf(BY);
         return by < 0 ? hindrance : hindrance.substring(0, by);
     }

@@ -1,5 +1,6 @@
 package io.akkord.execution.code;
 
+import io.akkord.execution.trace.Tracing;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
@@ -23,7 +24,10 @@ final class ProvidedClasses {
             "org/postgresql/",
             "org/bytedeco/");
 
-    /** Large jars of these packages that every worker has. Under other names they travel, and are not used. */
+    /** A task sees the span of its worker only through the same classes. */
+private static final String TELEMETRY = "io/opentelemetry/";
+
+/** Large jars of these packages that every worker has. Under other names they travel, and are not used. */
     private static final Pattern JARS = Pattern.compile("(scala-(library|reflect)|jackson-(core|databind)|postgresql"
             + "|akka-(actor|remote|stream|protobuf-v3|cluster(-sharding|-tools)?|distributed-data|persistence)"
             + "(-typed)?_2\\.13)-\\d[\\d.]*\\.jar");
@@ -32,7 +36,7 @@ final class ProvidedClasses {
 
     /** Whether a class file or another resource is looked for on the worker first. */
     static boolean isResource(String name) {
-        return PACKAGES.stream().anyMatch(name::startsWith);
+        return PACKAGES.stream().anyMatch(name::startsWith) || (Tracing.PROVIDER.isPresent() && name.startsWith(TELEMETRY));
     }
 
     static boolean isClass(String name) {

@@ -95,7 +95,7 @@ final class PrimeServiceTest {
         return http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).thenApply(HttpResponse::body);
     }
 
-    private static String awaitLog(Process service, String pattern) throws IOException {
+    static String awaitLog(Process service, String pattern) throws IOException {
         StringBuilder log = new StringBuilder();
         for (String line; (line = service.inputReader().readLine()) != null; ) {
             Matcher found = Pattern.compile(pattern).matcher(line);
