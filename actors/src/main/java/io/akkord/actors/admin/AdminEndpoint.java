@@ -1,6 +1,5 @@
 package io.akkord.actors.admin;
 
-import io.akkord.persistence.checkpoint.CodeFiles;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
@@ -20,6 +19,7 @@ import io.akkord.actors.protocol.DirectoryCommand;
 import io.akkord.actors.statistics.WorkerMetrics;
 import io.akkord.api.Results;
 import io.akkord.core.admin.NodeReport;
+import io.akkord.persistence.checkpoint.CodeFiles;
 import io.akkord.persistence.checkpoint.StateFiles;
 import io.akkord.persistence.store.GraphIndex;
 import java.util.Optional;
@@ -114,8 +114,9 @@ public final class AdminEndpoint {
         } else if (command instanceof AdminCommand.ReadStateFile read) {
             return fromFiles(() -> new AdminReply.StateBytes(stateFiles().read(read.file(), read.offset())));
         } else if (command instanceof AdminCommand.ReadCode read) {
-CodeFiles code = new CodeFiles(node.settings().storage().checkpoints());
-return fromFiles(() -> new AdminReply.StateBytes(code.read(read.hash(), read.offset()))); }
+            CodeFiles code = new CodeFiles(node.settings().storage().checkpoints());
+            return fromFiles(() -> new AdminReply.StateBytes(code.read(read.hash(), read.offset())));
+        }
         return CompletableFuture.completedStage(
                 command instanceof AdminCommand.LocateResults
                         ? new AdminReply.ResultsAt(node.settings().transfer().host(), node.transferPort())

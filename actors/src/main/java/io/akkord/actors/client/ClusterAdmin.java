@@ -51,8 +51,8 @@ public interface ClusterAdmin {
     /** See {@link StateFiles#read}. */
     Optional<byte[]> stateFilePart(String file, long offset);
 
-/** A part of a file of sent code; empty if it is missing, or if the cluster does not have the newest version. */
-Optional<byte[]> codePart(String hash, long offset);
+    /** A part of a file of sent code; empty if it is missing, or if the cluster does not have the newest version. */
+    Optional<byte[]> codePart(String hash, long offset);
 
     /** Empty if it was deleted. */
     Optional<GraphSummary> describe(GraphId graph);

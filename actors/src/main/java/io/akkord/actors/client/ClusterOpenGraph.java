@@ -1,7 +1,5 @@
 package io.akkord.actors.client;
 
-import io.akkord.execution.trace.GraphSpans;
-import io.akkord.core.graph.GraphSegment;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.AkkordException;
@@ -15,10 +13,12 @@ import io.akkord.api.Results;
 import io.akkord.api.Stateful;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFuture;
+import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.TaskNames;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.execution.log.Notice;
+import io.akkord.execution.trace.GraphSpans;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -88,7 +88,9 @@ final class ClusterOpenGraph implements OpenGraph {
         String name = task.key().orElse(TaskNames.ofExtension(extensions));
         GraphSegment segment = compiler.extend(Map.of(name, task));
         long sequence = extensions++;
-        CompletionStage<GraphStatus> sent = sequence == 0 ? GraphSpans.submit(id, segment, traced -> send(0, Submitter.Encoded.of(traced))) : send(sequence, Submitter.Encoded.of(segment));
+        CompletionStage<GraphStatus> sent = sequence == 0
+                ? GraphSpans.submit(id, segment, traced -> send(0, Submitter.Encoded.of(traced)))
+                : send(sequence, Submitter.Encoded.of(segment));
         if (sequence == 0) {
             sent.thenAccept(accepted -> StatusWatch.start(gateway, id.value(), status -> {}, lost -> {}));
         }

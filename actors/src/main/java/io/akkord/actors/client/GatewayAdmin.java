@@ -118,8 +118,13 @@ final class GatewayAdmin implements ClusterAdmin {
                 .bytes();
     }
 
-@Override public Optional<byte[]> codePart(String hash, long offset) {
-return offset == 0 && !channel.hasNewestVersion() ? Optional.empty() : channel.ask(AdminReply.StateBytes.class, asker -> new AdminCommand.ReadCode(hash, offset, asker)).bytes(); }
+    @Override
+    public Optional<byte[]> codePart(String hash, long offset) {
+        return offset == 0 && !channel.hasNewestVersion()
+                ? Optional.empty()
+                : channel.ask(AdminReply.StateBytes.class, asker -> new AdminCommand.ReadCode(hash, offset, asker))
+                        .bytes();
+    }
 
     @Override
     public List<GraphId> ids(boolean ended) {

@@ -1,7 +1,5 @@
 package io.akkord.actors.client;
 
-import io.akkord.execution.trace.GraphSpans;
-import io.akkord.api.GraphStatus;
 import io.akkord.actors.access.StreamOwnership;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
@@ -12,6 +10,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
+import io.akkord.api.GraphStatus;
 import io.akkord.api.OpenGraph;
 import io.akkord.api.Results;
 import io.akkord.api.Task;
@@ -20,6 +19,7 @@ import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.execution.operation.OperationEncoder;
+import io.akkord.execution.trace.GraphSpans;
 import io.akkord.execution.value.ValueCodec;
 import java.time.Duration;
 import java.util.HashMap;
@@ -143,15 +143,21 @@ final class GraphStarter {
             Results.await(gateway.version().confirmNewest());
             segment = new GraphCompiler(encoderOf(id), options).extend(graph.outputs());
         }
-        
+
         GraphOptions journaled = options.withoutId();
         long life = names.life(id);
         Map<String, CompletionStage<ClientReply>> early = new HashMap<>();
-CompletionStage<?> accepted = GraphSpans.submit(id, segment, traced -> {
-Submitter.Encoded encoded = Submitter.Encoded.of(traced);
-CompletionStage<GraphStatus> sent = submitter.send(id.value(), 0, encoded, (last, client) -> new GraphCommand.SubmitGraph(encoded.parts().size(), encoded.digest(), journaled, false, life, last, client));
-early.putAll(askEarly(id, encoded, graph.outputs().keySet()));
-return sent; });
+        CompletionStage<?> accepted = GraphSpans.submit(id, segment, traced -> {
+            Submitter.Encoded encoded = Submitter.Encoded.of(traced);
+            CompletionStage<GraphStatus> sent = submitter.send(
+                    id.value(),
+                    0,
+                    encoded,
+                    (last, client) -> new GraphCommand.SubmitGraph(
+                            encoded.parts().size(), encoded.digest(), journaled, false, life, last, client));
+            early.putAll(askEarly(id, encoded, graph.outputs().keySet()));
+            return sent;
+        });
         GraphHandle<T> handle = new ClusterGraphHandle<>(
                 gateway,
                 fetcher,

@@ -1,14 +1,12 @@
 package io.akkord.actors.client;
 
-import java.util.concurrent.TimeUnit;
-import io.akkord.core.supervisor.SubmissionReply;
-import java.util.concurrent.ThreadLocalRandom;
 import akka.actor.typed.ActorRef;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.supervisor.SubmissionReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +14,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 
 /** Sends a graph, an extension or a signal in parts of at most 128 KiB, and closes it. Everything may be repeated. */
 final class Submitter {
@@ -25,10 +25,10 @@ final class Submitter {
     /** Parts under way at a time. */
     private static final int WINDOW = 8;
 
-/** After so many tries, parts that do not fit together are an error, and the pauses between tries stop growing. */
-private static final int MOST_TRIES = 10;
+    /** After so many tries, parts that do not fit together are an error, and the pauses between tries stop growing. */
+    private static final int MOST_TRIES = 10;
 
-private static final long PAUSE_MILLIS = 20;
+    private static final long PAUSE_MILLIS = 20;
 
     /** An encoded segment or value with its digest. */
     record Encoded(List<byte[]> parts, long digest) {
@@ -78,20 +78,27 @@ private static final long PAUSE_MILLIS = 20;
     }
 
     CompletionStage<GraphStatus> send(String graph, Carrier carrier, Encoded encoded, Closing closing) {
-        return sendFrom(0, 0, new Upload(graph, carrier, encoded, closing)); }
+        return sendFrom(0, 0, new Upload(graph, carrier, encoded, closing));
+    }
 
-private record Upload(String graph, Carrier carrier, Encoded encoded, Closing closing) {}
+    private record Upload(String graph, Carrier carrier, Encoded encoded, Closing closing) {}
 
     /** The supervisor may want parts again of a graph that it has, to compare them. */
-    private CompletionStage<GraphStatus> sendFrom(
-            int part, int tries, Upload upload) {
-List<byte[]> parts = upload.encoded().parts();
-int before = parts.size() - 1;
-return parts(upload.graph(), upload.carrier(), parts.subList(0, before), part)
-.thenCompose(done -> gateway.ask(upload.graph(), client -> upload.closing().command(parts.get(before), client)))
-.thenCompose(reply -> {
-if (reply instanceof ClientReply.PartTaken wanted) { return sendAgain(wanted.next(), tries, upload); }
-if (reply instanceof ClientReply.Refused refused && refused.message().contains(SubmissionReply.MIXED_PARTS) && tries < MOST_TRIES) { return sendAgain(0, tries, upload); }
+    private CompletionStage<GraphStatus> sendFrom(int part, int tries, Upload upload) {
+        List<byte[]> parts = upload.encoded().parts();
+        int before = parts.size() - 1;
+        return parts(upload.graph(), upload.carrier(), parts.subList(0, before), part)
+                .thenCompose(done ->
+                        gateway.ask(upload.graph(), client -> upload.closing().command(parts.get(before), client)))
+                .thenCompose(reply -> {
+                    if (reply instanceof ClientReply.PartTaken wanted) {
+                        return sendAgain(wanted.next(), tries, upload);
+                    }
+                    if (reply instanceof ClientReply.Refused refused
+                            && refused.message().contains(SubmissionReply.MIXED_PARTS)
+                            && tries < MOST_TRIES) {
+                        return sendAgain(0, tries, upload);
+                    }
                     return reply instanceof ClientReply.Accepted accepted
                             ? CompletableFuture.completedFuture(accepted.status())
                             : CompletableFuture.failedFuture(ResultFetcher.exception(reply));
@@ -99,15 +106,20 @@ if (reply instanceof ClientReply.Refused refused && refused.message().contains(S
     }
 
     /**
- * The same graph has other bytes if it comes from another trace or owner. Clients that send it at the same time spoil each other's
- * parts, so they back off for a random time.
- */
-private CompletionStage<GraphStatus> sendAgain(int part, int tries, Upload upload) {
-if (tries == 0) { return sendFrom(part, 1, upload); }
-long pause = ThreadLocalRandom.current().nextLong(PAUSE_MILLIS << Math.min(tries, MOST_TRIES));
-return new CompletableFuture<Integer>().completeOnTimeout(part, pause, TimeUnit.MILLISECONDS).thenCompose(from -> sendFrom(from, tries + 1, upload)); }
+     * The same graph has other bytes if it comes from another trace or owner. Clients that send it at the same time spoil each other's
+     * parts, so they back off for a random time.
+     */
+    private CompletionStage<GraphStatus> sendAgain(int part, int tries, Upload upload) {
+        if (tries == 0) {
+            return sendFrom(part, 1, upload);
+        }
+        long pause = ThreadLocalRandom.current().nextLong(PAUSE_MILLIS << Math.min(tries, MOST_TRIES));
+        return new CompletableFuture<Integer>()
+                .completeOnTimeout(part, pause, TimeUnit.MILLISECONDS)
+                .thenCompose(from -> sendFrom(from, tries + 1, upload));
+    }
 
-private CompletionStage<Void> parts(String graph, Carrier carrier, List<byte[]> parts, int from) {
+    private CompletionStage<Void> parts(String graph, Carrier carrier, List<byte[]> parts, int from) {
         if (from >= parts.size()) {
             return CompletableFuture.completedFuture(null);
         }

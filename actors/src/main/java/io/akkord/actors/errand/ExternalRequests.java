@@ -1,6 +1,5 @@
 package io.akkord.actors.errand;
 
-import io.akkord.execution.trace.GraphSpans;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.javadsl.ActorContext;
@@ -18,6 +17,7 @@ import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.decision.Instruction;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.status.TaskResult;
+import io.akkord.execution.trace.GraphSpans;
 import io.akkord.persistence.checkpoint.GivenValues;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -106,7 +106,8 @@ public final class ExternalRequests {
         } else if (instruction instanceof Instruction.SubmitRun run) {
             GraphId id = Schedule.runOf(values.graph().value(), Instant.ofEpochMilli(run.dueMillis()));
             begin(
-                    new RunSubmission(new Instruction.SubmitRun(run.dueMillis(), GraphSpans.beginRun(id, run.segment())),
+                    new RunSubmission(
+                            new Instruction.SubmitRun(run.dueMillis(), GraphSpans.beginRun(id, run.segment())),
                             refusal -> supervisor.later(() -> scheduler.runs().submitted(refusal))),
                     id);
         }

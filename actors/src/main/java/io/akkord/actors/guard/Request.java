@@ -87,8 +87,10 @@ record Request(Action action, String target, Optional<ActorRef<?>> asker) {
             return new Request(
                     Action.READ_JOURNAL, "the state of " + read.file().split("\\.", 2)[0], read.replyTo());
         }
-        if (command instanceof AdminCommand.ReadCode) { return new Request(Action.READ_JOURNAL, "sent code", command.replyTo()); }
-return command instanceof AdminCommand.ReadEvents read
+        if (command instanceof AdminCommand.ReadCode) {
+            return new Request(Action.READ_JOURNAL, "sent code", command.replyTo());
+        }
+        return command instanceof AdminCommand.ReadEvents read
                 ? new Request(Action.READ_JOURNAL, read.history(), read.replyTo())
                 : new Request(Action.VIEW, "", command.replyTo());
     }

@@ -47,8 +47,6 @@ public record BucketCode(Bucket bucket, CodeStore gathered) implements SharedCod
         return next;
     }
 
-    
-
     @Override
     public void copy(String hash, Path to) throws IOException {
         bucket.download(hash, to);

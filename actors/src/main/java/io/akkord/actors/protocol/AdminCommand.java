@@ -53,8 +53,8 @@ public sealed interface AdminCommand {
     /** In a cluster of the newest version. Answer: {@link AdminReply.StateBytes}. */
     record ReadStateFile(String file, long offset, ActorRef<AdminReply> replyTo) implements AdminCommand {}
 
-/** Reads a file of sent code, in a cluster of the newest version. Answer: {@link AdminReply.StateBytes}. */
-record ReadCode(String hash, long offset, ActorRef<AdminReply> replyTo) implements AdminCommand {}
+    /** Reads a file of sent code, in a cluster of the newest version. Answer: {@link AdminReply.StateBytes}. */
+    record ReadCode(String hash, long offset, ActorRef<AdminReply> replyTo) implements AdminCommand {}
 
     /** Answer: {@link AdminReply.ResultsAt}. */
     record LocateResults(ActorRef<AdminReply> replyTo) implements AdminCommand {}
@@ -81,7 +81,7 @@ record ReadCode(String hash, long offset, ActorRef<AdminReply> replyTo) implemen
                         @JsonSubTypes.Type(value = ReadEvents.class, name = "ReadEvents"),
                         @JsonSubTypes.Type(value = ListStateFiles.class, name = "ListStateFiles"),
                         @JsonSubTypes.Type(value = ReadStateFile.class, name = "ReadStateFile"),
-@JsonSubTypes.Type(value = ReadCode.class, name = "ReadCode"),
+                        @JsonSubTypes.Type(value = ReadCode.class, name = "ReadCode"),
                         @JsonSubTypes.Type(value = LocateResults.class, name = "LocateResults"),
                         @JsonSubTypes.Type(value = ReadMeasurements.class, name = "ReadMeasurements")
                     })

@@ -1,7 +1,5 @@
 package io.akkord.actors.supervisor;
 
-import io.akkord.core.supervisor.state.GraphView;
-import io.akkord.execution.trace.GraphSpans;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.akkord.actors.admin.GraphReports;
@@ -26,6 +24,8 @@ import io.akkord.core.supervisor.decision.Decision;
 import io.akkord.core.supervisor.decision.Instruction;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
+import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.execution.trace.GraphSpans;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -58,7 +58,8 @@ final class SupervisorShell {
     private final StaleResultCleanup clearance;
     private final InputSupply supply;
     private final SpaceGauge space;
-    private final GraphMeter meter; private final GraphView view;
+    private final GraphMeter meter;
+    private final GraphView view;
     private final WorkerChanges workers;
     private final KnownDead knownDead;
     private final JournalCutting cutting;
@@ -86,7 +87,8 @@ final class SupervisorShell {
         this.scheduler = new GraphScheduler(state, environment.scheduling());
         this.versions = ClusterVersions.get(context.getSystem());
         scheduler.raiseVersion(versions.version());
-        this.view = state.view(); this.meter = new GraphMeter(context.getSystem(), state.view(), scheduler, environment.scheduling());
+        this.view = state.view();
+        this.meter = new GraphMeter(context.getSystem(), state.view(), scheduler, environment.scheduling());
         this.links = new WorkerLinks(context, id.value(), scheduler::epoch);
         this.space = id.isTransient() ? SpaceGauge.unlimited() : environment.space();
         this.entry = new CatalogueEntry(context, environment, id, state.view(), scheduler, space);
@@ -397,7 +399,8 @@ final class SupervisorShell {
         }
         links.flush();
         cutting.recorded(decision.events());
-        meter.recorded(decision.events()); GraphSpans.recorded(id, view, decision.events());
+        meter.recorded(decision.events());
+        GraphSpans.recorded(id, view, decision.events());
         entry.usage().afterDecision();
         ringIfDueSoon();
         boolean news = !decision.events().isEmpty();

@@ -1,8 +1,5 @@
 package io.akkord.actors.worker;
 
-import io.akkord.execution.code.MissingProgramException;
-import io.akkord.execution.code.CodeWatch;
-import io.akkord.execution.task.TaskBodies;
 import io.akkord.actors.membership.AwakeClock;
 import io.akkord.api.internal.RescheduleException;
 import io.akkord.core.liveness.StuckBody;
@@ -13,8 +10,11 @@ import io.akkord.core.worker.state.BodyWait;
 import io.akkord.core.worker.state.Outcome;
 import io.akkord.execution.allow.NotAllowedException;
 import io.akkord.execution.call.SuspendedException;
+import io.akkord.execution.code.CodeWatch;
+import io.akkord.execution.code.MissingProgramException;
 import io.akkord.execution.operation.OperationMissingException;
 import io.akkord.execution.task.Failures;
+import io.akkord.execution.task.TaskBodies;
 import io.akkord.execution.value.type.UndecodableException;
 import java.time.Duration;
 import java.util.List;
@@ -25,12 +25,17 @@ import org.jspecify.annotations.Nullable;
 final class BodyEnds {
 
     private final WorkerHost host;
-    private final WorkerCore core; private final CodeWatch missingCode;
+    private final WorkerCore core;
+    private final CodeWatch missingCode;
 
     BodyEnds(WorkerHost host) {
         this.host = host;
-        this.core = host.core(); this.missingCode = new CodeWatch(graph -> host.bodies(graph).filter(bodies -> !host.isClosed()).map(TaskBodies::code), graph -> {
-host.locked(() -> core.foundCode(graph)); host.port().send(PendingSend.NEWS); });
+        this.core = host.core();
+        this.missingCode = new CodeWatch(
+                graph -> host.bodies(graph).filter(bodies -> !host.isClosed()).map(TaskBodies::code), graph -> {
+                    host.locked(() -> core.foundCode(graph));
+                    host.port().send(PendingSend.NEWS);
+                });
     }
 
     /** A run has ended. Its last task may have been told of by the slot already. */
@@ -67,8 +72,9 @@ host.locked(() -> core.foundCode(graph)); host.port().send(PendingSend.NEWS); })
 
     private void countFailure(BodyRun run, @Nullable Throwable error) {
         if (error instanceof MissingProgramException && run.endedWithoutBody()) {
-core.failed(run.row(), Failures.of(error).with(Failure.Note.MISSING_PROGRAM, ""), false);
-missingCode.add(run.row().graphId()); } else if (run.isPastDeadline()) {
+            core.failed(run.row(), Failures.of(error).with(Failure.Note.MISSING_PROGRAM, ""), false);
+            missingCode.add(run.row().graphId());
+        } else if (run.isPastDeadline()) {
             late(run);
         } else {
             Throwable thrown = error == null ? new IllegalStateException("the run has no outcome") : error;
@@ -85,8 +91,11 @@ missingCode.add(run.row().graphId()); } else if (run.isPastDeadline()) {
         if (UndecodableException.dependsOnCode(thrown)) {
             return failure.with(Failure.Note.UNDECODABLE, "");
         }
-        boolean refusesSentCode = thrown instanceof NotAllowedException && host.bodies(run.row().graphId()).filter(bodies -> !bodies.spec(0).program().hash().isEmpty()).isPresent();
-return (thrown instanceof OperationMissingException || refusesSentCode) && run.endedWithoutBody()
+        boolean refusesSentCode = thrown instanceof NotAllowedException
+                && host.bodies(run.row().graphId())
+                        .filter(bodies -> !bodies.spec(0).program().hash().isEmpty())
+                        .isPresent();
+        return (thrown instanceof OperationMissingException || refusesSentCode) && run.endedWithoutBody()
                 ? failure.with(Failure.Note.MISSING_CODE, "")
                 : failure;
     }

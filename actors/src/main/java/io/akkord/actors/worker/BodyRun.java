@@ -1,6 +1,5 @@
 package io.akkord.actors.worker;
 
-import io.akkord.execution.call.TracedBody;
 import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.worker.ResultEncoder.Encoded;
 import io.akkord.api.CurrentSession;
@@ -11,6 +10,7 @@ import io.akkord.core.worker.slots.Bundle;
 import io.akkord.core.worker.state.Outcome;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.execution.call.SuspendedException;
+import io.akkord.execution.call.TracedBody;
 import io.akkord.execution.executing.ExecutingFile;
 import io.akkord.execution.result.ResultSnapshot;
 import io.akkord.execution.result.ResultStore;

@@ -28,7 +28,8 @@ final class AdminMessages {
                 new AdminCommand.GetEnd("graph|g-1", operator),
                 new AdminCommand.ReadEvents("graph|g-1", 7, 100, 16, 99, operator),
                 new AdminCommand.ListStateFiles("s", "s.1/a", operator),
-                new AdminCommand.ReadStateFile("s.1/b", 1L << 32, operator), new AdminCommand.ReadCode("ab", 1L << 32, operator),
+                new AdminCommand.ReadStateFile("s.1/b", 1L << 32, operator),
+                new AdminCommand.ReadCode("ab", 1L << 32, operator),
                 new AdminReply.StateFileNames(List.of("s.1/b")),
                 new AdminReply.StateBytes(Optional.of(new byte[] {1, 2})),
                 new ClientReply.Program(

@@ -1,17 +1,18 @@
 package io.akkord.opentelemetry;
 
-import java.util.concurrent.CompletionException;
-import java.util.Objects;
-import io.akkord.execution.trace.Tracing;
 import io.akkord.api.GraphStatus;
-import java.time.Instant;
 import io.akkord.core.supervisor.event.GraphEvent;
-import io.opentelemetry.context.Scope;
-import io.opentelemetry.context.Context;
-import io.opentelemetry.api.trace.StatusCode;
-import io.opentelemetry.api.trace.SpanKind;
-import io.opentelemetry.api.trace.SpanBuilder;
+import io.akkord.execution.trace.Tracing;
 import io.opentelemetry.api.trace.Span;
+import io.opentelemetry.api.trace.SpanBuilder;
+import io.opentelemetry.api.trace.SpanKind;
+import io.opentelemetry.api.trace.StatusCode;
+import io.opentelemetry.context.Context;
+import io.opentelemetry.context.Scope;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+
 /** Makes the spans. All spans of a graph are children of its submission, which is short and so is exported before them. */
 public final class OpenTelemetryTracing implements Tracing {
 
@@ -20,9 +21,15 @@ public final class OpenTelemetryTracing implements Tracing {
 
     @Override
     public Submission submit(Subject subject, boolean isRoot) {
-        Span span = span("submit", subject, isRoot ? Context.root() : Context.current()).setSpanKind(SpanKind.PRODUCER).startSpan();
+        Span span = span("submit", subject, isRoot ? Context.root() : Context.current())
+                .setSpanKind(SpanKind.PRODUCER)
+                .startSpan();
         return new Submission(StoredContext.of(span), refusal -> {
-            refusal.ifPresent(thrown -> fail(span, thrown instanceof CompletionException ? Objects.requireNonNullElse(thrown.getCause(), thrown) : thrown));
+            refusal.ifPresent(thrown -> fail(
+                    span,
+                    thrown instanceof CompletionException
+                            ? Objects.requireNonNullElse(thrown.getCause(), thrown)
+                            : thrown));
             span.end();
         });
     }
@@ -30,12 +37,21 @@ public final class OpenTelemetryTracing implements Tracing {
     @Override
     public Try run(String context, Subject subject, int task, int attempt) {
         Context parent = StoredContext.read(context);
-        return new TrySpan(span("task", subject, parent).setSpanKind(SpanKind.CONSUMER).setAttribute("akkord.task.number", task).setAttribute("akkord.task.attempt", attempt), parent, task < MOST_TASKS);
+        return new TrySpan(
+                span("task", subject, parent)
+                        .setSpanKind(SpanKind.CONSUMER)
+                        .setAttribute("akkord.task.number", task)
+                        .setAttribute("akkord.task.attempt", attempt),
+                parent,
+                task < MOST_TASKS);
     }
 
     @Override
     public void ended(String context, Subject subject, long submittedMillis, GraphEvent.GraphCompleted end) {
-        Span span = span("graph", subject, StoredContext.read(context)).setAttribute("akkord.graph.state", end.outcome().name()).setStartTimestamp(Instant.ofEpochMilli(submittedMillis)).startSpan();
+        Span span = span("graph", subject, StoredContext.read(context))
+                .setAttribute("akkord.graph.state", end.outcome().name())
+                .setStartTimestamp(Instant.ofEpochMilli(submittedMillis))
+                .startSpan();
         if (end.outcome() == GraphStatus.State.FAILED) {
             span.setStatus(StatusCode.ERROR, end.message());
         }
@@ -43,11 +59,17 @@ public final class OpenTelemetryTracing implements Tracing {
     }
 
     private static SpanBuilder span(String kind, Subject subject, Context parent) {
-        return Telemetry.current().getTracer("io.akkord").spanBuilder((kind + " " + subject.operation()).strip()).setParent(parent).setAttribute("akkord.graph.id", subject.graph());
+        return Telemetry.current()
+                .getTracer("io.akkord")
+                .spanBuilder((kind + " " + subject.operation()).strip())
+                .setParent(parent)
+                .setAttribute("akkord.graph.id", subject.graph());
     }
 
     private static void fail(Span span, Throwable thrown) {
-        span.setStatus(StatusCode.ERROR, Objects.requireNonNullElse(thrown.getMessage(), "")).setAttribute("error.type", thrown.getClass().getName()).recordException(thrown);
+        span.setStatus(StatusCode.ERROR, Objects.requireNonNullElse(thrown.getMessage(), ""))
+                .setAttribute("error.type", thrown.getClass().getName())
+                .recordException(thrown);
     }
 
     private static final class TrySpan implements Try {
@@ -63,15 +85,23 @@ public final class OpenTelemetryTracing implements Tracing {
             this.scope = (startsNow ? parent.with(span) : parent).makeCurrent();
         }
 
-        @Override public void failed(Throwable thrown) {
+        @Override
+        public void failed(Throwable thrown) {
             if (!span.getSpanContext().isValid()) {
                 span = builder.setStartTimestamp(began).startSpan();
             }
             fail(span, thrown);
         }
 
-        @Override public void interrupted() { span.setAttribute("akkord.task.interrupted", true); }
+        @Override
+        public void interrupted() {
+            span.setAttribute("akkord.task.interrupted", true);
+        }
 
-        @Override public void close() { scope.close(); span.end(); }
+        @Override
+        public void close() {
+            scope.close();
+            span.end();
+        }
     }
 }

@@ -1,13 +1,14 @@
 package io.akkord.opentelemetry;
 
-import java.util.Optional;
-import org.springframework.boot.autoconfigure.AutoConfiguration;
 import io.akkord.api.Session;
 import io.opentelemetry.api.OpenTelemetry;
-import org.springframework.context.annotation.Lazy;
-import org.springframework.context.annotation.Bean;
-import org.springframework.boot.autoconfigure.AbstractDependsOnBeanFactoryPostProcessor;
+import java.util.Optional;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.boot.autoconfigure.AbstractDependsOnBeanFactoryPostProcessor;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+
 /** Sends spans to the {@link OpenTelemetry} bean of a Spring Boot application, if it has one. */
 @AutoConfiguration
 public final class TracingAutoConfiguration {

@@ -1,24 +1,25 @@
 package io.akkord.persistence.checkpoint;
 
-import java.io.OutputStream;
-import io.akkord.persistence.store.StoreLocation;
-import java.io.IOException;
-import java.security.MessageDigest;
-import java.util.HashMap;
-import java.nio.file.NoSuchFileException;
-import java.io.InputStream;
-import java.util.stream.Stream;
-import java.util.Optional;
 import io.akkord.core.graph.ProgramCode;
-import java.util.regex.Pattern;
+import io.akkord.persistence.store.StoreLocation;
+import io.akkord.storage.Storage;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
+import java.security.DigestOutputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.HexFormat;
-import java.security.NoSuchAlgorithmException;
-import java.nio.charset.StandardCharsets;
-import java.io.UncheckedIOException;
-import java.security.DigestOutputStream;
-import io.akkord.storage.Storage;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
 /**
  * Reads the code that programs have sent to a checkpoint store. Each file is named by its SHA-256. The hash of a program names a
  * file that lists the hashes of its jars. Each file is checked only once. One thread.
@@ -61,12 +62,14 @@ public final class CodeFiles {
 
     /** The hashes of a program's files, with its list last. If the list is not intact, it is the only one. */
     public List<String> of(String program) {
-        return programs.computeIfAbsent(program, list -> problemOfFile(list).isPresent() ? List.of(list) : listed(list));
+        return programs.computeIfAbsent(
+                program, list -> problemOfFile(list).isPresent() ? List.of(list) : listed(list));
     }
 
     private List<String> listed(String list) {
         try (InputStream in = files.open(pathOf(list))) {
-            return Stream.concat(new String(in.readAllBytes(), StandardCharsets.UTF_8).lines(), Stream.of(list)).toList();
+            return Stream.concat(new String(in.readAllBytes(), StandardCharsets.UTF_8).lines(), Stream.of(list))
+                    .toList();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -74,7 +77,9 @@ public final class CodeFiles {
 
     /** Why a worker could not load the program; empty if all its files are intact. */
     public Optional<String> problem(String program) {
-        return of(program).stream().flatMap(hash -> problemOfFile(hash).stream()).findFirst();
+        return of(program).stream()
+                .flatMap(hash -> problemOfFile(hash).stream())
+                .findFirst();
     }
 
     private Optional<String> problemOfFile(String hash) {

@@ -1,17 +1,16 @@
 package io.akkord.persistence.checkpoint;
 
+import io.akkord.persistence.store.StoreLocation;
 import java.io.DataInputStream;
 import java.io.EOFException;
-import java.io.OutputStream;
-import java.util.zip.CheckedOutputStream;
-import java.util.zip.CRC32C;
-import io.akkord.persistence.store.StoreLocation;
 import java.io.IOException;
-import java.nio.file.NoSuchFileException;
+import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedOutputStream;
 
 /**
  * Reads the files in which streams keep their keyed state in a checkpoint store. They are named {@code STREAM.UUID/FILE} and never
@@ -55,24 +54,25 @@ public record StateFiles(StoreLocation checkpoints) {
         return new SupportFiles(checkpoints).part(pathOf(file), offset);
     }
 
-static boolean isPath(String path) {
-    String folder = CheckpointStore.STATE_FOLDER + "/";
-    return path.startsWith(folder) && NAME.matcher(path.substring(folder.length())).matches();
-}
+    static boolean isPath(String path) {
+        String folder = CheckpointStore.STATE_FOLDER + "/";
+        return path.startsWith(folder)
+                && NAME.matcher(path.substring(folder.length())).matches();
+    }
 
-/** Whether a change log or a snapshot contradicts the checksum behind its format byte. The tables of RocksDB have no such header. */
-public boolean isDamaged(String file) throws IOException {
-    if (file.endsWith(".sst")) {
-        return false;
+    /** Whether a change log or a snapshot contradicts the checksum behind its format byte. The tables of RocksDB have no such header. */
+    public boolean isDamaged(String file) throws IOException {
+        if (file.endsWith(".sst")) {
+            return false;
+        }
+        try (DataInputStream in = new DataInputStream(new SupportFiles(checkpoints).open(pathOf(file)))) {
+            in.skipNBytes(1);
+            int expected = in.readInt();
+            CRC32C crc = new CRC32C();
+            in.transferTo(new CheckedOutputStream(OutputStream.nullOutputStream(), crc));
+            return expected != (int) crc.getValue();
+        } catch (EOFException cutShort) {
+            return true;
+        }
     }
-    try (DataInputStream in = new DataInputStream(new SupportFiles(checkpoints).open(pathOf(file)))) {
-        in.skipNBytes(1);
-        int expected = in.readInt();
-        CRC32C crc = new CRC32C();
-        in.transferTo(new CheckedOutputStream(OutputStream.nullOutputStream(), crc));
-        return expected != (int) crc.getValue();
-    } catch (EOFException cutShort) {
-        return true;
-    }
-}
 }

@@ -1,16 +1,17 @@
 package io.akkord.persistence.checkpoint;
 
-import java.io.OutputStream;
 import io.akkord.persistence.store.StoreLocation;
-import java.nio.file.Path;
-import java.nio.channels.Channels;
-import java.io.IOException;
-import java.util.zip.CRC32C;
-import java.nio.file.NoSuchFileException;
-import java.io.InputStream;
-import java.util.Optional;
-import java.util.zip.CheckedOutputStream;
 import io.akkord.storage.Storage;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedOutputStream;
+
 /**
  * The files of a checkpoint store that graphs need beside their results: {@link CodeFiles} and {@link StateFiles}. They never
  * change, and are named by their paths relative to the store.

@@ -1,9 +1,9 @@
 package io.akkord.persistence.manage;
 
-import io.akkord.persistence.checkpoint.StateFiles;
 import io.akkord.persistence.chain.Chain;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.JournalRecordSerializer;
+import io.akkord.persistence.checkpoint.StateFiles;
 import io.akkord.persistence.manage.GraphArchive.StoredResult;
 import io.akkord.persistence.manage.GraphArchive.UnreadableArchiveException;
 import io.akkord.persistence.store.JournalEntry;
@@ -35,14 +35,20 @@ import java.util.zip.CheckedOutputStream;
 record ArchiveFile(Path path) {
 
     private static final int MAGIC = 0x414B4558;
-    private static final int FORMAT = 2; private static final int WITHOUT_FILES = 1;
+    private static final int FORMAT = 2;
+    private static final int WITHOUT_FILES = 1;
 
     static void write(FileChannel file, GraphArchive archive) throws IOException {
         CRC32C crc = new CRC32C();
         DataOutputStream out = new DataOutputStream(
                 new CheckedOutputStream(new BufferedOutputStream(Channels.newOutputStream(file)), crc));
         out.writeInt(MAGIC);
-        if (archive.files().size() == 0) { out.writeInt(WITHOUT_FILES); } else { out.writeInt(FORMAT); out.writeInt(archive.files().size()); }
+        if (archive.files().size() == 0) {
+            out.writeInt(WITHOUT_FILES);
+        } else {
+            out.writeInt(FORMAT);
+            out.writeInt(archive.files().size());
+        }
         out.writeUTF(archive.persistenceId());
         out.writeLong(archive.end().number());
         out.writeLong(archive.end().hash());
@@ -54,8 +60,12 @@ record ArchiveFile(Path path) {
             out.writeInt(result.task());
             write(out, result.bytes());
         });
-        writeEach(archive.files(), each -> { out.writeUTF(each.path()); out.writeLong(each.size()); each.content().writeTo(out); });
-out.writeInt((int) crc.getValue());
+        writeEach(archive.files(), each -> {
+            out.writeUTF(each.path());
+            out.writeLong(each.size());
+            each.content().writeTo(out);
+        });
+        out.writeInt((int) crc.getValue());
         out.flush();
     }
 
@@ -65,9 +75,11 @@ out.writeInt((int) crc.getValue());
     }
 
     private static <T> void writeAll(DataOutputStream out, Series<T> series, Writer<T> writer) throws IOException {
-        out.writeInt(series.size()); writeEach(series, writer); }
+        out.writeInt(series.size());
+        writeEach(series, writer);
+    }
 
-private static <T> void writeEach(Series<T> series, Writer<T> writer) {
+    private static <T> void writeEach(Series<T> series, Writer<T> writer) {
         series.forEach(each -> {
             try {
                 writer.write(each);
@@ -104,7 +116,8 @@ private static <T> void writeEach(Series<T> series, Writer<T> writer) {
                 persistenceId,
                 end,
                 new Series<>(events, consumer -> read(in -> readEvents(in, consumer))),
-                new Series<>(results, consumer -> read(in -> readResults(in, consumer))), new Series<>(files, consumer -> read(in -> readFiles(in, consumer))));
+                new Series<>(results, consumer -> read(in -> readResults(in, consumer))),
+                new Series<>(files, consumer -> read(in -> readFiles(in, consumer))));
     }
 
     /** Reads the file, or the beginning of it. */
@@ -143,11 +156,13 @@ private static <T> void writeEach(Series<T> series, Writer<T> writer) {
             throw new JournalVersionException(
                     path + " is an exported graph of format " + format + ", and this program knows " + FORMAT
                             + "; start an Akkord at least as new as the one that made it");
-        } return format;
+        }
+        return format;
     }
 
     private GraphArchive readEvents(DataInputStream in, Consumer<JournalEntry> consumer) throws IOException {
-        int files = requireFormat(in) == WITHOUT_FILES ? 0 : in.readInt(); String id = in.readUTF();
+        int files = requireFormat(in) == WITHOUT_FILES ? 0 : in.readInt();
+        String id = in.readUTF();
         ChainPosition end = new ChainPosition(in.readLong(), in.readLong());
         int events = in.readInt();
         for (long number = end.number() - events + 1; number <= end.number(); number++) {
@@ -167,19 +182,23 @@ private static <T> void writeEach(Series<T> series, Writer<T> writer) {
     }
 
     private GraphArchive readFiles(DataInputStream in, Consumer<GraphArchive.SupportFile> consumer) throws IOException {
-GraphArchive archive = readResults(in, result -> {});
-byte[] buffer = new byte[StateFiles.PART_BYTES];
-for (int i = 0; i < archive.files().size(); i++) {
-String name = in.readUTF();
-long size = in.readLong();
-consumer.accept(new GraphArchive.SupportFile(name, size, out -> {
-for (long left = size; left > 0; left -= buffer.length) {
-int length = (int) Math.min(left, buffer.length);
-in.readFully(buffer, 0, length);
-out.write(buffer, 0, length); } })); }
-return archive; }
+        GraphArchive archive = readResults(in, result -> {});
+        byte[] buffer = new byte[StateFiles.PART_BYTES];
+        for (int i = 0; i < archive.files().size(); i++) {
+            String name = in.readUTF();
+            long size = in.readLong();
+            consumer.accept(new GraphArchive.SupportFile(name, size, out -> {
+                for (long left = size; left > 0; left -= buffer.length) {
+                    int length = (int) Math.min(left, buffer.length);
+                    in.readFully(buffer, 0, length);
+                    out.write(buffer, 0, length);
+                }
+            }));
+        }
+        return archive;
+    }
 
-static byte[] bytes(DataInputStream in) throws IOException {
+    static byte[] bytes(DataInputStream in) throws IOException {
         byte[] bytes = new byte[in.readInt()];
         in.readFully(bytes);
         return bytes;

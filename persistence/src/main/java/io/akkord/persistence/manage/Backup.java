@@ -1,9 +1,5 @@
 package io.akkord.persistence.manage;
 
-import java.util.TreeMap;
-import io.akkord.persistence.checkpoint.StateFiles;
-import io.akkord.persistence.verify.BackupManifest;
-import io.akkord.persistence.checkpoint.SupportFiles;
 import io.akkord.api.GraphId;
 import io.akkord.api.StandingGraphs;
 import io.akkord.persistence.chain.ChainPosition;
@@ -11,6 +7,8 @@ import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.checkpoint.CheckpointStore;
 import io.akkord.persistence.checkpoint.DurableFiles;
+import io.akkord.persistence.checkpoint.StateFiles;
+import io.akkord.persistence.checkpoint.SupportFiles;
 import io.akkord.persistence.leveldb.LevelDbRewriter;
 import io.akkord.persistence.leveldb.LevelDbVersion;
 import io.akkord.persistence.replay.GraphJournal;
@@ -19,6 +17,7 @@ import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.HistoryChangedException;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.StoreLocation;
+import io.akkord.persistence.verify.BackupManifest;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -33,6 +32,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -73,14 +73,18 @@ public final class Backup {
             List<Damage> damaged,
             List<String> missing,
             long stateBytes,
-            Map<String, String> brokenStreams, int programs, List<String> missingCode) {}
+            Map<String, String> brokenStreams,
+            int programs,
+            List<String> missingCode) {}
 
     private final Path directory;
     private final Optional<ResultSource> source;
     private final BackupSource cluster;
     private final Set<String> seenStreams = new HashSet<>();
     private final Map<String, String> brokenStreams = new LinkedHashMap<>();
-    private final CheckpointStore checkpoints; private final StoreLocation store; private final CodeCopies code;
+    private final CheckpointStore checkpoints;
+    private final StoreLocation store;
+    private final CodeCopies code;
     private final Set<String> seen = new HashSet<>(Set.of(CatalogueHistory.ID));
     private final Map<String, ChainPosition> ends = new LinkedHashMap<>();
     private final List<CatalogueEvent.GraphOpened> open = new ArrayList<>();
@@ -96,7 +100,9 @@ public final class Backup {
         this.cluster = cluster;
         this.directory = directory;
         this.source = source;
-        this.store = StoreLocation.of(directory.resolve("checkpoints")); this.checkpoints = new CheckpointStore(store); this.code = new CodeCopies(cluster, store);
+        this.store = StoreLocation.of(directory.resolve("checkpoints"));
+        this.checkpoints = new CheckpointStore(store);
+        this.code = new CodeCopies(cluster, store);
     }
 
     /**
@@ -145,28 +151,40 @@ public final class Backup {
             ends.put(CatalogueHistory.ID, catalogue.end());
         }
         new HighWaterMarkChanges(Set.of(), ends).carryOut(HighWaterMark.directoryBeside(copy));
-        DurableFiles.deleteTree(spools()); writeManifest();
+        DurableFiles.deleteTree(spools());
+        writeManifest();
         DurableFiles.sync(directory);
         return new Report(
-                open.size() + closed.size(), open.size(), events, results, damaged, missing, stateBytes, brokenStreams, code.programs(), code.lacking()); }
+                open.size() + closed.size(),
+                open.size(),
+                events,
+                results,
+                damaged,
+                missing,
+                stateBytes,
+                brokenStreams,
+                code.programs(),
+                code.lacking());
+    }
 
-private void writeManifest() throws IOException {
-    StateFiles state = new StateFiles(store);
-    Map<String, Long> checksums = new TreeMap<>();
-    for (String stream : seenStreams) {
-        for (String file : state.of(stream)) {
-            checksums.put(file, new SupportFiles(store).checksum(StateFiles.pathOf(file)));
-            if (state.isDamaged(file)) {
-                brokenStreams.putIfAbsent(stream, StateFiles.pathOf(file) + " is damaged");
+    private void writeManifest() throws IOException {
+        StateFiles state = new StateFiles(store);
+        Map<String, Long> checksums = new TreeMap<>();
+        for (String stream : seenStreams) {
+            for (String file : state.of(stream)) {
+                checksums.put(file, new SupportFiles(store).checksum(StateFiles.pathOf(file)));
+                if (state.isDamaged(file)) {
+                    brokenStreams.putIfAbsent(stream, StateFiles.pathOf(file) + " is damaged");
+                }
             }
         }
+        List<String> flaws = new ArrayList<>();
+        damaged.forEach(damage -> flaws.add("the damaged history " + damage.persistenceId() + " was left out"));
+        brokenStreams.forEach((stream, flaw) -> flaws.add("stream " + stream + " is not whole: " + flaw));
+        long journal = BackupManifest.digest(
+                ends.keySet(), id -> Objects.requireNonNull(ends.get(id)).number());
+        new BackupManifest(journal, checksums, flaws).writeBeside(directory.resolve("journal"));
     }
-    List<String> flaws = new ArrayList<>();
-    damaged.forEach(damage -> flaws.add("the damaged history " + damage.persistenceId() + " was left out"));
-    brokenStreams.forEach((stream, flaw) -> flaws.add("stream " + stream + " is not whole: " + flaw));
-    long journal = BackupManifest.digest(ends.keySet(), id -> Objects.requireNonNull(ends.get(id)).number());
-    new BackupManifest(journal, checksums, flaws).writeBeside(directory.resolve("journal"));
-}
 
     /** After the histories, because a graph gets the record of its name before it loses its history. */
     private static void copyNames(GraphJournal opened, LevelDbRewriter.NewJournal target, Path copy)
@@ -237,8 +255,10 @@ private void writeManifest() throws IOException {
                 damaged.add(history.damage().get());
             } else if (!history.isEmpty()) {
                 stored.ifPresent(from -> copyResults(from, history));
-                for (String program : history.programs()) { code.add(graph(), program); }
-target.add(id, history.events());
+                for (String program : history.programs()) {
+                    code.add(graph(), program);
+                }
+                target.add(id, history.events());
                 note(history);
             }
         }

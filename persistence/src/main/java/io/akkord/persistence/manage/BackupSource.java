@@ -23,6 +23,6 @@ public interface BackupSource extends Backup.ResultSource {
     /** See {@link io.akkord.persistence.checkpoint.StateFiles#read}. */
     Optional<byte[]> stateFilePart(String file, long offset);
 
-/** See {@link io.akkord.persistence.checkpoint.CodeFiles#read}. */
-Optional<byte[]> codePart(String hash, long offset);
+    /** See {@link io.akkord.persistence.checkpoint.CodeFiles#read}. */
+    Optional<byte[]> codePart(String hash, long offset);
 }

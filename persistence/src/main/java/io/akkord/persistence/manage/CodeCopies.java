@@ -1,15 +1,16 @@
 package io.akkord.persistence.manage;
 
-import java.util.HashSet;
-import io.akkord.persistence.store.StoreLocation;
-import java.io.IOException;
 import io.akkord.api.GraphId;
 import io.akkord.persistence.checkpoint.CodeFiles;
+import io.akkord.persistence.checkpoint.SupportFiles;
+import io.akkord.persistence.store.StoreLocation;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import io.akkord.persistence.checkpoint.SupportFiles;
-import java.nio.file.NoSuchFileException;
+
 /** The copies of sent code in a backup. Programs share most of their jars, and each is fetched once. One thread. */
 final class CodeCopies {
 
@@ -31,7 +32,9 @@ final class CodeCopies {
         for (String file : copies.of(program)) {
             fetch(file);
         }
-        copies.problem(program).ifPresentOrElse(problem -> lacking.add("graph " + graph + ": " + problem), () -> programs.add(program));
+        copies.problem(program)
+                .ifPresentOrElse(
+                        problem -> lacking.add("graph " + graph + ": " + problem), () -> programs.add(program));
     }
 
     private void fetch(String hash) throws IOException {
@@ -46,8 +49,12 @@ final class CodeCopies {
     }
 
     /** The number of programs that were copied completely. */
-    int programs() { return programs.size(); }
+    int programs() {
+        return programs.size();
+    }
 
     /** Each graph whose code was not, with the reason. */
-    List<String> lacking() { return lacking; }
+    List<String> lacking() {
+        return lacking;
+    }
 }

@@ -1,14 +1,14 @@
 package io.akkord.persistence.manage;
 
-import io.akkord.persistence.store.StoreLocation;
-import io.akkord.persistence.checkpoint.SupportFiles;
-import io.akkord.persistence.store.JournalUnavailableException;
-import io.akkord.storage.Storage;
 import io.akkord.api.AkkordException;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.checkpoint.DurableFiles;
+import io.akkord.persistence.checkpoint.SupportFiles;
 import io.akkord.persistence.store.JournalEntry;
+import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.Series;
+import io.akkord.persistence.store.StoreLocation;
+import io.akkord.storage.Storage;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
@@ -23,14 +23,22 @@ import org.jspecify.annotations.Nullable;
  * @param files its sent code, and the state of its stream
  */
 public record GraphArchive(
-        String persistenceId, ChainPosition end, Series<JournalEntry> events, Series<StoredResult> results, Series<SupportFile> files) {
+        String persistenceId,
+        ChainPosition end,
+        Series<JournalEntry> events,
+        Series<StoredResult> results,
+        Series<SupportFile> files) {
 
-/** One of the {@link SupportFiles}. If it comes from an archive, its content must be read exactly once, while it is handed over. */
-public record SupportFile(String path, long size, Storage.Content content) {
-void storeIn(StoreLocation checkpoints) {
-try { new SupportFiles(checkpoints).write(path, content); } catch (IOException e) {
-throw new JournalUnavailableException(path + " cannot be stored in " + checkpoints + ": " + e, e); } } }
-
+    /** One of the {@link SupportFiles}. If it comes from an archive, its content must be read exactly once, while it is handed over. */
+    public record SupportFile(String path, long size, Storage.Content content) {
+        void storeIn(StoreLocation checkpoints) {
+            try {
+                new SupportFiles(checkpoints).write(path, content);
+            } catch (IOException e) {
+                throw new JournalUnavailableException(path + " cannot be stored in " + checkpoints + ": " + e, e);
+            }
+        }
+    }
 
     /** What a task gave. */
     public record StoredResult(int task, byte[] bytes) {}

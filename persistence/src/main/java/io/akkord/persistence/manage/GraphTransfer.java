@@ -1,6 +1,5 @@
 package io.akkord.persistence.manage;
 
-import io.akkord.persistence.verify.CodeLedger;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphRejectedException;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -17,6 +16,7 @@ import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.Series;
 import io.akkord.persistence.store.StoreLocation;
 import io.akkord.persistence.verify.CheckpointLedger;
+import io.akkord.persistence.verify.CodeLedger;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -40,32 +40,25 @@ public final class GraphTransfer {
     private final String place;
     private final Supplier<GraphJournal> open;
     private final Supplier<HistoryEdit> edits;
-    private final StoreLocation store; private final CheckpointStore checkpoints;
+    private final StoreLocation store;
+    private final CheckpointStore checkpoints;
 
-    private GraphTransfer(
-            String place, Supplier<GraphJournal> open, Supplier<HistoryEdit> edits, StoreLocation store) {
+    private GraphTransfer(String place, Supplier<GraphJournal> open, Supplier<HistoryEdit> edits, StoreLocation store) {
         this.place = place;
         this.open = open;
         this.edits = edits;
-        this.store = store; this.checkpoints = new CheckpointStore(store);
+        this.store = store;
+        this.checkpoints = new CheckpointStore(store);
     }
 
     /** Of one coordinator's directories. */
     public GraphTransfer(Path journal, StoreLocation checkpoints) {
-        this(
-                journal.toString(),
-                () -> JournalEdit.read(journal),
-                () -> JournalEdit.open(journal),
-                checkpoints);
+        this(journal.toString(), () -> JournalEdit.read(journal), () -> JournalEdit.open(journal), checkpoints);
     }
 
     /** Of a database and the place of the stored results. */
     public GraphTransfer(PostgresAccess database, StoreLocation checkpoints) {
-        this(
-                database.toString(),
-                () -> GraphJournal.open(database),
-                () -> PostgresEdit.open(database),
-                checkpoints);
+        this(database.toString(), () -> GraphJournal.open(database), () -> PostgresEdit.open(database), checkpoints);
     }
 
     /**
@@ -75,13 +68,16 @@ public final class GraphTransfer {
      * @param lacking is told likewise of sent code and stream state
      * @throws GraphRejectedException if its history is damaged
      */
-    public GraphArchive take(GraphId graph, Path file, Consumer<String> leftOut, Consumer<String> lacking) throws IOException {
+    public GraphArchive take(GraphId graph, Path file, Consumer<String> leftOut, Consumer<String> lacking)
+            throws IOException {
         try (GraphJournal histories = open.get()) {
             String id = GraphHistories.idOf(graph);
             int[] events = new int[1];
-            CheckpointLedger stored = new CheckpointLedger(); CodeLedger sent = new CodeLedger();
+            CheckpointLedger stored = new CheckpointLedger();
+            CodeLedger sent = new CodeLedger();
             Optional<Damage> damage = histories.forEach(id, GraphEventSchema.INSTANCE, event -> {
-                stored.apply(event.event()); sent.apply(event.event());
+                stored.apply(event.event());
+                sent.apply(event.event());
                 events[0]++;
             });
             damage.ifPresent(found -> {
@@ -90,7 +86,10 @@ public final class GraphTransfer {
             HistoryVerifier<GraphEvent> verifier = new HistoryVerifier<>(id, GraphEventSchema.INSTANCE, null);
             histories.forEachStored(id, verifier::next);
             Series<JournalEntry> all = new Series<>(events[0], consumer -> histories.forEachStored(id, consumer));
-            NeededFiles files = new NeededFiles(store, lacking); files.add(graph, sent.programs(graph)); return new GraphArchive(id, verifier.head(), all, results(graph, stored, leftOut), files.all()).writeTo(file);
+            NeededFiles files = new NeededFiles(store, lacking);
+            files.add(graph, sent.programs(graph));
+            return new GraphArchive(id, verifier.head(), all, results(graph, stored, leftOut), files.all())
+                    .writeTo(file);
         }
     }
 
@@ -123,7 +122,8 @@ public final class GraphTransfer {
             Optional<ChainPosition> present = end(edit.histories(), archive.persistenceId());
             if (present.isPresent()) {
                 if (present.get().equals(archive.end())) {
-                    archive.files().forEach(file -> file.storeIn(store)); return false;
+                    archive.files().forEach(file -> file.storeIn(store));
+                    return false;
                 }
                 throw new GraphRejectedException("graph " + graph + " is in " + place + " already, and ends at "
                         + present.get() + ", the file's at " + archive.digest()
@@ -134,7 +134,8 @@ public final class GraphTransfer {
                 checkpoints.setAside(graph);
             }
             archive.results().forEach(result -> checkpoints.store(graph, result.task(), result.bytes()));
-            archive.files().forEach(file -> file.storeIn(store)); CatalogueHistory catalogue = CatalogueHistory.read(edit.histories());
+            archive.files().forEach(file -> file.storeIn(store));
+            CatalogueHistory catalogue = CatalogueHistory.read(edit.histories());
             edit.put(archive.persistenceId(), archive.events(), archive.end())
                     .put(
                             CatalogueHistory.ID,

@@ -1,8 +1,5 @@
 package io.akkord.persistence.manage;
 
-import java.util.List;
-import io.akkord.persistence.verify.CodeLedger;
-import io.akkord.persistence.store.GraphHistories;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.Damage;
@@ -10,9 +7,11 @@ import io.akkord.persistence.chain.JournalRecordSerializer;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.replay.HistoryVerifier;
 import io.akkord.persistence.replay.StoredEvent;
+import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.Series;
 import io.akkord.persistence.verify.CheckpointLedger;
+import io.akkord.persistence.verify.CodeLedger;
 import io.akkord.persistence.verify.JournalCheck;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -22,6 +21,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -42,7 +42,8 @@ record HistoryCopy(
         Optional<Damage> damage,
         boolean isEmpty,
         Optional<GraphEvent.GraphCompleted> outcome,
-        Map<Integer, Integer> stored, List<String> programs) {
+        Map<Integer, Integer> stored,
+        List<String> programs) {
 
     static HistoryCopy of(GraphJournal histories, String id, Path spool) throws IOException {
         Reading reading = new Reading(id);
@@ -53,27 +54,32 @@ record HistoryCopy(
             });
         }
         int count = reading.count;
-        return of(histories, id, reading, new Series<>(count, consumer -> read(spool, count, consumer))); }
+        return of(histories, id, reading, new Series<>(count, consumer -> read(spool, count, consumer)));
+    }
 
-/** The history of a journal that does not change needs no file. Its events can be read while the journal is open. */
-static HistoryCopy inPlace(GraphJournal histories, String id) {
-Reading reading = new Reading(id);
-histories.forEachStored(id, reading::take);
-return of(histories, id, reading, new Series<>(reading.count, consumer -> histories.forEachStored(id, consumer))); }
+    /** The history of a journal that does not change needs no file. Its events can be read while the journal is open. */
+    static HistoryCopy inPlace(GraphJournal histories, String id) {
+        Reading reading = new Reading(id);
+        histories.forEachStored(id, reading::take);
+        return of(
+                histories, id, reading, new Series<>(reading.count, consumer -> histories.forEachStored(id, consumer)));
+    }
 
-private static HistoryCopy of(GraphJournal histories, String id, Reading reading, Series<JournalEntry> events) {
-return new HistoryCopy(events,
+    private static HistoryCopy of(GraphJournal histories, String id, Reading reading, Series<JournalEntry> events) {
+        return new HistoryCopy(
+                events,
                 reading.verifier.head(),
                 reading.verifier.end(histories.highestSequenceNumber(id)),
                 events.size() == 0 || reading.isPruned,
                 reading.outcome,
-                reading.ledger.digests(), GraphHistories.isGraph(id) ? reading.code.programs(GraphHistories.graphOf(id)) : List.of());
+                reading.ledger.digests(),
+                GraphHistories.isGraph(id) ? reading.code.programs(GraphHistories.graphOf(id)) : List.of());
     }
 
     private static final class Reading {
         final HistoryVerifier<?> verifier;
         final CheckpointLedger ledger = new CheckpointLedger();
-final CodeLedger code = new CodeLedger();
+        final CodeLedger code = new CodeLedger();
         Optional<GraphEvent.GraphCompleted> outcome = Optional.empty();
         boolean isPruned;
         int count;
@@ -85,7 +91,8 @@ final CodeLedger code = new CodeLedger();
         void take(JournalEntry entry) {
             count++;
             if (verifier.next(entry).map(StoredEvent::event).orElse(null) instanceof GraphEvent event) {
-                ledger.apply(event); code.apply(event);
+                ledger.apply(event);
+                code.apply(event);
                 isPruned = event instanceof GraphEvent.GraphPruned;
                 outcome = GraphEvent.endAfter(event, outcome);
             }

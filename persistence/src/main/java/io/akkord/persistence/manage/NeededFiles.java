@@ -1,20 +1,21 @@
 package io.akkord.persistence.manage;
 
-import io.akkord.api.StandingGraphs;
-import io.akkord.persistence.store.StoreLocation;
-import java.io.IOException;
-import java.util.LinkedHashSet;
-import io.akkord.persistence.checkpoint.CodeFiles;
-import java.util.ArrayList;
-import java.util.HashSet;
-import io.akkord.persistence.checkpoint.StateFiles;
-import java.util.function.Consumer;
-import java.util.Optional;
-import java.util.List;
 import io.akkord.api.GraphId;
-import java.util.Set;
+import io.akkord.api.StandingGraphs;
+import io.akkord.persistence.checkpoint.CodeFiles;
+import io.akkord.persistence.checkpoint.StateFiles;
 import io.akkord.persistence.checkpoint.SupportFiles;
 import io.akkord.persistence.store.Series;
+import io.akkord.persistence.store.StoreLocation;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
 /** Collects the intact files of sent code and stream state that graphs need from a checkpoint store, each once. One thread. */
 final class NeededFiles {
 
@@ -33,7 +34,8 @@ final class NeededFiles {
 
     void add(GraphId graph, List<String> programs) throws IOException {
         for (String program : programs) {
-            code.problem(program).ifPresentOrElse(leftOut, () -> code.of(program).forEach(hash -> paths.add(CodeFiles.pathOf(hash))));
+            code.problem(program).ifPresentOrElse(leftOut, () -> code.of(program)
+                    .forEach(hash -> paths.add(CodeFiles.pathOf(hash))));
         }
         Optional<String> stream = StandingGraphs.streamOf(graph.value());
         if (stream.isPresent() && streams.add(stream.get())) {

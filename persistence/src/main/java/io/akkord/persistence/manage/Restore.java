@@ -1,19 +1,20 @@
 package io.akkord.persistence.manage;
 
-import io.akkord.persistence.postgres.PostgresAccess;
-import io.akkord.persistence.store.StoreLocation;
-import java.nio.file.Path;
-import java.io.IOException;
-import io.akkord.persistence.store.StoredVersion;
-import io.akkord.persistence.store.GraphHistories;
-import java.util.function.Supplier;
-import java.util.Optional;
-import io.akkord.persistence.leveldb.LevelDbVersion;
-import io.akkord.persistence.postgres.PostgresSchema;
 import io.akkord.api.GraphId;
 import io.akkord.persistence.checkpoint.CheckpointStore;
+import io.akkord.persistence.leveldb.LevelDbVersion;
+import io.akkord.persistence.postgres.PostgresAccess;
+import io.akkord.persistence.postgres.PostgresSchema;
 import io.akkord.persistence.replay.GraphJournal;
+import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.JournalUnavailableException;
+import io.akkord.persistence.store.StoreLocation;
+import io.akkord.persistence.store.StoredVersion;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.function.Supplier;
+
 /**
  * Puts a {@link Backup} into an empty journal and its checkpoint store. The files are copied first, and the histories then appear
  * all at once, so a restore that breaks off can be repeated. What the backup does not have intact is left out. One thread.
@@ -33,11 +34,13 @@ public final class Restore {
     }
 
     public static Restore into(Path journal, StoreLocation checkpoints) {
-        return new Restore(journal.toString(), () -> JournalEdit.open(journal), new LevelDbVersion(journal), checkpoints);
+        return new Restore(
+                journal.toString(), () -> JournalEdit.open(journal), new LevelDbVersion(journal), checkpoints);
     }
 
     public static Restore into(PostgresAccess database, StoreLocation checkpoints) {
-        return new Restore(database.toString(), () -> PostgresEdit.open(database), new PostgresSchema(database), checkpoints);
+        return new Restore(
+                database.toString(), () -> PostgresEdit.open(database), new PostgresSchema(database), checkpoints);
     }
 
     /**
@@ -46,14 +49,19 @@ public final class Restore {
      * @throws JournalUnavailableException if the target is in use or not empty, or if a history of the backup is damaged
      */
     public long from(Path journal, StoreLocation store) throws IOException {
-        try (GraphJournal backup = GraphJournal.open(journal); HistoryEdit edit = edits.get()) {
+        try (GraphJournal backup = GraphJournal.open(journal);
+                HistoryEdit edit = edits.get()) {
             if (!edit.histories().persistenceIds().isEmpty()) {
-                throw new JournalUnavailableException("the journal " + place + " is not empty; restore into a new directory, or into a new schema that \"akkord journal create-schema\" has made");
+                throw new JournalUnavailableException(
+                        "the journal " + place
+                                + " is not empty; restore into a new directory, or into a new schema that \"akkord journal create-schema\" has made");
             }
             NeededFiles files = new NeededFiles(store, leftOut -> {});
             for (String id : backup.persistenceIds()) {
                 HistoryCopy history = HistoryCopy.inPlace(backup, id);
-                history.damage().ifPresent(damage -> { throw new JournalUnavailableException(damage.message()); });
+                history.damage().ifPresent(damage -> {
+                    throw new JournalUnavailableException(damage.message());
+                });
                 if (!history.isEmpty()) {
                     edit.put(id, history.events(), history.end());
                 }
@@ -68,7 +76,9 @@ public final class Restore {
                 version.raise();
             }
             edit.apply();
-            return backup.persistenceIds().stream().filter(GraphHistories::isGraph).count();
+            return backup.persistenceIds().stream()
+                    .filter(GraphHistories::isGraph)
+                    .count();
         }
     }
 

@@ -1,14 +1,12 @@
 package io.akkord.persistence.manage;
 
-import io.akkord.persistence.checkpoint.SupportFiles;
-import io.akkord.persistence.store.StoreLocation;
 import io.akkord.api.Results;
 import io.akkord.api.internal.DaemonThreads;
-import io.akkord.persistence.checkpoint.DurableFiles;
 import io.akkord.persistence.checkpoint.StateFiles;
+import io.akkord.persistence.checkpoint.SupportFiles;
 import io.akkord.persistence.store.JournalUnavailableException;
+import io.akkord.persistence.store.StoreLocation;
 import java.io.IOException;
-import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -65,7 +63,7 @@ final class StateMirror {
         Path copy = checkpoints.resolve(StateFiles.pathOf(file));
         try {
             SupportFiles.Parts parts = offset -> cluster.stateFilePart(file, offset);
-new SupportFiles(StoreLocation.of(checkpoints)).write(StateFiles.pathOf(file), parts::writeTo);
+            new SupportFiles(StoreLocation.of(checkpoints)).write(StateFiles.pathOf(file), parts::writeTo);
             sizes.put(file, Files.size(copy));
         } catch (NoSuchFileException deleted) {
             // The caller finds that the file has no size.

@@ -1,22 +1,23 @@
 package io.akkord.persistence.verify;
 
-import java.nio.file.Path;
-import java.nio.channels.Channels;
-import java.io.IOException;
-import java.util.ArrayList;
-import io.akkord.persistence.store.GraphHistories;
-import io.akkord.persistence.checkpoint.DurableFiles;
-import java.util.TreeMap;
-import java.nio.file.Files;
-import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.List;
 import io.akkord.core.graph.SegmentCodec;
-import java.util.function.ToLongFunction;
-import java.util.Set;
-import java.util.Map;
+import io.akkord.persistence.checkpoint.DurableFiles;
 import io.akkord.persistence.replay.GraphJournal;
+import io.akkord.persistence.store.GraphHistories;
+import java.io.IOException;
+import java.nio.channels.Channels;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
 /**
  * What a backup knows beyond its histories, in a text file beside its journal. It applies only as long as no graph has changed,
  * because a coordinator may run in a copy of the backup.
@@ -31,7 +32,11 @@ public record BackupManifest(long journal, Map<String, Long> stateFiles, List<St
 
     /** A number that changes when a graph comes, goes or gains an event. */
     public static long digest(Set<String> histories, ToLongFunction<String> lastEvent) {
-        return digest(histories.stream().filter(GraphHistories::isGraph).sorted().map(id -> id + " " + lastEvent.applyAsLong(id)).toList());
+        return digest(histories.stream()
+                .filter(GraphHistories::isGraph)
+                .sorted()
+                .map(id -> id + " " + lastEvent.applyAsLong(id))
+                .toList());
     }
 
     private static long digest(List<String> lines) {
@@ -47,7 +52,8 @@ public record BackupManifest(long journal, Map<String, Long> stateFiles, List<St
         stateFiles.forEach((file, checksum) -> lines.add("state " + file + " " + checksum));
         flaws.forEach(flaw -> lines.add("flaw " + flaw.replaceAll("\\R", " ")));
         lines.add("end " + digest(lines));
-        DurableFiles.write(directory.resolveSibling(FILE), file -> Channels.newOutputStream(file).write(bytes(lines)));
+        DurableFiles.write(directory.resolveSibling(FILE), file -> Channels.newOutputStream(file)
+                .write(bytes(lines)));
     }
 
     /** The manifest beside the directory of these histories, if there is one that applies. Damage to the file is a flaw. */
@@ -57,14 +63,21 @@ public record BackupManifest(long journal, Map<String, Long> stateFiles, List<St
             return Optional.empty();
         }
         long journal = digest(histories.persistenceIds(), histories::highestSequenceNumber);
-        List<String> lines = new String(Files.readAllBytes(file), StandardCharsets.UTF_8).lines().toList();
+        List<String> lines = new String(Files.readAllBytes(file), StandardCharsets.UTF_8)
+                .lines()
+                .toList();
         int last = lines.size() - 1;
         if (last < 1 || !lines.get(last).equals("end " + digest(lines.subList(0, last)))) {
             return Optional.of(new BackupManifest(journal, Map.of(), List.of(file + " is damaged")));
         }
         Map<String, Long> files = new TreeMap<>();
-        behind("state ", lines).map(line -> line.split(" ")).forEach(words -> files.put(words[0], Long.valueOf(words[1])));
-        return lines.get(0).equals("journal " + journal) ? Optional.of(new BackupManifest(journal, files, behind("flaw ", lines).toList())) : Optional.empty();
+        behind("state ", lines)
+                .map(line -> line.split(" "))
+                .forEach(words -> files.put(words[0], Long.valueOf(words[1])));
+        return lines.get(0).equals("journal " + journal)
+                ? Optional.of(new BackupManifest(
+                        journal, files, behind("flaw ", lines).toList()))
+                : Optional.empty();
     }
 
     private static Stream<String> behind(String word, List<String> lines) {

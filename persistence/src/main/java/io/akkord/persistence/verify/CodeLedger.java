@@ -1,18 +1,19 @@
 package io.akkord.persistence.verify;
 
-import java.util.function.Supplier;
-import io.akkord.core.supervisor.state.GraphState;
-import io.akkord.api.StandingGraphs;
-import java.util.stream.Stream;
-import java.util.Optional;
-import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.StandingGraphs;
+import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.state.GraphState;
+import io.akkord.core.supervisor.state.GraphView;
+import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
 import java.util.List;
-import io.akkord.api.GraphId;
-import io.akkord.core.graph.SegmentCodec;
-import java.io.ByteArrayOutputStream;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
 /** Finds the sent code that a graph may still run, from its events. */
 public final class CodeLedger {
 
@@ -61,7 +62,9 @@ public final class CodeLedger {
     }
 
     private static String programOf(byte[] segment) {
-        return segment.length == 0 ? "" : SegmentCodec.decodeToAppend(segment).program().hash();
+        return segment.length == 0
+                ? ""
+                : SegmentCodec.decodeToAppend(segment).program().hash();
     }
 
     /**
@@ -69,10 +72,14 @@ public final class CodeLedger {
      * which a stream can be resumed.
      */
     public List<String> programs(GraphId graph) {
-        boolean isOver = end.filter(ended -> ended.outcome() != GraphStatus.State.FAILED).isPresent();
+        boolean isOver =
+                end.filter(ended -> ended.outcome() != GraphStatus.State.FAILED).isPresent();
         if (isOver && StandingGraphs.streamOf(graph.value()).isEmpty()) {
             return List.of();
         }
-        return Stream.of(program.get(), programOf(scheduled)).filter(hash -> !hash.isEmpty()).distinct().toList();
+        return Stream.of(program.get(), programOf(scheduled))
+                .filter(hash -> !hash.isEmpty())
+                .distinct()
+                .toList();
     }
 }

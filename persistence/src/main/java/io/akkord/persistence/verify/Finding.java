@@ -59,15 +59,19 @@ public sealed interface Finding {
     }
 
     /**
- * Something else that graphs need to continue.
- *
- * @param kind {@code code} for the sent code of a graph, {@code stream} for the state of a stream, or {@code backup} for what a backup has left out
- * @param name that of the graph, the stream or the backup
- */
-record Support(String kind, String name, Optional<String> problem) implements Finding {
-@Override public Verdict verdict() { return problem.isEmpty() ? Verdict.WHOLE : Verdict.DAMAGED; } }
+     * Something else that graphs need to continue.
+     *
+     * @param kind {@code code} for the sent code of a graph, {@code stream} for the state of a stream, or {@code backup} for what a backup has left out
+     * @param name that of the graph, the stream or the backup
+     */
+    record Support(String kind, String name, Optional<String> problem) implements Finding {
+        @Override
+        public Verdict verdict() {
+            return problem.isEmpty() ? Verdict.WHOLE : Verdict.DAMAGED;
+        }
+    }
 
-/** The index and the history of a graph disagree about its state. */
+    /** The index and the history of a graph disagree about its state. */
     record State(String key, String problem) implements Finding {
         @Override
         public Verdict verdict() {

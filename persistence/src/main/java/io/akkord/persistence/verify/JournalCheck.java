@@ -1,11 +1,9 @@
 package io.akkord.persistence.verify;
 
-import io.akkord.api.GraphId;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.chain.HighWaterMark;
-import io.akkord.persistence.checkpoint.CheckpointStore;
 import io.akkord.persistence.index.IndexCodec;
 import io.akkord.persistence.leveldb.LevelDbFiles;
 import io.akkord.persistence.leveldb.file.DatabaseFiles;
@@ -62,13 +60,19 @@ public final class JournalCheck {
      *     be copied; a journal that is too damaged to be opened is a finding
      */
     public static void run(
+            Path journal, Path snapshots, StoreCheck store, Predicate<String> wanted, Consumer<Finding> findings) {
+        new JournalCheck(journal, snapshots, store, findings).run(wanted);
+    }
+
+    /** As above, for a caller that cannot decode values. */
+    public static void run(
             Path journal,
             Path snapshots,
-            StoreCheck store, Predicate<String> wanted, Consumer<Finding> findings) { new JournalCheck(journal, snapshots, store, findings).run(wanted); }
-
-/** As above, for a caller that cannot decode values. */
-public static void run(Path journal, Path snapshots, StoreLocation checkpoints, Predicate<String> wanted, Consumer<Finding> findings) {
-run(journal, snapshots, new StoreCheck(checkpoints, bytes -> null), wanted, findings); }
+            StoreLocation checkpoints,
+            Predicate<String> wanted,
+            Consumer<Finding> findings) {
+        run(journal, snapshots, new StoreCheck(checkpoints, bytes -> null), wanted, findings);
+    }
 
     /** Checks the histories of a journal that has no files of its own, such as one in a database. */
     public static void run(GraphJournal histories, Predicate<String> wanted, Consumer<Finding> findings) {
@@ -118,8 +122,10 @@ run(journal, snapshots, new StoreCheck(checkpoints, bytes -> null), wanted, find
             ids.forEach(id -> check(histories, id));
             checkNames(histories, wanted, finding -> tell(histories, finding));
             StateCheck.run(histories, id -> historiesWhole && wanted.test(id), finding -> tell(histories, finding));
-            if (historiesWhole) { checkStreams(histories, wanted); }
-if (!files.damages().isEmpty()) {
+            if (historiesWhole) {
+                checkStreams(histories, wanted);
+            }
+            if (!files.damages().isEmpty()) {
                 histories.requireUnchanged();
             }
         } catch (JournalUnavailableException e) {
@@ -147,12 +153,14 @@ if (!files.damages().isEmpty()) {
     }
 
     private void check(GraphJournal histories, String id) {
-        CheckpointLedger stored = new CheckpointLedger(); CodeLedger sent = new CodeLedger();
+        CheckpointLedger stored = new CheckpointLedger();
+        CodeLedger sent = new CodeLedger();
         long[] events = new long[1];
         Optional<Damage> damage = histories.forEach(id, schemaOf(id), event -> {
             events[0] = event.number();
             if (event.event() instanceof GraphEvent fact) {
-                stored.apply(fact); sent.apply(fact);
+                stored.apply(fact);
+                sent.apply(fact);
             }
         });
         historiesWhole &= damage.isEmpty();
@@ -194,14 +202,23 @@ if (!files.damages().isEmpty()) {
     }
 
     private void checkStreams(GraphJournal histories, Predicate<String> wanted) {
-try {
-Optional<BackupManifest> manifest = BackupManifest.of(histories, journal);
-store.streams(histories).run(wanted, manifest.map(BackupManifest::stateFiles).orElse(Map.of()), finding -> tell(histories, finding));
-if (histories.persistenceIds().stream().allMatch(wanted)) {
-String backup = journal.toAbsolutePath().resolveSibling("").toString();
-manifest.map(BackupManifest::flaws).orElse(List.of()).forEach(flaw -> findings.accept(new Finding.Support("backup", backup, Optional.of(flaw))));
-}
-} catch (IOException e) { throw new UncheckedIOException("the manifest of the backup beside " + journal + " cannot be read", e); } }
+        try {
+            Optional<BackupManifest> manifest = BackupManifest.of(histories, journal);
+            store.streams(histories)
+                    .run(
+                            wanted,
+                            manifest.map(BackupManifest::stateFiles).orElse(Map.of()),
+                            finding -> tell(histories, finding));
+            if (histories.persistenceIds().stream().allMatch(wanted)) {
+                String backup = journal.toAbsolutePath().resolveSibling("").toString();
+                manifest.map(BackupManifest::flaws)
+                        .orElse(List.of())
+                        .forEach(flaw -> findings.accept(new Finding.Support("backup", backup, Optional.of(flaw))));
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("the manifest of the backup beside " + journal + " cannot be read", e);
+        }
+    }
 
     /** What seems to be damaged may only have changed since the journal was copied. */
     private void tell(GraphJournal histories, Finding finding) {

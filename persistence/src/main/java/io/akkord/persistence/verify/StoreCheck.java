@@ -1,20 +1,21 @@
 package io.akkord.persistence.verify;
 
-import io.akkord.persistence.checkpoint.CheckpointStore;
-import java.util.function.Function;
-import io.akkord.persistence.store.StoreLocation;
-import io.akkord.persistence.checkpoint.CodeFiles;
-import io.akkord.persistence.store.GraphHistories;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Supplier;
-import java.util.HashSet;
-import java.util.function.Predicate;
-import java.util.function.Consumer;
 import io.akkord.api.GraphId;
-import java.util.Set;
-import java.util.Map;
+import io.akkord.persistence.checkpoint.CheckpointStore;
+import io.akkord.persistence.checkpoint.CodeFiles;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.schema.GraphEventSchema;
+import io.akkord.persistence.store.GraphHistories;
+import io.akkord.persistence.store.StoreLocation;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
 /** Checks that a checkpoint store has what the graphs of a journal need: results, sent code and the state of streams. One thread. */
 public final class StoreCheck {
 
@@ -35,33 +36,46 @@ public final class StoreCheck {
     public void run(Supplier<GraphJournal> journal, Predicate<String> wanted, Consumer<Finding> findings) {
         Set<Finding> suspected = new HashSet<>();
         runOnce(journal, wanted, finding -> {
-            if (finding.verdict() == Finding.Verdict.DAMAGED) { suspected.add(finding); } else { findings.accept(finding); }
+            if (finding.verdict() == Finding.Verdict.DAMAGED) {
+                suspected.add(finding);
+            } else {
+                findings.accept(finding);
+            }
         });
         if (!suspected.isEmpty()) {
             runOnce(journal, wanted, finding -> {
-                if (suspected.contains(finding)) { findings.accept(finding); }
+                if (suspected.contains(finding)) {
+                    findings.accept(finding);
+                }
             });
         }
     }
 
     private void runOnce(Supplier<GraphJournal> journal, Predicate<String> wanted, Consumer<Finding> findings) {
         try (GraphJournal histories = journal.get()) {
-            histories.persistenceIds().stream().filter(GraphHistories::isGraph).filter(wanted).sorted().forEach(id -> {
-                CheckpointLedger stored = new CheckpointLedger();
-                CodeLedger sent = new CodeLedger();
-                histories.forEach(id, GraphEventSchema.INSTANCE, event -> {
-                    stored.apply(event.event());
-                    sent.apply(event.event());
-                });
-                graph(GraphHistories.graphOf(id), stored, sent, findings);
-            });
+            histories.persistenceIds().stream()
+                    .filter(GraphHistories::isGraph)
+                    .filter(wanted)
+                    .sorted()
+                    .forEach(id -> {
+                        CheckpointLedger stored = new CheckpointLedger();
+                        CodeLedger sent = new CodeLedger();
+                        histories.forEach(id, GraphEventSchema.INSTANCE, event -> {
+                            stored.apply(event.event());
+                            sent.apply(event.event());
+                        });
+                        graph(GraphHistories.graphOf(id), stored, sent, findings);
+                    });
             streams(histories).run(wanted, Map.of(), findings);
         }
     }
 
     void graph(GraphId graph, CheckpointLedger stored, CodeLedger sent, Consumer<Finding> findings) {
-        stored.digests().forEach((task, digest) -> findings.accept(new Finding.Checkpoint(graph.value(), task, results.problem(graph, task, digest))));
-        sent.programs(graph).forEach(program -> findings.accept(new Finding.Support("code", graph.value(), code.problem(program))));
+        stored.digests()
+                .forEach((task, digest) -> findings.accept(
+                        new Finding.Checkpoint(graph.value(), task, results.problem(graph, task, digest))));
+        sent.programs(graph)
+                .forEach(program -> findings.accept(new Finding.Support("code", graph.value(), code.problem(program))));
     }
 
     StreamCheck streams(GraphJournal histories) {

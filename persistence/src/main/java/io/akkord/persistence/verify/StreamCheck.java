@@ -1,33 +1,34 @@
 package io.akkord.persistence.verify;
 
-import io.akkord.persistence.checkpoint.CheckpointStore;
-import java.util.function.Function;
+import io.akkord.api.GraphStatus;
 import io.akkord.api.StandingGraphs;
-import io.akkord.persistence.store.StoreLocation;
-import io.akkord.persistence.replay.RunRecord;
-import java.util.ArrayList;
-import io.akkord.persistence.replay.StoredEvent;
-import java.nio.file.NoSuchFileException;
-import io.akkord.persistence.checkpoint.StateFiles;
-import java.util.function.Consumer;
-import java.util.Optional;
+import io.akkord.api.StreamFigures;
 import io.akkord.api.internal.StreamDetails;
 import io.akkord.core.supervisor.event.GraphEvent;
-import java.util.List;
-import java.util.Comparator;
-import java.util.Map;
-import io.akkord.api.StreamFigures;
-import java.io.IOException;
-import io.akkord.api.GraphStatus;
-import io.akkord.persistence.store.GraphHistories;
-import org.jspecify.annotations.Nullable;
-import java.util.function.Predicate;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.Set;
+import io.akkord.persistence.checkpoint.CheckpointStore;
+import io.akkord.persistence.checkpoint.StateFiles;
 import io.akkord.persistence.checkpoint.SupportFiles;
 import io.akkord.persistence.replay.GraphJournal;
+import io.akkord.persistence.replay.RunRecord;
+import io.akkord.persistence.replay.StoredEvent;
 import io.akkord.persistence.schema.GraphEventSchema;
+import io.akkord.persistence.store.GraphHistories;
+import io.akkord.persistence.store.StoreLocation;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Checks the state files of streams. A backup lists them in its manifest. Elsewhere the files must have their own checksums, and
  * together at least the size that the last completed round has recorded.
@@ -39,8 +40,12 @@ record StreamCheck(GraphJournal histories, StoreLocation checkpoints, Function<b
     /** @param listed the checksums of the state files of all streams, as far as they are known */
     void run(Predicate<String> wanted, Map<String, Long> listed, Consumer<Finding> findings) {
         Map<String, List<String>> streams = new TreeMap<>();
-        histories.persistenceIds().stream().filter(GraphHistories::isGraph).sorted(Comparator.reverseOrder())
-            .forEach(id -> StandingGraphs.streamOf(GraphHistories.keyOf(id)).ifPresent(stream -> streams.computeIfAbsent(stream, any -> new ArrayList<>()).add(id)));
+        histories.persistenceIds().stream()
+                .filter(GraphHistories::isGraph)
+                .sorted(Comparator.reverseOrder())
+                .forEach(id -> StandingGraphs.streamOf(GraphHistories.keyOf(id))
+                        .ifPresent(stream -> streams.computeIfAbsent(stream, any -> new ArrayList<>())
+                                .add(id)));
         streams.forEach((stream, rounds) -> {
             if (rounds.stream().anyMatch(wanted)) {
                 findings.accept(new Finding.Support("stream", stream, problem(stream, recordedBytes(rounds), listed)));
@@ -53,7 +58,9 @@ record StreamCheck(GraphJournal histories, StoreLocation checkpoints, Function<b
         SupportFiles store = new SupportFiles(checkpoints);
         try {
             Set<String> files = new TreeSet<>(state.of(stream));
-            listed.keySet().stream().filter(file -> file.startsWith(stream + ".")).forEach(files::add);
+            listed.keySet().stream()
+                    .filter(file -> file.startsWith(stream + "."))
+                    .forEach(files::add);
             long bytes = 0;
             for (String file : files) {
                 String path = StateFiles.pathOf(file);
@@ -70,7 +77,10 @@ record StreamCheck(GraphJournal histories, StoreLocation checkpoints, Function<b
                     }
                 }
             }
-            return bytes < neededBytes ? Optional.of("files of its state are missing in " + checkpoints.resolve(CheckpointStore.STATE_FOLDER)) : Optional.empty();
+            return bytes < neededBytes
+                    ? Optional.of(
+                            "files of its state are missing in " + checkpoints.resolve(CheckpointStore.STATE_FOLDER))
+                    : Optional.empty();
         } catch (IOException e) {
             return Optional.of("its state cannot be read: " + e);
         }
@@ -87,8 +97,11 @@ record StreamCheck(GraphJournal histories, StoreLocation checkpoints, Function<b
             RunRecord round = new RunRecord();
             events.forEach(round::apply);
             if (round.outcome().equals(GraphStatus.State.COMPLETED.name())) {
-                return output(round, StreamFigures.OUTPUT) instanceof StreamFigures figures && figures.left() != StreamFigures.State.ENDED
-                    && output(round, StreamDetails.OUTPUT) instanceof Map<?, ?> details ? StreamDetails.of(details).stateBytes() : 0;
+                return output(round, StreamFigures.OUTPUT) instanceof StreamFigures figures
+                                && figures.left() != StreamFigures.State.ENDED
+                                && output(round, StreamDetails.OUTPUT) instanceof Map<?, ?> details
+                        ? StreamDetails.of(details).stateBytes()
+                        : 0;
             }
         }
         return 0;

@@ -1,28 +1,22 @@
 package io.akkord.persistence.manage;
 
-import io.akkord.core.graph.GraphSegment;
-import io.akkord.api.GraphOptions;
-import java.security.MessageDigest;
-import io.akkord.persistence.verify.JournalCheck;
-import io.akkord.core.graph.ProgramCode;
-import io.akkord.core.graph.OperationSpec;
-import java.time.ZoneOffset;
-import java.nio.charset.StandardCharsets;
-import java.util.HexFormat;
-import io.akkord.core.graph.SegmentCodec;
-import io.akkord.api.Schedule;
-import io.akkord.persistence.verify.Finding;
-import io.akkord.persistence.checkpoint.CodeFiles;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import io.akkord.api.GraphId;
+import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.Schedule;
+import io.akkord.core.graph.GraphSegment;
+import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.ProgramCode;
+import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.message.Completions;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.Chain;
 import io.akkord.persistence.chain.Damage;
+import io.akkord.persistence.checkpoint.CodeFiles;
 import io.akkord.persistence.checkpoint.ResultBytes;
 import io.akkord.persistence.checkpoint.StateFiles;
 import io.akkord.persistence.replay.GraphJournal;
@@ -32,11 +26,17 @@ import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.JournalStore;
 import io.akkord.persistence.store.StoreLocation;
 import io.akkord.persistence.store.StoredName;
+import io.akkord.persistence.verify.Finding;
+import io.akkord.persistence.verify.JournalCheck;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -151,7 +151,10 @@ class BackupTest {
             return Optional.of(VALUE);
         }
 
-@Override public Optional<byte[]> codePart(String hash, long offset) { return assertDoesNotThrow(() -> new CodeFiles(liveState().checkpoints()).read(hash, offset)); }
+        @Override
+        public Optional<byte[]> codePart(String hash, long offset) {
+            return assertDoesNotThrow(() -> new CodeFiles(liveState().checkpoints()).read(hash, offset));
+        }
     }
 
     private StateFiles liveState() {
@@ -254,7 +257,8 @@ class BackupTest {
         stream.move();
         stream.movesLeft = Integer.MAX_VALUE;
 
-        assertThat(take(stream).brokenStreams().get("s")).contains("pause it"); assertThat(damage()).singleElement().asString().contains("stream s is not whole");
+        assertThat(take(stream).brokenStreams().get("s")).contains("pause it");
+        assertThat(damage()).singleElement().asString().contains("stream s is not whole");
         assertThat(copied()).noneMatch(id -> id.contains("stream"));
     }
 
@@ -265,60 +269,107 @@ class BackupTest {
         }
     }
 
-@Test void aStateFileThatTheBackupHasLostOrThatHasChangedIsDamage() throws IOException {
-stream.move(); take(stream);
-assertThat(damage()).isEmpty();
-Path file = directory.resolve("backup/checkpoints/.state/s.1/2.sst");
-Files.write(file, new byte[stream.content.length]);
-assertThat(damage()).containsExactly(".state/s.1/2.sst is damaged");
-Files.delete(file);
-assertThat(damage()).containsExactly(".state/s.1/2.sst is missing"); }
+    @Test
+    void aStateFileThatTheBackupHasLostOrThatHasChangedIsDamage() throws IOException {
+        stream.move();
+        take(stream);
+        assertThat(damage()).isEmpty();
+        Path file = directory.resolve("backup/checkpoints/.state/s.1/2.sst");
+        Files.write(file, new byte[stream.content.length]);
+        assertThat(damage()).containsExactly(".state/s.1/2.sst is damaged");
+        Files.delete(file);
+        assertThat(damage()).containsExactly(".state/s.1/2.sst is missing");
+    }
 
-@Test void theCodeOfEveryGraphThatCanGoOnIsCopiedAndVerified() throws Exception {
-String jar = send("x".repeat(2 * StateFiles.PART_BYTES));
-String failed = send(jar + "\n" + send("failed"));
-String replacement = send(jar + "\n" + send("replacement"));
-String scheduled = send(jar);
-String unneeded = send(send("unneeded"));
-submit("failed", failed, new GraphEvent.GraphCompleted(GraphStatus.State.FAILED, "", 2));
-submit("replaced", unneeded, new GraphEvent.CodeReplaced(replacement, "ada", 2));
-submit("schedule", "", new GraphEvent.ScheduleSet(new Schedule("@daily", ZoneOffset.UTC), segment(scheduled), 2));
-submit("completed", unneeded, ENDED);
+    @Test
+    void theCodeOfEveryGraphThatCanGoOnIsCopiedAndVerified() throws Exception {
+        String jar = send("x".repeat(2 * StateFiles.PART_BYTES));
+        String failed = send(jar + "\n" + send("failed"));
+        String replacement = send(jar + "\n" + send("replacement"));
+        String scheduled = send(jar);
+        String unneeded = send(send("unneeded"));
+        submit("failed", failed, new GraphEvent.GraphCompleted(GraphStatus.State.FAILED, "", 2));
+        submit("replaced", unneeded, new GraphEvent.CodeReplaced(replacement, "ada", 2));
+        submit(
+                "schedule",
+                "",
+                new GraphEvent.ScheduleSet(new Schedule("@daily", ZoneOffset.UTC), segment(scheduled), 2));
+        submit("completed", unneeded, ENDED);
 
-assertThat(take(stream).programs()).isEqualTo(3);
+        assertThat(take(stream).programs()).isEqualTo(3);
 
-Path code = directory.resolve("backup/checkpoints/.code");
-assertThat(code.toFile().list()).containsExactlyInAnyOrder(jar, failed, replacement, scheduled, send("failed"), send("replacement"));
-assertThat(damage()).isEmpty();
-Files.writeString(code.resolve(jar), "other bytes");
-assertThat(damage()).hasSize(3).containsOnly(".code/" + jar + " is damaged"); }
+        Path code = directory.resolve("backup/checkpoints/.code");
+        assertThat(code.toFile().list())
+                .containsExactlyInAnyOrder(jar, failed, replacement, scheduled, send("failed"), send("replacement"));
+        assertThat(damage()).isEmpty();
+        Files.writeString(code.resolve(jar), "other bytes");
+        assertThat(damage()).hasSize(3).containsOnly(".code/" + jar + " is damaged");
+    }
 
-@Test void codeThatTheClusterDoesNotHaveIntactIsNamed() throws Exception {
-String jar = send("jar");
-submit("g", send(jar), BEGUN);
-Files.writeString(directory.resolve("live/.code/" + jar), "other bytes");
+    @Test
+    void codeThatTheClusterDoesNotHaveIntactIsNamed() throws Exception {
+        String jar = send("jar");
+        submit("g", send(jar), BEGUN);
+        Files.writeString(directory.resolve("live/.code/" + jar), "other bytes");
 
-assertThat(take(stream).missingCode()).containsExactly("graph g: .code/" + jar + " is missing");
-assertThat(damage()).hasSize(1);
-assertThat(stream.codePart("../.code/" + jar, 0)).isEmpty(); }
+        assertThat(take(stream).missingCode()).containsExactly("graph g: .code/" + jar + " is missing");
+        assertThat(damage()).hasSize(1);
+        assertThat(stream.codePart("../.code/" + jar, 0)).isEmpty();
+    }
 
-private String send(String content) throws Exception {
-String hash = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content.getBytes(StandardCharsets.UTF_8)));
-Files.writeString(Files.createDirectories(directory.resolve("live/.code")).resolve(hash), content);
-return hash; }
+    private String send(String content) throws Exception {
+        String hash = HexFormat.of()
+                .formatHex(MessageDigest.getInstance("SHA-256").digest(content.getBytes(StandardCharsets.UTF_8)));
+        Files.writeString(
+                Files.createDirectories(directory.resolve("live/.code")).resolve(hash), content);
+        return hash;
+    }
 
-private void submit(String graph, String program, GraphEvent last) {
-write(graph, BEGUN, new GraphEvent.GraphPart(0, 0, segment(program)), new GraphEvent.GraphSubmitted(1, 0, GraphOptions.DEFAULT, false, 1, 0), last); }
+    private void submit(String graph, String program, GraphEvent last) {
+        write(
+                graph,
+                BEGUN,
+                new GraphEvent.GraphPart(0, 0, segment(program)),
+                new GraphEvent.GraphSubmitted(1, 0, GraphOptions.DEFAULT, false, 1, 0),
+                last);
+    }
 
-private static byte[] segment(String program) {
-int[] none = {};
-OperationSpec first = OperationSpec.GATHERING.withProgram(new ProgramCode(program, "", List.of()));
-return SegmentCodec.encode(new GraphSegment(0, new int[1], none, none, 0, List.of(first), none, 0, List.of(), new int[1], new byte[0], none, List.of(), none, List.of(), none, none)); }
+    private static byte[] segment(String program) {
+        int[] none = {};
+        OperationSpec first = OperationSpec.GATHERING.withProgram(new ProgramCode(program, "", List.of()));
+        return SegmentCodec.encode(new GraphSegment(
+                0,
+                new int[1],
+                none,
+                none,
+                0,
+                List.of(first),
+                none,
+                0,
+                List.of(),
+                new int[1],
+                new byte[0],
+                none,
+                List.of(),
+                none,
+                List.of(),
+                none,
+                none));
+    }
 
-private List<String> damage() {
-List<String> problems = new ArrayList<>();
-Path backup = directory.resolve("backup");
-JournalCheck.run(backup.resolve("journal"), backup.resolve("snapshots"), StoreLocation.of(backup.resolve("checkpoints")), id -> true, finding -> {
-if (finding instanceof Finding.Support support) { support.problem().ifPresent(problems::add); } });
-return problems; }
+    private List<String> damage() {
+        List<String> problems = new ArrayList<>();
+        Path backup = directory.resolve("backup");
+        JournalCheck.run(
+                backup.resolve("journal"),
+                backup.resolve("snapshots"),
+                StoreLocation.of(backup.resolve("checkpoints")),
+                id -> true,
+                finding -> {
+                    if (finding instanceof Finding.Support support) {
+                        support.problem().ifPresent(problems::add);
+                    }
+                });
+        return problems;
+    }
 }

@@ -63,7 +63,8 @@ class GraphArchiveTest {
         });
         Path file = directory.resolve("file");
 
-        new GraphArchive(fixture.persistenceId(), fixture.end(), fixture.events(), results, fixture.files()).writeTo(file);
+        new GraphArchive(fixture.persistenceId(), fixture.end(), fixture.events(), results, fixture.files())
+                .writeTo(file);
 
         assertThat(all(GraphArchive.read(file).results()))
                 .hasSize(10)

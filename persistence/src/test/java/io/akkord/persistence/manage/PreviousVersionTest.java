@@ -97,6 +97,7 @@ class PreviousVersionTest {
                     chain.head().number(), JournalRecordSerializer.IDENTIFIER, record, "fixture", 1_767_225_600_000L));
         }
         Files.createDirectories(FIXTURE.toAbsolutePath().getParent());
-        new GraphArchive(ID, chain.head(), Series.of(events), Series.of(List.of()), Series.of(List.of())).writeTo(FIXTURE);
+        new GraphArchive(ID, chain.head(), Series.of(events), Series.of(List.of()), Series.of(List.of()))
+                .writeTo(FIXTURE);
     }
 }

@@ -41,9 +41,12 @@ public record StreamDetails(long stateBytes, long losses, String waitsFor) {
     }
 
     /** The inverse of {@link #toOutput}. */
-public static StreamDetails of(Map<?, ?> output) { return new StreamDetails(number(output, "stateBytes"), number(output, "losses"), String.valueOf(output.get("waitsFor"))); }
+    public static StreamDetails of(Map<?, ?> output) {
+        return new StreamDetails(
+                number(output, "stateBytes"), number(output, "losses"), String.valueOf(output.get("waitsFor")));
+    }
 
-private static long number(Map<?, ?> output, String name) {
+    private static long number(Map<?, ?> output, String name) {
         return output.get(name) instanceof Long value ? value : 0;
     }
 

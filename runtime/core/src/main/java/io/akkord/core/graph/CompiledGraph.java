@@ -187,9 +187,11 @@ public final class CompiledGraph {
     }
 
     /** The program that the graph runs with. */
-public ProgramCode program() { return operationCount() == 0 ? ProgramCode.NONE : operationAt(0).program(); }
+    public ProgramCode program() {
+        return operationCount() == 0 ? ProgramCode.NONE : operationAt(0).program();
+    }
 
-public int operationCount() {
+    public int operationCount() {
         return operationTable.size();
     }
 

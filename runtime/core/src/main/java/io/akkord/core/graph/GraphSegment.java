@@ -128,6 +128,10 @@ public record GraphSegment(
                 merged);
     }
 
-/** The program that the first segment of a graph names. */
-public ProgramCode program() { return operationTable.isEmpty() ? ProgramCode.NONE : operationTable.get(0).program(); }
+    /** The program that the first segment of a graph names. */
+    public ProgramCode program() {
+        return operationTable.isEmpty()
+                ? ProgramCode.NONE
+                : operationTable.get(0).program();
+    }
 }

@@ -22,11 +22,11 @@ public record ProgramCode(String hash, String hindrance, List<ClassVersion> clas
     public static final ProgramCode NONE = new ProgramCode("", "", List.of());
 
     /** The folder of the checkpoint store that holds sent code. The key of a graph never begins with a dot. */
-public static final String FOLDER = ".code";
+    public static final String FOLDER = ".code";
 
-private static final String BY = "\nSubmitted by ";
+    private static final String BY = "\nSubmitted by ";
     private static final String TRACE = "\nTrace context: ";
-private static final String WITH = " with ";
+    private static final String WITH = " with ";
 
     /** A class as the program has it; the fingerprint is 0 if it holds no operation. */
     public record ClassVersion(String name, long fingerprint) {}
@@ -85,17 +85,29 @@ private static final String WITH = " with ";
     }
 
     /** The same program in another trace, or in none if the context is empty. */
-public ProgramCode inTrace(String context) {
-String line = context.isEmpty() ? "" : TRACE + context.replace('\n', ' ');
-return new ProgramCode(hash, whyNotSent() + line + hindrance.substring(beforeProvenance().length()), classes); }
+    public ProgramCode inTrace(String context) {
+        String line = context.isEmpty() ? "" : TRACE + context.replace('\n', ' ');
+        return new ProgramCode(
+                hash,
+                whyNotSent() + line + hindrance.substring(beforeProvenance().length()),
+                classes);
+    }
 
-/** The context of the span that submitted the graph; empty if the graph is not traced. */
-public String traceContext() { String head = beforeProvenance(); int at = head.lastIndexOf(TRACE); return at < 0 ? "" : head.substring(at + TRACE.length()); }
+    /** The context of the span that submitted the graph; empty if the graph is not traced. */
+    public String traceContext() {
+        String head = beforeProvenance();
+        int at = head.lastIndexOf(TRACE);
+        return at < 0 ? "" : head.substring(at + TRACE.length());
+    }
 
-/** Empty if the jars were sent. */
-public String whyNotSent() { String head = beforeProvenance(); int at = head.lastIndexOf(TRACE); return at < 0 ? head : head.substring(0, at); }
+    /** Empty if the jars were sent. */
+    public String whyNotSent() {
+        String head = beforeProvenance();
+        int at = head.lastIndexOf(TRACE);
+        return at < 0 ? head : head.substring(0, at);
+    }
 
-private String beforeProvenance() {
+    private String beforeProvenance() {
         int by = hindrance.lastIndexOf(BY);
         return by < 0 ? hindrance : hindrance.substring(0, by);
     }

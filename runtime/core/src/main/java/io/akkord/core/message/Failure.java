@@ -26,8 +26,8 @@ public record Failure(String type, String message, List<String> stack, List<Fail
         UNDECODABLE("#undecodable "),
         /** The worker does not have the operation of the task. */
         MISSING_CODE("#missing-code "),
-/** The worker cannot fetch the code that was sent with the graph, and will say when it can. */
-MISSING_PROGRAM("#missing-program ");
+        /** The worker cannot fetch the code that was sent with the graph, and will say when it can. */
+        MISSING_PROGRAM("#missing-program ");
 
         private final String prefix;
 

@@ -86,8 +86,11 @@ public sealed interface ToSupervisor
      */
     record OperationsChanged(int first, int count, int[] operations, long[] fingerprints) implements ToSupervisor {
 
-/** A report about no rows says that sent code is back. Older supervisors ignore it. */
-public static OperationsChanged foundCode() { return new OperationsChanged(0, 0, new int[0], new long[0]); } }
+        /** A report about no rows says that sent code is back. Older supervisors ignore it. */
+        public static OperationsChanged foundCode() {
+            return new OperationsChanged(0, 0, new int[0], new long[0]);
+        }
+    }
 
     /**
      * Tasks that are given back without having started: the code of their operations is another here, or another

@@ -241,10 +241,15 @@ public final class WorkerCore {
     }
 
     /** The code that was sent with a graph, and was missing, is here now. */
-public void foundCode(String graphId) { WorkerGraph graph = graphs.get(graphId);
-if (graph != null) { port.toSupervisor(graphId, ToSupervisor.OperationsChanged.foundCode()); graph.dirty = true; } }
+    public void foundCode(String graphId) {
+        WorkerGraph graph = graphs.get(graphId);
+        if (graph != null) {
+            port.toSupervisor(graphId, ToSupervisor.OperationsChanged.foundCode());
+            graph.dirty = true;
+        }
+    }
 
-/** A body that runs or waits has submitted tasks, or withdrawn them. */
+    /** A body that runs or waits has submitted tasks, or withdrawn them. */
     public void tells(TaskRow row, ToSupervisor message) {
         BodyMessages.send(port, row, message);
     }

@@ -2,12 +2,13 @@ package io.akkord.execution.call;
 
 import io.akkord.api.internal.RescheduleException;
 import io.akkord.core.explain.OperationNames;
+import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.worker.state.TaskRow;
+import io.akkord.execution.task.TaskBodies;
 import io.akkord.execution.task.TaskBody;
 import io.akkord.execution.trace.Tracing;
 import org.jspecify.annotations.Nullable;
-import io.akkord.core.worker.state.TaskRow;
-import io.akkord.execution.task.TaskBodies;
-import io.akkord.core.graph.OperationSpec;
+
 /** The body of one try, in a span. */
 public record TracedBody(TaskBody body, TaskRow task, String context, String operation) implements TaskBody {
 
@@ -19,13 +20,16 @@ public record TracedBody(TaskBody body, TaskRow task, String context, String ope
         }
         String context = bodies.spec(0).program().traceContext();
         OperationSpec spec = bodies.spec(task.operation());
-        return context.isEmpty() || (spec.className().isEmpty() && spec.steps().length == 0) ? body : new TracedBody(body, task, context, OperationNames.of(bodies::spec, task.operation()));
+        return context.isEmpty() || (spec.className().isEmpty() && spec.steps().length == 0)
+                ? body
+                : new TracedBody(body, task, context, OperationNames.of(bodies::spec, task.operation()));
     }
 
     @Override
     public @Nullable Object run(byte[] literals, @Nullable Object[] inputs) throws Throwable {
         Tracing.Subject subject = new Tracing.Subject(task.graphId(), operation);
-        try (Tracing.Try span = Tracing.PROVIDER.orElseThrow().run(context, subject, task.task(), task.attempt() + task.tries)) {
+        try (Tracing.Try span =
+                Tracing.PROVIDER.orElseThrow().run(context, subject, task.task(), task.attempt() + task.tries)) {
             try {
                 return body.run(literals, inputs);
             } catch (Throwable thrown) {
@@ -39,9 +43,18 @@ public record TracedBody(TaskBody body, TaskRow task, String context, String ope
         }
     }
 
-    @Override public boolean sharesInputs() { return body.sharesInputs(); }
+    @Override
+    public boolean sharesInputs() {
+        return body.sharesInputs();
+    }
 
-    @Override public boolean sharesResult() { return body.sharesResult(); }
+    @Override
+    public boolean sharesResult() {
+        return body.sharesResult();
+    }
 
-    @Override public boolean grows() { return body.grows(); }
+    @Override
+    public boolean grows() {
+        return body.grows();
+    }
 }

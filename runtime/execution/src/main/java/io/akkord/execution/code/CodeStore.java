@@ -1,7 +1,7 @@
 package io.akkord.execution.code;
 
-import io.akkord.core.graph.ProgramCode;
 import io.akkord.api.scratch.Fsync;
+import io.akkord.core.graph.ProgramCode;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.DirectoryStream;
@@ -53,8 +53,6 @@ public final class CodeStore implements SharedCode {
     public static boolean isHash(String text) {
         return HASH.matcher(text).matches();
     }
-
-    
 
     @Override
     public void copy(String hash, Path to) throws IOException {
@@ -120,7 +118,10 @@ public final class CodeStore implements SharedCode {
         try {
             from.copy(hash, copy);
         } catch (NoSuchFileException e) {
-            throw new IOException(from + "/" + hash + " is missing; restore it from a backup, or start the program again, which sends it, and give all nodes the same akkord.storage.checkpoints", e);
+            throw new IOException(
+                    from + "/" + hash
+                            + " is missing; restore it from a backup, or start the program again, which sends it, and give all nodes the same akkord.storage.checkpoints",
+                    e);
         }
         if (!finish(copy, hash)) {
             throw new IOException(

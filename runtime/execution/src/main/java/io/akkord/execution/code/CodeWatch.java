@@ -1,16 +1,17 @@
 package io.akkord.execution.code;
 
-import java.util.Set;
+import io.akkord.api.internal.DaemonThreads;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.HashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.LinkedHashSet;
-import io.akkord.api.internal.DaemonThreads;
-import java.util.Map;
-import java.util.concurrent.locks.LockSupport;
+
 /**
  * Looks for the missing code of a worker's graphs until it is back, so that their supervisors need not try tasks and record each
  * try. It has a thread only while code is missing. Safe for use by several threads.
@@ -55,7 +56,9 @@ public final class CodeWatch {
         long tookNanos = 0;
         List<String> waiting;
         do {
-            LockSupport.parkNanos(Math.min(TimeUnit.MINUTES.toNanos(1), TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS) + PAUSE_FACTOR * tookNanos));
+            LockSupport.parkNanos(Math.min(
+                    TimeUnit.MINUTES.toNanos(1),
+                    TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS) + PAUSE_FACTOR * tookNanos));
             long began = System.nanoTime();
             waiting = takeAll();
             look(waiting);

@@ -9,13 +9,13 @@ import io.akkord.execution.value.ValueCodec;
 public interface GraphCode {
 
     /**
- * Makes sure that the classes are on this worker; may wait for a disk or a bucket.
- *
- * @throws MissingProgramException if they were sent, and cannot be fetched now
- */
-default void fetch() {}
+     * Makes sure that the classes are on this worker; may wait for a disk or a bucket.
+     *
+     * @throws MissingProgramException if they were sent, and cannot be fetched now
+     */
+    default void fetch() {}
 
-/** Makes values of these classes. */
+    /** Makes values of these classes. */
     ValueCodec codec();
 
     /** Finds operations among these classes. */

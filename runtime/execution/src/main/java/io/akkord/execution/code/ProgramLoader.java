@@ -1,7 +1,6 @@
 package io.akkord.execution.code;
 
 import io.akkord.execution.allow.AllowList;
-import io.akkord.execution.operation.OperationMissingException;
 import io.akkord.execution.operation.OperationResolver;
 import io.akkord.execution.value.ValueCodec;
 import java.io.IOException;
@@ -65,7 +64,11 @@ final class ProgramLoader extends URLClassLoader {
             }
             return jars;
         } catch (IOException e) {
-            throw new MissingProgramException(e.getClass() == IOException.class ? String.valueOf(e.getMessage()) : "it cannot be copied to " + kept + ": " + e, e);
+            throw new MissingProgramException(
+                    e.getClass() == IOException.class
+                            ? String.valueOf(e.getMessage())
+                            : "it cannot be copied to " + kept + ": " + e,
+                    e);
         }
     }
 

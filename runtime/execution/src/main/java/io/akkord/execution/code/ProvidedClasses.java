@@ -25,9 +25,9 @@ final class ProvidedClasses {
             "org/bytedeco/");
 
     /** A task sees the span of its worker only through the same classes. */
-private static final String TELEMETRY = "io/opentelemetry/";
+    private static final String TELEMETRY = "io/opentelemetry/";
 
-/** Large jars of these packages that every worker has. Under other names they travel, and are not used. */
+    /** Large jars of these packages that every worker has. Under other names they travel, and are not used. */
     private static final Pattern JARS = Pattern.compile("(scala-(library|reflect)|jackson-(core|databind)|postgresql"
             + "|akka-(actor|remote|stream|protobuf-v3|cluster(-sharding|-tools)?|distributed-data|persistence)"
             + "(-typed)?_2\\.13)-\\d[\\d.]*\\.jar");
@@ -36,7 +36,8 @@ private static final String TELEMETRY = "io/opentelemetry/";
 
     /** Whether a class file or another resource is looked for on the worker first. */
     static boolean isResource(String name) {
-        return PACKAGES.stream().anyMatch(name::startsWith) || (Tracing.PROVIDER.isPresent() && name.startsWith(TELEMETRY));
+        return PACKAGES.stream().anyMatch(name::startsWith)
+                || (Tracing.PROVIDER.isPresent() && name.startsWith(TELEMETRY));
     }
 
     static boolean isClass(String name) {

@@ -21,9 +21,12 @@ record SentCode(ProgramCode program, ProgramLoader loader, ValueCodec codec) imp
         return loader.resolver;
     }
 
-    @Override public void fetch() { loader.fetch(); }
+    @Override
+    public void fetch() {
+        loader.fetch();
+    }
 
-/** Here is compared what {@link #presentFingerprint} does not know. */
+    /** Here is compared what {@link #presentFingerprint} does not know. */
     @Override
     public ResolvedOperation resolve(OperationSpec spec) {
         loader.fetch();

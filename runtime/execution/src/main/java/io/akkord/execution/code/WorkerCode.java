@@ -87,7 +87,7 @@ public final class WorkerCode {
         WeakReference<ProgramLoader> known = loaders.get(hash);
         ProgramLoader loader = known == null ? null : known.get();
         if (loader == null) {
-            
+
             loader = new ProgramLoader(hash, from.shared(), from.kept(), classPath);
             loaders.values().removeIf(each -> each.get() == null);
             loaders.put(hash, new WeakReference<>(loader));

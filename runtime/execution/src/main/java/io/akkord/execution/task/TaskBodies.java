@@ -105,7 +105,8 @@ public final class TaskBodies {
         TaskBody body = found.body;
         if (body == null) {
             // The runtime's own operations decode the program's values too.
-code.fetch(); body = make(found.spec);
+            code.fetch();
+            body = make(found.spec);
             found.body = body;
         }
         return body;

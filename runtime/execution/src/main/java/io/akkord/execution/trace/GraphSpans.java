@@ -1,32 +1,35 @@
 package io.akkord.execution.trace;
 
-import io.akkord.core.supervisor.event.GraphEvent;
-import io.akkord.core.graph.CompiledGraph;
-import io.akkord.core.supervisor.state.GraphView;
-import io.akkord.core.graph.SegmentCodec;
-import java.util.Optional;
 import io.akkord.api.GraphId;
-import io.akkord.core.graph.GraphSegment;
-import java.util.List;
-import io.akkord.core.graph.OperationSpec;
-import java.util.stream.IntStream;
-import java.util.concurrent.CompletionStage;
 import io.akkord.api.StandingGraphs;
+import io.akkord.core.graph.CompiledGraph;
+import io.akkord.core.graph.GraphSegment;
+import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.state.GraphView;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
 /** The spans of a graph's submission and of its whole run. */
 public final class GraphSpans {
 
     private GraphSpans() {}
 
     /** Sends the first segment of a graph with the context of this thread's trace. */
-    public static <T> CompletionStage<T> submit(GraphId id, GraphSegment segment, Function<GraphSegment, CompletionStage<T>> send) {
+    public static <T> CompletionStage<T> submit(
+            GraphId id, GraphSegment segment, Function<GraphSegment, CompletionStage<T>> send) {
         if (Tracing.PROVIDER.isEmpty() || isStanding(id.value())) {
             return send.apply(segment);
         }
         Tracing.Submission span = Tracing.PROVIDER.get().submit(subject(id, segment.operationTable().stream()), false);
         try {
-            return send.apply(within(span, segment)).whenComplete((accepted, refusal) -> span.end().accept(Optional.ofNullable(refusal)));
+            return send.apply(within(span, segment))
+                    .whenComplete((accepted, refusal) -> span.end().accept(Optional.ofNullable(refusal)));
         } catch (RuntimeException e) {
             span.end().accept(Optional.of(e));
             throw e;
@@ -35,7 +38,9 @@ public final class GraphSpans {
 
     /** The traces of streams and entities would never end, and a scattered value does no work. */
     private static boolean isStanding(String graph) {
-        return StandingGraphs.streamOf(graph).isPresent() || StandingGraphs.isEntity(graph) || StandingGraphs.isScattered(graph);
+        return StandingGraphs.streamOf(graph).isPresent()
+                || StandingGraphs.isEntity(graph)
+                || StandingGraphs.isScattered(graph);
     }
 
     /** Returns the encoded segment of a schedule's run in a trace of its own. */
@@ -56,7 +61,9 @@ public final class GraphSpans {
     }
 
     private static GraphSegment within(Tracing.Submission span, GraphSegment segment) {
-        return segment.operationTable().isEmpty() ? segment : segment.withProgram(segment.program().inTrace(span.context()));
+        return segment.operationTable().isEmpty()
+                ? segment
+                : segment.withProgram(segment.program().inTrace(span.context()));
     }
 
     /** Takes the events that a supervisor has just recorded. */
@@ -66,8 +73,10 @@ public final class GraphSpans {
         }
         CompiledGraph graph = state.graph();
         for (GraphEvent event : events) {
-            if (event instanceof GraphEvent.GraphCompleted end && !graph.program().traceContext().isEmpty()) {
-                Tracing.Subject subject = subject(id, IntStream.range(0, graph.operationCount()).mapToObj(graph::operationAt));
+            if (event instanceof GraphEvent.GraphCompleted end
+                    && !graph.program().traceContext().isEmpty()) {
+                Tracing.Subject subject =
+                        subject(id, IntStream.range(0, graph.operationCount()).mapToObj(graph::operationAt));
                 Tracing.PROVIDER.get().ended(graph.program().traceContext(), subject, state.submittedMillis(), end);
             }
         }
@@ -75,6 +84,12 @@ public final class GraphSpans {
 
     /** Backends group spans by their names, so a graph is named after its first operation and not after its id. */
     private static Tracing.Subject subject(GraphId id, Stream<OperationSpec> operations) {
-        return new Tracing.Subject(id.value(), operations.filter(spec -> !spec.className().isEmpty()).map(OperationSpec::displayName).findFirst().orElse(""));
+        return new Tracing.Subject(
+                id.value(),
+                operations
+                        .filter(spec -> !spec.className().isEmpty())
+                        .map(OperationSpec::displayName)
+                        .findFirst()
+                        .orElse(""));
     }
 }

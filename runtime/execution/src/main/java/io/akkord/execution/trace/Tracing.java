@@ -2,13 +2,15 @@ package io.akkord.execution.trace;
 
 import io.akkord.core.supervisor.event.GraphEvent;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.ServiceLoader;
+import java.util.function.Consumer;
+
 /** The service that makes spans. A context is one line of text, which only the provider reads. */
 public interface Tracing {
 
     /** The provider on Akkord's own class path, if there is one. */
-    Optional<Tracing> PROVIDER = ServiceLoader.load(Tracing.class, Tracing.class.getClassLoader()).findFirst();
+    Optional<Tracing> PROVIDER =
+            ServiceLoader.load(Tracing.class, Tracing.class.getClassLoader()).findFirst();
 
     /** What a span is about: a graph, and an operation by the user's name for it. */
     record Subject(String graph, String operation) {}
@@ -28,7 +30,8 @@ public interface Tracing {
         /** The try has neither a result nor a failure: it begins again later, or is no longer wanted. */
         void interrupted();
 
-        @Override void close();
+        @Override
+        void close();
     }
 
     /** @param isRoot whether it begins a trace, instead of continuing that of this thread */

@@ -53,9 +53,11 @@ public final class ChangedCode {
     }
 
     /** A worker has compared what was defined to it. */
-    public void reported(WorkerSession session, ToSupervisor.OperationsChanged report) { if (report.count() == 0) {
-// The worker has found sent code that was missing.
-session.unusableCode.clear(); }
+    public void reported(WorkerSession session, ToSupervisor.OperationsChanged report) {
+        if (report.count() == 0) {
+            // The worker has found sent code that was missing.
+            session.unusableCode.clear();
+        }
         session.changedCode
                 .subMap(report.first(), report.first() + report.count())
                 .clear();

@@ -35,14 +35,23 @@ final class UnusableCode {
         Failure failure = report.failure();
         int row = state.graph().operationRow(report.task());
         boolean isUndecodable = failure.note(Failure.Note.UNDECODABLE).isPresent();
-        boolean lacksProgram = failure.note(Failure.Note.MISSING_PROGRAM).isPresent(); if (session == null
-                || !(isUndecodable || lacksProgram
+        boolean lacksProgram = failure.note(Failure.Note.MISSING_PROGRAM).isPresent();
+        if (session == null
+                || !(isUndecodable
+                        || lacksProgram
                         || (failure.note(Failure.Note.MISSING_CODE).isPresent() && mayFindCode(session, row)))) {
             return false;
         }
         String cause = session.info.node() + ": " + UnicodeText.abbreviate(failure.message(), MOST_REASON_CHARS, "…");
-String reason = lacksProgram ? "the code that was sent with it cannot be loaded on " + cause + ". The graph goes on when the code is back"
-: "task " + state.graph().key(report.task()) + (isUndecodable ? " has a value that cannot be decoded on " : " has an operation that is missing on ") + cause + ". The graph goes on when a worker starts that has the former code, or corrected code";
+        String reason = lacksProgram
+                ? "the code that was sent with it cannot be loaded on " + cause
+                        + ". The graph goes on when the code is back"
+                : "task " + state.graph().key(report.task())
+                        + (isUndecodable
+                                ? " has a value that cannot be decoded on "
+                                : " has an operation that is missing on ")
+                        + cause
+                        + ". The graph goes on when a worker starts that has the former code, or corrected code";
         if (session.unusableCode.putIfAbsent(row, reason) == null) {
             session.refusedOperations.set(row);
             sessions.changed();

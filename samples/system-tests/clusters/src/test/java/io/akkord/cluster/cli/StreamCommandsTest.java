@@ -1,11 +1,9 @@
 package io.akkord.cluster.cli;
 
-import io.akkord.persistence.postgres.PostgresAccess;
-import io.akkord.api.GraphId;
-import io.akkord.cluster.postgres.PostgresServer;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
+import io.akkord.api.GraphId;
 import io.akkord.api.Session;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.cluster.cli.command.CommandContext;
@@ -18,10 +16,12 @@ import io.akkord.cluster.node.AkkordNode;
 import io.akkord.cluster.node.ClusterAccess;
 import io.akkord.cluster.node.ClusterClient;
 import io.akkord.cluster.node.FileTrees;
+import io.akkord.cluster.postgres.PostgresServer;
 import io.akkord.cluster.process.JvmFlags;
 import io.akkord.cluster.process.NodeProcess;
 import io.akkord.execution.code.ProgramFiles;
 import io.akkord.persistence.checkpoint.StateFiles;
+import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.store.StoreLocation;
 import io.akkord.samples.clicks.Click;
 import io.akkord.samples.clicks.Clicks;
@@ -172,9 +172,11 @@ public class StreamCommandsTest {
                 .awaitReady();
     }
 
-    private static AkkordNode nodeIn(Path home, String... roles) { return nodeWith("", home, roles); }
+    private static AkkordNode nodeIn(Path home, String... roles) {
+        return nodeWith("", home, roles);
+    }
 
-private static AkkordNode nodeWith(String settings, Path home, String... roles) {
+    private static AkkordNode nodeWith(String settings, Path home, String... roles) {
         return AkkordNode.start(ConfigFactory.parseMap(Map.of(
                         "akkord.directory",
                         home.toString(),
@@ -305,76 +307,104 @@ private static AkkordNode nodeWith(String settings, Path home, String... roles) 
     @Test
     @Order(Integer.MAX_VALUE)
     void aStreamAndAWorkflowOfSentCodeContinueFromABackupInADatabaseAndInADirectory() throws Exception {
-start("saved");
-Class<?> main = program.loadClass("Sums");
-try (Session session = connect("ada").sessionOf(main)) { main.getMethod("order", Session.class).invoke(null, session); }
-Path backup = backUp("monday");
-destroyCluster();
-for (String chore : List.of("verify", "prune --keep=0", "compact")) { journal(0, chore + " --directory=" + backup); }
-exportCarriesCodeAndState(backup);
-continueInADirectory(continueInADatabase(backup));
-}
+        start("saved");
+        Class<?> main = program.loadClass("Sums");
+        try (Session session = connect("ada").sessionOf(main)) {
+            main.getMethod("order", Session.class).invoke(null, session);
+        }
+        Path backup = backUp("monday");
+        destroyCluster();
+        for (String chore : List.of("verify", "prune --keep=0", "compact")) {
+            journal(0, chore + " --directory=" + backup);
+        }
+        exportCarriesCodeAndState(backup);
+        continueInADirectory(continueInADatabase(backup));
+    }
 
-private static void exportCarriesCodeAndState(Path backup) throws IOException {
-Path file = directory.resolve("file");
-String there = " --directory=" + directory.resolve("imported");
-List<String> graphs = Pattern.compile("stream.saved.\\d+|order").matcher(journal(0, "list --directory=" + backup)).results().map(MatchResult::group).distinct().toList();
-for (String graph : graphs) { journal(0, "export " + graph + " " + file + " --directory=" + backup); journal(0, "import " + file + there); }
-assertThat(journal(0, "verify --json" + there)).contains("\"code\",\"verdict\":\"WHOLE\",\"name\":\"order\"", "\"stream\",\"verdict\":\"WHOLE\"");
-FileTrees.delete(directory.resolve("imported/checkpoints"));
-assertThat(journal(ExitCode.DAMAGED, "verify" + there)).contains("order: .code/", "saved: files of its state are missing");
-}
+    private static void exportCarriesCodeAndState(Path backup) throws IOException {
+        Path file = directory.resolve("file");
+        String there = " --directory=" + directory.resolve("imported");
+        List<String> graphs = Pattern.compile("stream.saved.\\d+|order")
+                .matcher(journal(0, "list --directory=" + backup))
+                .results()
+                .map(MatchResult::group)
+                .distinct()
+                .toList();
+        for (String graph : graphs) {
+            journal(0, "export " + graph + " " + file + " --directory=" + backup);
+            journal(0, "import " + file + there);
+        }
+        assertThat(journal(0, "verify --json" + there))
+                .contains("\"code\",\"verdict\":\"WHOLE\",\"name\":\"order\"", "\"stream\",\"verdict\":\"WHOLE\"");
+        FileTrees.delete(directory.resolve("imported/checkpoints"));
+        assertThat(journal(ExitCode.DAMAGED, "verify" + there))
+                .contains("order: .code/", "saved: files of its state are missing");
+    }
 
-/** Returns a backup of the database in which the workflow still waits. */
-private static Path continueInADatabase(Path backup) throws Exception {
-try (PostgresServer server = PostgresServer.startWithoutSync()) {
-PostgresAccess access = server.access();
-String settings = "akkord.journal { backend = postgresql, postgresql { url = \"%s\", user = \"%s\", password = \"%s\" } }\n".formatted(access.url(), access.user(), access.password());
-Path home = directory.resolve("database");
-String conf = " --conf=" + Files.writeString(directory.resolve("akkord.conf"), settings + "akkord.directory = \"" + home + "\"");
-journal(0, "create-schema" + conf);
-journal(0, "restore " + backup + conf);
-assertThat(journal(0, "verify --json" + conf)).contains("\"checkpoint\"", "\"code\"", "\"stream\"");
-offer("saved", 10, 20);
-node = nodeWith(settings, home, "coordinator", "worker");
-awaitSum("saved", 190);
-Path next = backUp("tuesday");
-node.akkord().signal(new GraphId("order"), "paid", 7L);
-assertThat(node.akkord().attach("order", Long.class).await()).isEqualTo(100_007);
-destroyCluster();
-return next; } }
+    /** Returns a backup of the database in which the workflow still waits. */
+    private static Path continueInADatabase(Path backup) throws Exception {
+        try (PostgresServer server = PostgresServer.startWithoutSync()) {
+            PostgresAccess access = server.access();
+            String settings =
+                    "akkord.journal { backend = postgresql, postgresql { url = \"%s\", user = \"%s\", password = \"%s\" } }\n"
+                            .formatted(access.url(), access.user(), access.password());
+            Path home = directory.resolve("database");
+            String conf = " --conf="
+                    + Files.writeString(
+                            directory.resolve("akkord.conf"), settings + "akkord.directory = \"" + home + "\"");
+            journal(0, "create-schema" + conf);
+            journal(0, "restore " + backup + conf);
+            assertThat(journal(0, "verify --json" + conf)).contains("\"checkpoint\"", "\"code\"", "\"stream\"");
+            offer("saved", 10, 20);
+            node = nodeWith(settings, home, "coordinator", "worker");
+            awaitSum("saved", 190);
+            Path next = backUp("tuesday");
+            node.akkord().signal(new GraphId("order"), "paid", 7L);
+            assertThat(node.akkord().attach("order", Long.class).await()).isEqualTo(100_007);
+            destroyCluster();
+            return next;
+        }
+    }
 
-private static void continueInADirectory(Path backup) throws Exception {
-Path home = directory.resolve("restored");
-String restore = "restore " + backup + " --directory=" + home;
-journal(0, restore);
-assertThat(journal(8, restore)).contains("is not empty");
-FileTrees.delete(home.resolve("checkpoints/.code"));
-offer("saved", 10, 30);
-node = nodeIn(home, "coordinator", "worker");
-node.akkord().signal(new GraphId("order"), "paid", 8L);
-await(() -> command("status", "order", "--json").out(), "code that was sent with it .*\\.code/\\w+ is missing");
-Files.move(backup.resolve("checkpoints/.code"), home.resolve("checkpoints/.code"));
-assertThat(node.akkord().attach("order", Long.class).await()).isEqualTo(100_008);
-awaitSum("saved", 435);
-assertThat(RuntimeSession.of(node.akkord()).hasNewestVersion()).isTrue();
-assertThat(journal(ExitCode.DAMAGED, restore + "-again")).contains("nothing was restored");
+    private static void continueInADirectory(Path backup) throws Exception {
+        Path home = directory.resolve("restored");
+        String restore = "restore " + backup + " --directory=" + home;
+        journal(0, restore);
+        assertThat(journal(8, restore)).contains("is not empty");
+        FileTrees.delete(home.resolve("checkpoints/.code"));
+        offer("saved", 10, 30);
+        node = nodeIn(home, "coordinator", "worker");
+        node.akkord().signal(new GraphId("order"), "paid", 8L);
+        await(() -> command("status", "order", "--json").out(), "code that was sent with it .*\\.code/\\w+ is missing");
+        Files.move(backup.resolve("checkpoints/.code"), home.resolve("checkpoints/.code"));
+        assertThat(node.akkord().attach("order", Long.class).await()).isEqualTo(100_008);
+        awaitSum("saved", 435);
+        assertThat(RuntimeSession.of(node.akkord()).hasNewestVersion()).isTrue();
+        assertThat(journal(ExitCode.DAMAGED, restore + "-again")).contains("nothing was restored");
 
-done("ada", "pause", "saved");
-FileTrees.delete(home.resolve("checkpoints/.state"));
-CommandRun broken = command("journal", "backup", directory.resolve("broken").toString());
-assertThat(broken.code()).isEqualTo(ExitCode.DAMAGED);
-assertThat(broken.err()).contains("stream saved is not whole");
-}
+        done("ada", "pause", "saved");
+        FileTrees.delete(home.resolve("checkpoints/.state"));
+        CommandRun broken =
+                command("journal", "backup", directory.resolve("broken").toString());
+        assertThat(broken.code()).isEqualTo(ExitCode.DAMAGED);
+        assertThat(broken.err()).contains("stream saved is not whole");
+    }
 
-private static Path backUp(String name) { journal(0, "backup " + directory.resolve(name)); return directory.resolve(name); }
+    private static Path backUp(String name) {
+        journal(0, "backup " + directory.resolve(name));
+        return directory.resolve(name);
+    }
 
-private static void destroyCluster() throws IOException { stopCluster(); FileTrees.delete(node.directory()); }
+    private static void destroyCluster() throws IOException {
+        stopCluster();
+        FileTrees.delete(node.directory());
+    }
 
-private static String journal(int exitCode, String words) {
-CommandRun run = command(("journal " + words).split(" "));
-assertThat(run.code()).as(run.toString()).isEqualTo(exitCode);
-return run.out() + run.err(); }
+    private static String journal(int exitCode, String words) {
+        CommandRun run = command(("journal " + words).split(" "));
+        assertThat(run.code()).as(run.toString()).isEqualTo(exitCode);
+        return run.out() + run.err();
+    }
 
     @Test
     void aTimeWithoutAnOffsetIsRefused() {

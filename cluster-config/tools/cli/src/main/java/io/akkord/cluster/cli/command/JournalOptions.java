@@ -1,7 +1,5 @@
 package io.akkord.cluster.cli.command;
 
-import io.akkord.persistence.manage.Restore;
-import io.akkord.cluster.tls.OwnerOnly;
 import com.typesafe.config.Config;
 import io.akkord.actors.measure.MeasurementFiles;
 import io.akkord.api.GraphNotFoundException;
@@ -10,11 +8,13 @@ import io.akkord.cluster.internal.message.SpellingSuggestion;
 import io.akkord.cluster.settings.ConfigLayers;
 import io.akkord.cluster.settings.DatabaseSettings;
 import io.akkord.cluster.settings.SettingsReader;
+import io.akkord.cluster.tls.OwnerOnly;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.leveldb.LevelDbFiles;
 import io.akkord.persistence.manage.GraphTransfer;
 import io.akkord.persistence.manage.Housekeeping;
 import io.akkord.persistence.manage.JournalEdit;
+import io.akkord.persistence.manage.Restore;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.postgres.PostgresSnapshots;
 import io.akkord.persistence.replay.GraphJournal;
@@ -78,9 +78,14 @@ public final class JournalOptions {
     }
 
     /** Whether the given settings say where the checkpoint store is. */
-public boolean namesCheckpoints() { return directory != null || written("directory").isPresent() || ConfigLayers.writtenText(given(), "akkord.storage.checkpoints").isPresent(); }
+    public boolean namesCheckpoints() {
+        return directory != null
+                || written("directory").isPresent()
+                || ConfigLayers.writtenText(given(), "akkord.storage.checkpoints")
+                        .isPresent();
+    }
 
-/** The journal that should have a graph, if there is any journal; one that was asked for must be there. */
+    /** The journal that should have a graph, if there is any journal; one that was asked for must be there. */
     public Optional<Path> find(String graph) {
         return directory != null || runOf(graph, HOME).isPresent() || Files.isDirectory(HOME.resolve("journal"))
                 ? Optional.of(journalOf(graph))
@@ -243,12 +248,17 @@ public boolean namesCheckpoints() { return directory != null || written("directo
     }
 
     /** What puts a backup into the journal, which is made if it is a directory that does not exist. */
-public Restore restore() throws IOException {
-if (database().isEmpty()) { OwnerOnly.directory(directory == null ? home() : directory); }
-makeJournalIfMissing();
-return database().map(database -> Restore.into(database, checkpoints(""))).orElseGet(() -> Restore.into(journal(), checkpoints(""))); }
+    public Restore restore() throws IOException {
+        if (database().isEmpty()) {
+            OwnerOnly.directory(directory == null ? home() : directory);
+        }
+        makeJournalIfMissing();
+        return database()
+                .map(database -> Restore.into(database, checkpoints("")))
+                .orElseGet(() -> Restore.into(journal(), checkpoints("")));
+    }
 
-/** The journal in words. */
+    /** The journal in words. */
     public String place() {
         return database().map(PostgresAccess::toString).orElseGet(() -> journal()
                 .toString());

@@ -41,5 +41,8 @@ record ClusterBackupSource(Session session, ClusterAdmin admin) implements Backu
         return admin.storedResult(graph, task);
     }
 
-@Override public Optional<byte[]> codePart(String hash, long offset) { return admin.codePart(hash, offset); }
+    @Override
+    public Optional<byte[]> codePart(String hash, long offset) {
+        return admin.codePart(hash, offset);
+    }
 }

@@ -34,7 +34,10 @@ final class FindingView {
         }
         if (finding instanceof Finding.Name name) {
             return start("name", finding).put("key", name.key()).put("what", name.problem());
-        } if (finding instanceof Finding.Support support) { return start(support.kind(), finding).put("name", support.name()).put("what", support.problem()); }
+        }
+        if (finding instanceof Finding.Support support) {
+            return start(support.kind(), finding).put("name", support.name()).put("what", support.problem());
+        }
         Finding.Checkpoint checkpoint = (Finding.Checkpoint) finding;
         return start("checkpoint", finding)
                 .put("graph", checkpoint.graph())
@@ -75,7 +78,10 @@ final class FindingView {
         }
         if (finding instanceof Finding.Name name) {
             return row(finding, "name", name.problem());
-        } if (finding instanceof Finding.Support support) { return row(finding, support.kind(), support.name() + reason(support.problem())); }
+        }
+        if (finding instanceof Finding.Support support) {
+            return row(finding, support.kind(), support.name() + reason(support.problem()));
+        }
         Finding.Checkpoint checkpoint = (Finding.Checkpoint) finding;
         return row(
                 finding,

@@ -1,7 +1,5 @@
 package io.akkord.cluster.cli.journal;
 
-import io.akkord.core.graph.ProgramCode;
-import java.util.List;
 import io.akkord.api.internal.RuntimeSession;
 import io.akkord.cluster.cli.command.ClusterOptions;
 import io.akkord.cluster.cli.command.CommandContext;
@@ -11,11 +9,11 @@ import io.akkord.cluster.cli.output.HumanFormat;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.cluster.node.ClusterAccess;
-import io.akkord.execution.code.SharedCode;
+import io.akkord.core.graph.ProgramCode;
 import io.akkord.persistence.chain.Damage;
-import io.akkord.persistence.checkpoint.CheckpointStore;
 import io.akkord.persistence.manage.Backup;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -65,8 +63,10 @@ final class JournalBackupCommand implements Callable<Integer> {
             }
             say(report, context.terminal());
             boolean servesCode = RuntimeSession.of(access.session()).hasNewestVersion();
-sayMissingCode(report.missingCode(), servesCode);
-return report.missing().isEmpty() && (report.missingCode().isEmpty() || !servesCode) && report.brokenStreams().isEmpty()
+            sayMissingCode(report.missingCode(), servesCode);
+            return report.missing().isEmpty()
+                            && (report.missingCode().isEmpty() || !servesCode)
+                            && report.brokenStreams().isEmpty()
                     ? ExitCode.of(report.damaged())
                     : ExitCode.DAMAGED;
         }
@@ -79,7 +79,9 @@ return report.missing().isEmpty() && (report.missingCode().isEmpty() || !servesC
                 .put("unfinished", report.unfinished())
                 .put("events", report.events())
                 .put("results", copied(report))
-                .put("programs", report.programs()).put("missingCode", report.missingCode()).put("stateBytes", report.stateBytes())
+                .put("programs", report.programs())
+                .put("missingCode", report.missingCode())
+                .put("stateBytes", report.stateBytes())
                 .put("brokenStreams", report.brokenStreams().keySet())
                 .put("missing", report.missing())
                 .put(
@@ -94,8 +96,12 @@ return report.missing().isEmpty() && (report.missingCode().isEmpty() || !servesC
     private void say(Backup.Report report, Terminal terminal) {
         terminal.say("Copied " + report.graphs() + " graphs (" + report.unfinished() + " unfinished), "
                 + report.events() + " events and " + copied(report) + " stored results to " + directory);
-        terminal.say("The backup has the sent code of " + report.programs() + " programs, and " + HumanFormat.bytes(report.stateBytes()) + " of stream state");
-if (journalOnly) { terminal.say("A restore also needs akkord.storage.checkpoints, with " + report.results() + " stored results"); }
+        terminal.say("The backup has the sent code of " + report.programs() + " programs, and "
+                + HumanFormat.bytes(report.stateBytes()) + " of stream state");
+        if (journalOnly) {
+            terminal.say(
+                    "A restore also needs akkord.storage.checkpoints, with " + report.results() + " stored results");
+        }
         report.brokenStreams()
                 .forEach((stream, flaw) -> terminal.error("stream " + stream + " is not whole in the backup: " + flaw));
         report.damaged().forEach(damage -> terminal.error("left out of the backup: " + damage.message()));
@@ -107,9 +113,16 @@ if (journalOnly) { terminal.say("A restore also needs akkord.storage.checkpoints
         }
     }
 
-private void sayMissingCode(List<String> graphs, boolean servesCode) {
-if (!graphs.isEmpty()) {
-context.terminal().error("the backup lacks the sent code of " + graphs.size() + " graphs, the first being " + graphs.get(0)
-+ (servesCode ? ". The coordinator does not have it intact; run the program again, which sends it, or delete these graphs"
-: ". A cluster hands out code only after \"akkord upgrade\"; copy the folder " + ProgramCode.FOLDER + " of akkord.storage.checkpoints to " + directory.resolve("checkpoints"))); } }
+    private void sayMissingCode(List<String> graphs, boolean servesCode) {
+        if (!graphs.isEmpty()) {
+            context.terminal()
+                    .error("the backup lacks the sent code of " + graphs.size() + " graphs, the first being "
+                            + graphs.get(0)
+                            + (servesCode
+                                    ? ". The coordinator does not have it intact; run the program again, which sends it, or delete these graphs"
+                                    : ". A cluster hands out code only after \"akkord upgrade\"; copy the folder "
+                                            + ProgramCode.FOLDER + " of akkord.storage.checkpoints to "
+                                            + directory.resolve("checkpoints")));
+        }
+    }
 }

@@ -7,7 +7,6 @@ import io.akkord.cluster.cli.command.JournalOptions;
 import io.akkord.cluster.cli.command.StoredGraphArgument;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
-import io.akkord.persistence.checkpoint.CheckpointStore;
 import io.akkord.persistence.manage.GraphArchive;
 import io.akkord.persistence.replay.GraphJournal;
 import java.io.IOException;
@@ -21,7 +20,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /** Writes a graph into one file. */
-@Command(name = "export", description = "Write a graph, with its events, stored results, sent code and stream state, into one checked file.")
+@Command(
+        name = "export",
+        description =
+                "Write a graph, with its events, stored results, sent code and stream state, into one checked file.")
 final class JournalExportCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -46,15 +48,20 @@ final class JournalExportCommand implements Callable<Integer> {
             JournalOptions.persistenceId(histories, graph.name());
         }
         List<String> leftOut = new ArrayList<>();
-        List<String> missingFiles = new ArrayList<>(); GraphArchive archive = options.transfer(() -> options.journalOf(graph.name()))
+        List<String> missingFiles = new ArrayList<>();
+        GraphArchive archive = options.transfer(() -> options.journalOf(graph.name()))
                 .take(new GraphId(graph.name()), file, leftOut::add, missingFiles::add);
         context.terminal()
                 .say("Wrote " + archive.events().size() + " events and "
                         + archive.results().size() + " stored results of " + graph.name() + " to " + file + ", digest "
                         + archive.digest());
-        if (archive.files().size() > 0) { context.terminal().say("It also has " + archive.files().size() + " files of sent code and stream state"); }
-missingFiles.forEach(what -> context.terminal().error("the graph cannot continue from this file alone, because " + what + " in " + options.checkpoints(graph.name())));
-if (!leftOut.isEmpty()) {
+        if (archive.files().size() > 0) {
+            context.terminal().say("It also has " + archive.files().size() + " files of sent code and stream state");
+        }
+        missingFiles.forEach(what -> context.terminal()
+                .error("the graph cannot continue from this file alone, because " + what + " in "
+                        + options.checkpoints(graph.name())));
+        if (!leftOut.isEmpty()) {
             sayLeftOut(leftOut, archive.results().size());
         }
         lacking(graph.name()).ifPresent(context.terminal()::say);
@@ -66,7 +73,9 @@ if (!leftOut.isEmpty()) {
                             .put("events", archive.events().size())
                             .put("results", archive.results().size())
                             .put("leftOut", leftOut.size())
-                            .put("files", archive.files().size()).put("missingFiles", missingFiles).put("lacks", lacking(graph.name()))
+                            .put("files", archive.files().size())
+                            .put("missingFiles", missingFiles)
+                            .put("lacks", lacking(graph.name()))
                             .put("bytes", file.toFile().length())
                             .put("digest", archive.digest()));
         }

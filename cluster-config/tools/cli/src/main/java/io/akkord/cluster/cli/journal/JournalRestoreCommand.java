@@ -1,70 +1,93 @@
 package io.akkord.cluster.cli.journal;
 
 import io.akkord.api.GraphNotFoundException;
-import picocli.CommandLine.Command;
-import io.akkord.persistence.store.StoreLocation;
-import java.nio.file.Path;
 import io.akkord.cluster.cli.command.CommandContext;
-import java.io.IOException;
-import java.util.ArrayList;
-import picocli.CommandLine.Mixin;
-import io.akkord.cluster.cli.output.Json;
-import picocli.CommandLine.Option;
-import java.nio.file.Files;
-import io.akkord.persistence.verify.JournalCheck;
-import java.util.concurrent.Callable;
-import java.util.List;
-import io.akkord.cluster.cli.output.ExitCode;
-import picocli.CommandLine.Parameters;
 import io.akkord.cluster.cli.command.JournalOptions;
+import io.akkord.cluster.cli.output.ExitCode;
+import io.akkord.cluster.cli.output.Json;
+import io.akkord.persistence.store.StoreLocation;
 import io.akkord.persistence.verify.Finding;
+import io.akkord.persistence.verify.JournalCheck;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
 /** Verifies a backup and puts it where a coordinator's settings say. */
-@Command(name = "restore", description = {
-"Put a backup into an empty journal, in --directory or in the database of --conf.",
-"Stored results, sent code and the state of streams go to akkord.storage.checkpoints. No node may run."})
+@Command(
+        name = "restore",
+        description = {
+            "Put a backup into an empty journal, in --directory or in the database of --conf.",
+            "Stored results, sent code and the state of streams go to akkord.storage.checkpoints. No node may run."
+        })
 final class JournalRestoreCommand implements Callable<Integer> {
 
     private static final int SHOWN = 20;
 
     private final CommandContext context;
 
-    @Mixin private final JournalOptions options = new JournalOptions();
+    @Mixin
+    private final JournalOptions options = new JournalOptions();
 
-    @Parameters(paramLabel = "BACKUP", description = "The directory that \"akkord journal backup\" wrote. It is only read.")
+    @Parameters(
+            paramLabel = "BACKUP",
+            description = "The directory that \"akkord journal backup\" wrote. It is only read.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private Path backup;
 
-    @Option(names = "--allow-incomplete", description = "Restore a backup that lacks results, code or state, such as one made with --journal-only.")
+    @Option(
+            names = "--allow-incomplete",
+            description = "Restore a backup that lacks results, code or state, such as one made with --journal-only.")
     private boolean allowIncomplete;
 
-    JournalRestoreCommand(CommandContext context) { this.context = context; }
+    JournalRestoreCommand(CommandContext context) {
+        this.context = context;
+    }
 
     @Override
     public Integer call() throws IOException {
         Path journal = backup.resolve("journal");
         if (!Files.isDirectory(journal)) {
-            throw new GraphNotFoundException("there is no backup in " + backup.toAbsolutePath() + "; name a directory that \"akkord journal backup\" wrote");
+            throw new GraphNotFoundException("there is no backup in " + backup.toAbsolutePath()
+                    + "; name a directory that \"akkord journal backup\" wrote");
         }
         StoreLocation store = StoreLocation.of(backup.resolve("checkpoints"));
         List<Finding> damaged = damageIn(journal, store);
         damaged.stream().limit(SHOWN).map(FindingView::line).forEach(context.terminal()::say);
         if (!damaged.isEmpty() && !allowIncomplete) {
-            context.terminal().error("nothing was restored, because the backup is not whole (" + damaged.size() + " damaged); take another backup, or restore the rest with --allow-incomplete");
+            context.terminal()
+                    .error("nothing was restored, because the backup is not whole (" + damaged.size()
+                            + " damaged); take another backup, or restore the rest with --allow-incomplete");
             return ExitCode.DAMAGED;
         }
         long graphs = options.restore().from(journal, store);
-        context.terminal().say("Restored " + graphs + " graphs to " + options.place() + ", and their files to " + options.checkpoints(""));
+        context.terminal()
+                .say("Restored " + graphs + " graphs to " + options.place() + ", and their files to "
+                        + options.checkpoints(""));
         if (options.json()) {
-            context.terminal().data(Json.object().put("journal", options.place()).put("graphs", graphs).put("damaged", damaged.size()));
+            context.terminal()
+                    .data(Json.object()
+                            .put("journal", options.place())
+                            .put("graphs", graphs)
+                            .put("damaged", damaged.size()));
         }
         return ExitCode.OK;
     }
 
     private List<Finding> damageIn(Path journal, StoreLocation store) {
         List<Finding> damaged = new ArrayList<>();
-        JournalCheck.run(journal, backup.resolve("snapshots"), JournalVerifyCommand.storeCheck(store), id -> true, finding -> {
-            if (finding.verdict() == Finding.Verdict.DAMAGED) { damaged.add(finding); }
-        });
+        JournalCheck.run(
+                journal, backup.resolve("snapshots"), JournalVerifyCommand.storeCheck(store), id -> true, finding -> {
+                    if (finding.verdict() == Finding.Verdict.DAMAGED) {
+                        damaged.add(finding);
+                    }
+                });
         return damaged;
     }
 }

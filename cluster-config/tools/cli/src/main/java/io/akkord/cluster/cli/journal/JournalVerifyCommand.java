@@ -1,26 +1,26 @@
 package io.akkord.cluster.cli.journal;
 
-import io.akkord.execution.allow.AllowList;
-import io.akkord.persistence.verify.StoreCheck;
-import io.akkord.persistence.store.StoreLocation;
-import java.util.function.Consumer;
-import io.akkord.execution.value.ValueCodec;
-import io.akkord.api.StreamFigures;
 import io.akkord.api.GraphNotFoundException;
+import io.akkord.api.StreamFigures;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.JournalOptions;
 import io.akkord.cluster.cli.command.StoredGraphConverter;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
+import io.akkord.execution.allow.AllowList;
+import io.akkord.execution.value.ValueCodec;
 import io.akkord.persistence.chain.Damage;
 import io.akkord.persistence.replay.GraphJournal;
+import io.akkord.persistence.store.StoreLocation;
 import io.akkord.persistence.verify.Finding;
 import io.akkord.persistence.verify.JournalCheck;
+import io.akkord.persistence.verify.StoreCheck;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -63,7 +63,11 @@ final class JournalVerifyCommand implements Callable<Integer> {
         Predicate<String> wanted = name == null || all ? id -> true : named(name);
         List<Finding> findings = new ArrayList<>();
         JournalCheck.run(
-                journal, options.beside(journal, "snapshots"), storeCheck(options.checkpointsBeside(journal)), wanted, finding -> {
+                journal,
+                options.beside(journal, "snapshots"),
+                storeCheck(options.checkpointsBeside(journal)),
+                wanted,
+                finding -> {
                     findings.add(finding);
                     print(finding);
                 });
@@ -81,10 +85,20 @@ final class JournalVerifyCommand implements Callable<Integer> {
     private int database(@Nullable String name) {
         List<Finding> findings = new ArrayList<>();
         Predicate<String> wanted = name == null ? id -> true : named(name);
-Consumer<Finding> report = finding -> { findings.add(finding); print(finding); };
-try (GraphJournal histories = options.open()) { JournalCheck.run(histories, wanted, report); }
-if (options.namesCheckpoints()) { storeCheck(options.checkpoints("")).run(options::open, wanted, report); } else {
-context.terminal().say("Stored results, sent code and the state of streams were not checked; name their place with akkord.storage.checkpoints or --directory"); }
+        Consumer<Finding> report = finding -> {
+            findings.add(finding);
+            print(finding);
+        };
+        try (GraphJournal histories = options.open()) {
+            JournalCheck.run(histories, wanted, report);
+        }
+        if (options.namesCheckpoints()) {
+            storeCheck(options.checkpoints("")).run(options::open, wanted, report);
+        } else {
+            context.terminal()
+                    .say(
+                            "Stored results, sent code and the state of streams were not checked; name their place with akkord.storage.checkpoints or --directory");
+        }
         if (name != null && findings.isEmpty()) {
             throw new GraphNotFoundException(
                     "the database has no graph \"" + name + "\"; \"akkord journal list\" shows all");
@@ -93,10 +107,11 @@ context.terminal().say("Stored results, sent code and the state of streams were 
     }
 
     static StoreCheck storeCheck(StoreLocation checkpoints) {
-AllowList figures = AllowList.of(List.of(StreamFigures.class.getName()));
-return new StoreCheck(checkpoints, new ValueCodec(figures, StreamFigures.class.getClassLoader())::decode); }
+        AllowList figures = AllowList.of(List.of(StreamFigures.class.getName()));
+        return new StoreCheck(checkpoints, new ValueCodec(figures, StreamFigures.class.getClassLoader())::decode);
+    }
 
-private static Predicate<String> named(String name) {
+    private static Predicate<String> named(String name) {
         String graph = new StoredGraphConverter().convert(name);
         return id -> id.equals(name)
                 || (JournalOptions.isGraph(id) && JournalOptions.graphOf(id).equals(graph));
