@@ -57,6 +57,7 @@ public final class SettingsPage {
             | `AKKORD_TOKEN_FILE` | `akkord.access.token-file`: [who you are](access.md) |
             | `AKKORD_POSTGRESQL_PASSWORD` | `akkord.journal.postgresql.password` |
             | `AKKORD_LOG` | level of the log on standard error, `WARN` by default, of what `./akkord` starts; a `logback.xml` on the class path wins |
+            | `AKKORD_CLASSPATH` | further jars beside those of Akkord, such as those for [tracing](tracing.md), when it is started by `./akkord` |
             | `AKKORD_JAVA_OPTS` | options for Java, such as `-Xmx4g`, when it is started by `./akkord` |
             | `AKKORD_NO_BUILD` | if set, `./akkord` does not look for changed sources |
             | `AKKORD_CACHE` | the folder in which an [installed](installing.md) `akkord` keeps what makes its start faster, `~/.cache/akkord` by default; `off` for none |
