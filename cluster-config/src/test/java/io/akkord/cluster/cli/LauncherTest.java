@@ -154,6 +154,13 @@ class LauncherTest {
     }
 
     @Test
+    void furtherJarsFollowThoseOfAkkord() throws Exception {
+        built();
+        environment.put("AKKORD_CLASSPATH", "/opt/tracing/*");
+        assertThat(run("list").out()).contains(":/opt/tracing/* io.akkord.cluster.cli.Main");
+    }
+
+    @Test
     void whereThereIsNoLocaleFilesMayHaveAnyNameAllTheSame() throws Exception {
         built();
         script(jdk("17.0.9").resolve("bin/java"), "echo \"${LC_ALL:-none} ${LANG:-none}\"");

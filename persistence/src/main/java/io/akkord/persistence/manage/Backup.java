@@ -191,7 +191,7 @@ public final class Backup {
             throws IOException {
         try (GraphJournal histories = opened) {
             if (target.addNames(histories::forEachName) > 0 || histories.isOfNewestCluster()) {
-                // Only the newest version keeps names and rewinds cluster with state files.
+                // Only the newest version keeps names and rewinds streams with state files.
                 new LevelDbVersion(copy).raise();
             }
         }

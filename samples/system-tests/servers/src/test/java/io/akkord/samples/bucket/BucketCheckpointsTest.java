@@ -12,9 +12,11 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.persistence.checkpoint.BucketAwayException;
 import io.akkord.persistence.checkpoint.CheckpointStore;
+import io.akkord.persistence.checkpoint.CodeFiles;
 import io.akkord.persistence.checkpoint.GivenValues;
 import io.akkord.persistence.checkpoint.ResultBytes;
 import io.akkord.persistence.checkpoint.StateFiles;
+import io.akkord.persistence.checkpoint.SupportFiles;
 import io.akkord.persistence.store.StoreLocation;
 import io.akkord.storage.Storage;
 import io.akkord.storage.testkit.S3Server;
@@ -206,6 +208,19 @@ class BucketCheckpointsTest {
         assertThatThrownBy(() -> open("node", "s3://me:secret@bucket/results"))
                 .hasMessageContaining("no user or password")
                 .hasMessageNotContaining("secret");
+    }
+
+    @Test
+    void codeIsRestoredIntoABucketOnlyIfItHasItsHash() throws IOException {
+        StoreLocation store = StoreLocation.of(url);
+        String ofNoBytes = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
+        String path = CodeFiles.pathOf(ofNoBytes);
+
+        assertThatThrownBy(() -> new SupportFiles(store).write(path, Storage.Content.of(bytes(50))))
+                .hasMessageContaining("is damaged");
+        assertThat(new CodeFiles(store).problem(ofNoBytes)).contains(path + " is missing");
+        new SupportFiles(store).write(path, Storage.Content.of(new byte[0]));
+        assertThat(new CodeFiles(store).problem(ofNoBytes)).isEmpty();
     }
 
     @Test
