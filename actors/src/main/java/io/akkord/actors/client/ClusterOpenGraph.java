@@ -13,10 +13,12 @@ import io.akkord.api.Results;
 import io.akkord.api.Stateful;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFuture;
+import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.TaskNames;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.execution.log.Notice;
+import io.akkord.execution.trace.GraphSpans;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -84,9 +86,11 @@ final class ClusterOpenGraph implements OpenGraph {
             throw new GraphRejectedException("graph " + id + " is sealed and takes no further tasks; open another one");
         }
         String name = task.key().orElse(TaskNames.ofExtension(extensions));
-        Submitter.Encoded encoded = Submitter.Encoded.of(compiler.extend(Map.of(name, task)));
+        GraphSegment segment = compiler.extend(Map.of(name, task));
         long sequence = extensions++;
-        CompletionStage<GraphStatus> sent = send(sequence, encoded);
+        CompletionStage<GraphStatus> sent = sequence == 0
+                ? GraphSpans.submit(id, segment, traced -> send(0, Submitter.Encoded.of(traced)))
+                : send(sequence, Submitter.Encoded.of(segment));
         if (sequence == 0) {
             sent.thenAccept(accepted -> StatusWatch.start(gateway, id.value(), status -> {}, lost -> {}));
         }

@@ -10,6 +10,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
+import io.akkord.api.GraphStatus;
 import io.akkord.api.OpenGraph;
 import io.akkord.api.Results;
 import io.akkord.api.Task;
@@ -18,6 +19,7 @@ import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.graph.compiler.ValueEncoder;
 import io.akkord.execution.operation.OperationEncoder;
+import io.akkord.execution.trace.GraphSpans;
 import io.akkord.execution.value.ValueCodec;
 import java.time.Duration;
 import java.util.HashMap;
@@ -141,17 +143,21 @@ final class GraphStarter {
             Results.await(gateway.version().confirmNewest());
             segment = new GraphCompiler(encoderOf(id), options).extend(graph.outputs());
         }
-        Submitter.Encoded encoded = Submitter.Encoded.of(segment);
+
         GraphOptions journaled = options.withoutId();
         long life = names.life(id);
-        CompletionStage<?> accepted = submitter.send(
-                id.value(),
-                0,
-                encoded,
-                (last, client) -> new GraphCommand.SubmitGraph(
-                        encoded.parts().size(), encoded.digest(), journaled, false, life, last, client));
-        Map<String, CompletionStage<ClientReply>> early =
-                askEarly(id, encoded, graph.outputs().keySet());
+        Map<String, CompletionStage<ClientReply>> early = new HashMap<>();
+        CompletionStage<?> accepted = GraphSpans.submit(id, segment, traced -> {
+            Submitter.Encoded encoded = Submitter.Encoded.of(traced);
+            CompletionStage<GraphStatus> sent = submitter.send(
+                    id.value(),
+                    0,
+                    encoded,
+                    (last, client) -> new GraphCommand.SubmitGraph(
+                            encoded.parts().size(), encoded.digest(), journaled, false, life, last, client));
+            early.putAll(askEarly(id, encoded, graph.outputs().keySet()));
+            return sent;
+        });
         GraphHandle<T> handle = new ClusterGraphHandle<>(
                 gateway,
                 fetcher,

@@ -11,8 +11,11 @@ import io.akkord.core.worker.state.Outcome;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.execution.allow.NotAllowedException;
 import io.akkord.execution.call.SuspendedException;
+import io.akkord.execution.code.CodeWatch;
+import io.akkord.execution.code.MissingProgramException;
 import io.akkord.execution.operation.OperationMissingException;
 import io.akkord.execution.task.Failures;
+import io.akkord.execution.task.TaskBodies;
 import io.akkord.execution.value.type.UndecodableException;
 import java.time.Duration;
 import java.util.List;
@@ -24,10 +27,16 @@ final class BodyEnds {
 
     private final WorkerHost host;
     private final WorkerCore core;
+    private final CodeWatch missingCode;
 
     BodyEnds(WorkerHost host) {
         this.host = host;
         this.core = host.core();
+        this.missingCode = new CodeWatch(
+                graph -> host.bodies(graph).filter(bodies -> !host.isClosed()).map(TaskBodies::code), graph -> {
+                    host.locked(() -> core.foundCode(graph));
+                    host.port().send(PendingSend.NEWS);
+                });
     }
 
     /** A run has ended. Its last task may have been told of by the slot already. */
@@ -63,7 +72,10 @@ final class BodyEnds {
     }
 
     private void countFailure(BodyRun run, @Nullable Throwable error) {
-        if (run.isPastDeadline()) {
+        if (error instanceof MissingProgramException && run.endedWithoutBody()) {
+            core.failed(run.row(), Failures.of(error).with(Failure.Note.MISSING_PROGRAM, ""), false);
+            missingCode.add(run.row().graphId());
+        } else if (run.isPastDeadline()) {
             late(run);
         } else {
             Throwable thrown = error == null ? new IllegalStateException("the run has no outcome") : error;
@@ -88,7 +100,11 @@ final class BodyEnds {
         if (UndecodableException.dependsOnCode(thrown)) {
             return failure.with(Failure.Note.UNDECODABLE, "");
         }
-        return thrown instanceof OperationMissingException && run.endedWithoutBody()
+        boolean refusesSentCode = thrown instanceof NotAllowedException
+                && host.bodies(run.row().graphId())
+                        .filter(bodies -> !bodies.spec(0).program().hash().isEmpty())
+                        .isPresent();
+        return (thrown instanceof OperationMissingException || refusesSentCode) && run.endedWithoutBody()
                 ? failure.with(Failure.Note.MISSING_CODE, "")
                 : failure;
     }

@@ -10,6 +10,7 @@ import io.akkord.core.worker.slots.Bundle;
 import io.akkord.core.worker.state.Outcome;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.execution.call.SuspendedException;
+import io.akkord.execution.call.TracedBody;
 import io.akkord.execution.executing.ExecutingFile;
 import io.akkord.execution.log.TaskOutput;
 import io.akkord.execution.result.ResultSnapshot;
@@ -159,7 +160,7 @@ public final class BodyRun extends TaskRun {
         TaskBodies bodies = host.bodies(graph).orElseThrow(() -> new CancellationException("the graph has ended"));
         bodies.code().enter();
         isResolving = true;
-        TaskBody body = bodies.body(task.operation());
+        TaskBody body = TracedBody.of(bodies, task);
         isResolving = false;
         Object value = calls.run(task, body);
         if (recalled) {

@@ -3,6 +3,7 @@ package io.akkord.core.explain;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.OperationSpec;
 import java.util.Arrays;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
 /** Names of operations by which their tasks are told apart from others. */
@@ -12,11 +13,15 @@ public final class OperationNames {
 
     /** A fused chain is named by its operations, each once. */
     public static String of(CompiledGraph graph, int row) {
-        OperationSpec spec = graph.operationAt(row);
+        return of(graph::operationAt, row);
+    }
+
+    public static String of(IntFunction<OperationSpec> table, int row) {
+        OperationSpec spec = table.apply(row);
         return spec.kind() != OperationSpec.Kind.FUSED
                 ? spec.displayName()
                 : Arrays.stream(spec.steps())
-                        .mapToObj(step -> graph.operationAt(step).displayName())
+                        .mapToObj(step -> table.apply(step).displayName())
                         .distinct()
                         .collect(Collectors.joining(" + "));
     }

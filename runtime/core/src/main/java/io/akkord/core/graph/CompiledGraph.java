@@ -186,6 +186,11 @@ public final class CompiledGraph {
         operationTable.set(0, first.withProgram(first.program().replacedBy(hash)));
     }
 
+    /** The program that the graph runs with. */
+    public ProgramCode program() {
+        return operationCount() == 0 ? ProgramCode.NONE : operationAt(0).program();
+    }
+
     public int operationCount() {
         return operationTable.size();
     }

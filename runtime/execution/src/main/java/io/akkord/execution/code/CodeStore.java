@@ -1,6 +1,7 @@
 package io.akkord.execution.code;
 
 import io.akkord.api.scratch.Fsync;
+import io.akkord.core.graph.ProgramCode;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.DirectoryStream;
@@ -45,17 +46,12 @@ public final class CodeStore implements SharedCode {
 
     /** The one of a cluster, in the directory of its stored results. */
     public static CodeStore among(Path checkpoints) {
-        return new CodeStore(checkpoints.resolve(FOLDER));
+        return new CodeStore(checkpoints.resolve(ProgramCode.FOLDER));
     }
 
     /** Whether a text can be the name of a file. */
     public static boolean isHash(String text) {
         return HASH.matcher(text).matches();
-    }
-
-    @Override
-    public boolean mayHave(String hash) {
-        return has(hash);
     }
 
     @Override
@@ -122,7 +118,10 @@ public final class CodeStore implements SharedCode {
         try {
             from.copy(hash, copy);
         } catch (NoSuchFileException e) {
-            throw new IOException(from + "/" + hash + " is missing; start the program again, which sends it", e);
+            throw new IOException(
+                    from + "/" + hash
+                            + " is missing; restore it from a backup, or start the program again, which sends it, and give all nodes the same akkord.storage.checkpoints",
+                    e);
         }
         if (!finish(copy, hash)) {
             throw new IOException(
