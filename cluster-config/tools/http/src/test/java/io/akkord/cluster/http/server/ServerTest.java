@@ -2,16 +2,26 @@ package io.akkord.cluster.http.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpHandler;
+import com.sun.net.httpserver.HttpsExchange;
 import io.akkord.cluster.settings.HttpSettings;
+import io.akkord.cluster.tls.CertificateFiles;
+import io.akkord.cluster.tls.TlsMaterial;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 
 class ServerTest {
     private static final List<Route> ROUTES = List.of(
@@ -67,6 +77,38 @@ class ServerTest {
             assertThat(talk(Duration.ofMillis(200), "GET /open HTTP/1.1\r\nHo")).isEmpty();
         } catch (SocketException reset) {
             // The time was over before the server had read what there is.
+        }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void overTlsOnlyLocalhostIsLookedUpAndTheHandlerStillSeesThePeer(@TempDir Path certs) throws IOException {
+        CertificateFiles.make(certs, List.of(), Optional.empty());
+        Supplier<TlsMaterial> tls =
+                TlsMaterial.follow(certs.resolve("ca.pem"), certs.resolve("node.pem"), certs.resolve("node-key.pem"));
+        InetAddress loopback = InetAddress.getByName("127.0.0.1");
+        String large = "0123456789".repeat(300_000);
+        HttpHandler handler = request -> {
+            String lookedUp = ((HttpsExchange) request).getSSLSession().getPeerHost();
+            byte[] body = (lookedUp + " for " + request.getRemoteAddress().getHostString() + " " + large)
+                    .getBytes(StandardCharsets.US_ASCII);
+            request.sendResponseHeaders(200, body.length);
+            request.getResponseBody().write(body);
+            request.close();
+        };
+        HttpSettings settings = new HttpSettings(new InetSocketAddress("127.0.0.1", 0), Optional.of(tls));
+
+        try (Server server = Server.serve(settings, handler, Duration.ofMinutes(1));
+                Socket socket = tls.get()
+                        .context()
+                        .getSocketFactory()
+                        .createSocket(loopback, server.url().getPort(), InetAddress.getByName("127.0.0.77"), 0)) {
+            socket.setSoTimeout(60_000);
+            socket.getOutputStream()
+                    .write("GET / HTTP/1.1\r\nConnection: close\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
+
+            assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
+                    .endsWith(loopback.getHostName() + " for 127.0.0.77 " + large);
         }
     }
 }
