@@ -63,6 +63,8 @@ final class GatewayChannel implements ArbiterChannel {
                 client.received(coordinated.reply());
             } else if (reply instanceof ClientReply.Damaged damaged) {
                 client.refused(damaged.message());
+            } else if (reply instanceof ClientReply.Refused refused) {
+                client.rejected(refused.message());
             }
             return Behaviors.same();
         });

@@ -92,10 +92,14 @@ record Request(Action action, String target, Optional<ActorRef<?>> asker) {
                 : new Request(Action.VIEW, "", command.replyTo());
     }
 
-    /** Answers the client of a gateway. One that coordinates stops asking only when it is told of damage. */
+    /** Answers the client of a gateway. The coordination client of earlier releases understands only a report of damage. */
     void refuse(String why) {
-        ClientReply reply = action == Action.COORDINATE ? new ClientReply.Damaged(why) : new ClientReply.Refused(why);
-        asker.ifPresent(client -> client.unsafeUpcast().tell(reply));
+        asker.ifPresent(client -> {
+            client.unsafeUpcast().tell(new ClientReply.Refused(why));
+            if (action == Action.COORDINATE) {
+                client.unsafeUpcast().tell(new ClientReply.Damaged(why));
+            }
+        });
     }
 
     /** Whether it is allowed is nothing for the audit trail if it has no target: code is offered before each graph. */

@@ -81,6 +81,7 @@ class RightsTest {
                 .isInstanceOf(GraphRejectedException.class)
                 .hasMessageContaining("vera may not submit mine: that needs the right submitter, and vera has viewer");
         assertThatThrownBy(() -> vera.coordination().variable("v", String.class).set("x"))
+                .isInstanceOf(GraphRejectedException.class)
                 .hasMessageContaining("needs the right submitter");
         assertThat(cluster.audited("vera", "submit", "mine").has("refused")).isTrue();
     }

@@ -144,6 +144,11 @@ public final class ArbiterClient {
         return open.isEmpty() && isHeard(nextVersion());
     }
 
+    /** Tells whether nothing is held or asked for, even if the arbiter has not heard that yet. */
+    public boolean wantsNothing() {
+        return open.isEmpty();
+    }
+
     /** Whether a request is due before the next beat. */
     public boolean hasNews() {
         return changed && !underWay;

@@ -3,6 +3,7 @@ package io.akkord.execution.coordination;
 import io.akkord.api.AkkordException;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.Coordination;
+import io.akkord.api.GraphRejectedException;
 import io.akkord.api.Limit;
 import io.akkord.core.coordination.Answer;
 import io.akkord.core.coordination.ArbiterClient;
@@ -41,6 +42,12 @@ public final class CoordinationClient {
 
     /** Why nothing is answered; null if it may be. */
     private @Nullable String refusal;
+
+    /** The last refusal that was for lack of a right. */
+    private @Nullable String rejection;
+
+    /** Whether the last request was refused, so that it is pointless to report that nothing is wanted any more. */
+    private boolean turnedAway;
 
     private boolean closed;
 
@@ -166,7 +173,9 @@ public final class CoordinationClient {
 
     private void requireService() {
         if (refusal != null) {
-            throw new ClusterUnavailableException(refusal);
+            throw refusal.equals(rejection)
+                    ? new GraphRejectedException(refusal)
+                    : new ClusterUnavailableException(refusal);
         }
     }
 
@@ -197,6 +206,7 @@ public final class CoordinationClient {
     public void received(Reply reply) {
         synchronized (this) {
             asker.received(reply);
+            turnedAway = false;
             lastReplyBeat = beats;
             changed();
             notifyAll();
@@ -207,7 +217,18 @@ public final class CoordinationClient {
     /** Fails those who wait for an answer; permits go on waiting. */
     public synchronized void refused(String why) {
         refusal = why;
+        turnedAway = true;
         notifyAll();
+    }
+
+    /** Fails those who wait for an answer because this client lacks the right to ask. */
+    public synchronized void rejected(String why) {
+        rejection = why;
+        refused(why);
+    }
+
+    private boolean hasNothingToSay() {
+        return asker.isIdle() || (turnedAway && asker.wantsNothing());
     }
 
     private void changed() {
@@ -217,7 +238,7 @@ public final class CoordinationClient {
         if (asker.hasNews()) {
             sender.execute(() -> send(asker::hasNews));
         }
-        if (!beating && !asker.isIdle()) {
+        if (!beating && !hasNothingToSay()) {
             beating = true;
             Future<?> unused = after(BEAT, this::beat);
         }
@@ -231,7 +252,7 @@ public final class CoordinationClient {
         if (countBeat()) {
             channel.doubt();
         }
-        send(() -> !closed && !asker.isIdle());
+        send(() -> !closed && !hasNothingToSay());
     }
 
     /** Whether it is time to doubt the way. */
@@ -259,7 +280,7 @@ public final class CoordinationClient {
         if (closed) {
             return;
         }
-        if (!asker.isIdle()) {
+        if (!hasNothingToSay()) {
             asker.dropWaiting();
             sender.execute(() -> send(() -> true));
         }

@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.api.Coordination;
+import io.akkord.api.GraphRejectedException;
 import io.akkord.api.LockLostException;
 import io.akkord.api.SharedQueue;
+import io.akkord.core.coordination.ArbiterClient;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.value.ValueCodec;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -47,5 +50,27 @@ class NamedObjectsTest {
         assertThatThrownBy(() -> numbers.poll(Duration.ZERO)).hasMessageContaining("no java.lang.Long");
         assertThat(numbers.poll(Duration.ZERO)).contains(1L);
         assertThat(shared.queue("q", String.class).poll(Duration.ZERO)).contains("text");
+    }
+
+    @Test
+    void aClientWithoutTheRightStopsAskingUntilItsNextCall() throws Exception {
+        AtomicInteger requests = new AtomicInteger();
+        arbiter.set((request, from) -> {
+            requests.incrementAndGet();
+            from.rejected("no right");
+            from.refused("no right");
+        });
+
+        assertThatThrownBy(() -> shared.variable("v", String.class).set("x"))
+                .isInstanceOf(GraphRejectedException.class)
+                .hasMessage("no right");
+        client.after(Duration.ZERO, () -> requests.set(0)).get();
+        // The client's only thread runs this after the next beat.
+        client.after(Duration.ofMillis(ArbiterClient.BEAT_MILLIS), () -> {}).get();
+        assertThat(requests).hasValue(0);
+
+        arbiter.set(new MemoryChannel());
+        shared.variable("v", String.class).set("y");
+        assertThat(shared.variable("v", String.class).get()).contains("y");
     }
 }
