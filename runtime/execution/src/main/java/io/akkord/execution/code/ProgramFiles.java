@@ -32,6 +32,7 @@ public final class ProgramFiles {
 
     private final List<CodeFile> jars = new ArrayList<>();
     private final Set<Path> seen = new HashSet<>();
+    private final InstalledJars installed = new InstalledJars();
 
     private ProgramFiles() {}
 
@@ -85,7 +86,7 @@ public final class ProgramFiles {
         }
         if (Files.isDirectory(entry)) {
             ClassFolder.pack(entry.toRealPath(), Path.of("")).ifPresent(jars::add);
-        } else if (!ProvidedClasses.isJar(entry)) {
+        } else if (!ProvidedClasses.isJar(entry) && !installed.contains(entry.toRealPath())) {
             JarFile jar;
             try {
                 jar = new JarFile(entry.toFile(), false);
