@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells a scaler what there is to do. Silence never looks like a lack of work: a worker that does not answer is not idle, and
@@ -44,6 +45,10 @@ record WorkloadSurvey(ActorSystem<?> system, Supplier<Optional<WorkerMetrics>> w
         Statistics statistics = Statistics.get(system);
         statistics.keep();
         List<GraphMetrics> graphs = List.copyOf(statistics.graphs());
+        statistics.unknownDemand().ifPresent(why -> {
+            throw new AkkordException("the coordinator at " + Addresses.of(system.address())
+                    + " cannot say how many workers it needs, because " + why);
+        });
         List<Demand> demands = graphs.stream().map(GraphMetrics::demand).toList();
         boolean idle = worker.get().filter(figures -> figures.tasks() == 0).isPresent();
         return new Workload(
@@ -59,10 +64,13 @@ record WorkloadSurvey(ActorSystem<?> system, Supplier<Optional<WorkerMetrics>> w
                         replyTo -> new AdminCommand.GetWorkload(targetMillis, false, replyTo),
                         NodeSurvey.PATIENCE,
                         system.scheduler()))
-                .handle((reply, olderOrBusy) -> reply instanceof Workload told ? told : silent(member));
+                .handle((reply, olderOrBusy) -> reply instanceof Workload told ? told : silent(member, reply));
     }
 
-    private static Workload silent(Member member) {
+    private static Workload silent(Member member, @Nullable AdminReply reply) {
+        if (member.hasRole(NodeSettings.COORDINATOR) && reply instanceof AdminReply.Failed failed) {
+            throw new AkkordException(failed.message().replace(AkkordException.class.getName() + ": ", ""));
+        }
         if (member.hasRole(NodeSettings.COORDINATOR)) {
             throw new AkkordException("the coordinator at " + Addresses.of(member.address())
                     + " does not tell its work, as it is away or of an older release");

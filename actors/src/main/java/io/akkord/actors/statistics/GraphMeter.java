@@ -21,12 +21,16 @@ public final class GraphMeter {
     /** A larger graph is looked at less often, so that the looks take the same small share of its supervisor's time. */
     static final int TASKS_A_SECOND = 250_000;
 
+    /** What the next supervisor of the graph needs in order not to take long tasks for new ones. */
+    record Estimate(WorkSurvey survey, long movedNanos) {}
+
     private final Statistics statistics;
     private final GraphView state;
     private final GraphScheduler scheduler;
     private final SchedulerSettings settings;
     private final List<OperationTimes.@Nullable Times> byOperation = new ArrayList<>();
     private @Nullable WorkSurvey survey;
+    private String graph = "";
     private int secondsToNext;
     private long movedNanos;
 
@@ -77,6 +81,20 @@ public final class GraphMeter {
     }
 
     public void eachSecond(GraphId id) {
+        if (!graph.isEmpty()) {
+            report(id);
+            return;
+        }
+        graph = id.value();
+        statistics.gaps.estimate(graph).ifPresent(left -> {
+            survey = left.survey();
+            movedNanos = left.movedNanos();
+        });
+        report(id);
+        statistics.gaps.close(graph);
+    }
+
+    private void report(GraphId id) {
         if (!statistics.isKept() || !state.isBegun() || state.isEnded()) {
             return;
         }
@@ -99,6 +117,13 @@ public final class GraphMeter {
     }
 
     public void stop() {
+        GraphMetrics last = statistics.graphs.get(this);
+        boolean goesOn = !state.isEnded() && state.passivation().isEmpty();
+        if (last != null
+                && goesOn
+                && (last.demand().runnable() > 0 || last.tasks().heldAlone() > 0)) {
+            statistics.gaps.interrupted(graph, new Estimate(last.tasks(), movedNanos), AwakeClock.nanoTime());
+        }
         statistics.graphs.remove(this);
     }
 }

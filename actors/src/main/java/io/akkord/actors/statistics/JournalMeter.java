@@ -1,6 +1,7 @@
 package io.akkord.actors.statistics;
 
 import akka.actor.typed.ActorSystem;
+import io.akkord.actors.membership.AwakeClock;
 
 /** What one supervisor tells of its journal. */
 public final class JournalMeter {
@@ -9,6 +10,11 @@ public final class JournalMeter {
     public JournalMeter(ActorSystem<?> system) {
         this.statistics = Statistics.get(system);
         statistics.supervisors.incrementAndGet();
+        statistics.gaps.replayBegins(this, AwakeClock.nanoTime());
+    }
+
+    public void replayed() {
+        statistics.gaps.replayEnds(this);
     }
 
     public void writes() {
@@ -32,6 +38,10 @@ public final class JournalMeter {
         if (statistics.isKept()) {
             statistics.journal().ended(this);
         }
+        if (statistics.journal().hasLastFailed()) {
+            statistics.gaps.journalFailed(AwakeClock.nanoTime());
+        }
+        statistics.gaps.replayEnds(this);
         statistics.damaged.remove(this);
     }
 }

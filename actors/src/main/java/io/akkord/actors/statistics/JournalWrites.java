@@ -48,6 +48,10 @@ public final class JournalWrites {
         }
     }
 
+    synchronized boolean hasLastFailed() {
+        return lastFailed;
+    }
+
     public synchronized Histogram times() {
         return times.copy();
     }

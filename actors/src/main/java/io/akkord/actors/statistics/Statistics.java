@@ -5,8 +5,10 @@ import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import io.akkord.actors.membership.AwakeClock;
 import io.akkord.api.GraphStatus;
+import io.akkord.core.scaling.DemandGaps;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -26,6 +28,7 @@ public final class Statistics implements Extension {
     }
 
     final Map<GraphMeter, GraphMetrics> graphs = new ConcurrentHashMap<>();
+    final DemandGaps<GraphMeter.Estimate> gaps = new DemandGaps<>();
     final Set<JournalMeter> damaged = ConcurrentHashMap.newKeySet();
     private final OperationTimes operations = new OperationTimes();
     private final JournalWrites journal = new JournalWrites(AwakeClock::nanoTime);
@@ -69,6 +72,11 @@ public final class Statistics implements Extension {
     /** Of the graphs that are under way here, as each was last looked at. */
     public List<GraphMetrics> graphs() {
         return List.copyOf(graphs.values());
+    }
+
+    /** Returns why {@link #graphs} may lack work at this moment. */
+    public Optional<String> unknownDemand() {
+        return gaps.reason(AwakeClock.nanoTime());
     }
 
     /** How many supervisors of graphs with a journal have started, also before {@link #keep}. */

@@ -332,6 +332,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
     /** Where it returns early, the next command ends this life, and the one after it begins another. */
     private void onRecovered(GraphState state) {
         backlog.end();
+        meter.replayed();
         journal.identifyBy(state.view()::life);
         Optional<Damage> finding = journal.replayed(lastSequenceNumber(context), disk);
         if (environment.unreadable().isDoubtful(journal)) {

@@ -18,7 +18,7 @@ final class Arrivals {
     static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
 
     private final Duration startTimeout;
-    private Map<String, Long> startingSince = Map.of();
+    private Map<String, Long> startingSince = new HashMap<>();
     private Set<String> joined = Set.of();
     private long awaited;
     private Duration pause = FIRST_PAUSE;
@@ -47,6 +47,11 @@ final class Arrivals {
         failed = true;
         failedNanos = nowNanos;
         return Optional.of(pause);
+    }
+
+    /** Leaves a time without looks out of the start timeout, because there may have been no cluster to join. */
+    void excuse(long nanos) {
+        startingSince.replaceAll((name, since) -> since + nanos);
     }
 
     private void timeStarts(List<PoolWorker> pool, long nowNanos) {

@@ -36,6 +36,7 @@ public final class ScalingPolicy {
     private final Arrivals arrivals;
     private final Map<String, Long> leaving = new HashMap<>();
     private boolean hasLooked;
+    private long lookedNanos;
 
     /**
      * What is seen at one moment.
@@ -57,6 +58,10 @@ public final class ScalingPolicy {
 
     /** @param nowNanos of a clock that never goes back */
     public ScalingDecision decide(Observation look, long nowNanos) {
+        if (!hasLooked) {
+            arrivals.excuse(nowNanos - lookedNanos);
+        }
+        lookedNanos = nowNanos;
         List<PoolWorker> pool = withThoseLeaving(look.pool(), nowNanos);
         List<PoolWorker> staying = only(pool, worker -> worker.state() != State.LEAVING);
         int departing = pool.size() - staying.size();
@@ -80,6 +85,13 @@ public final class ScalingPolicy {
     /** Looks were missed: the idle time begins anew for all that the next one finds. */
     public void forgetNeeds() {
         hasLooked = false;
+    }
+
+    /** Takes back the last decision, of which nothing was carried out. */
+    public void withdraw(ScalingDecision decision) {
+        decision.drain().forEach(leaving::remove);
+        arrivals.await(List.of(), 0);
+        forgetNeeds();
     }
 
     private List<PoolWorker> withThoseLeaving(List<PoolWorker> pool, long nowNanos) {

@@ -146,4 +146,22 @@ class ScalingPolicyTest {
         assertThat(decision.start()).isOne();
         assertThat(decision.backOff()).isEmpty();
     }
+
+    @Test
+    void anOutageDoesNotCountAgainstAWorkerThatIsStarting() {
+        at(0, 1, worker("a", STARTING));
+        at(40, 1, worker("a", STARTING));
+        policy.forgetNeeds();
+
+        assertThat(at(1_000, 0, worker("a", STARTING)).changesNothing()).isTrue();
+        assertThat(at(1_060, 1, worker("a", STARTING)).changesNothing()).isTrue();
+        assertThat(at(1_061, 1, worker("a", STARTING)).stop()).containsExactly("a");
+    }
+
+    @Test
+    void aStartThatWasWithdrawnIsNotTakenForOneThatFailed() {
+        policy.withdraw(at(0, 2));
+
+        assertThat(at(1, 2).start()).isEqualTo(2);
+    }
 }

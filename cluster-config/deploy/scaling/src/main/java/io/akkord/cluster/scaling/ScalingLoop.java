@@ -28,6 +28,9 @@ final class ScalingLoop {
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Duration STAND_BY = Duration.ofSeconds(10);
 
+    /** A decision is dropped if the lock takes longer than this to confirm, as it does during an outage. */
+    private static final Duration STALE = Duration.ofSeconds(5);
+
     private final Pool pool;
     private final PoolSurvey survey;
     private final Scaler scaler;
@@ -49,9 +52,10 @@ final class ScalingLoop {
     void run() {
         FencedLock lock = cluster.session().coordination().lock(lockName);
         SharedVariable<String> guard = cluster.session().coordination().variable(lockName, String.class);
-        while (goesOn()) {
+        // The first wait is short, so that a scaler says soon that it stands by.
+        for (Duration wait = Duration.ofNanos(PAUSE_NANOS); goesOn(); wait = STAND_BY) {
             try {
-                lock.run(STAND_BY, fence -> lead(guard.under(fence)));
+                lock.run(wait, fence -> lead(guard.under(fence)));
             } catch (WaitTimeoutException taken) {
                 log.note("another scaler looks after the pool " + pool.name() + "; this one waits for its turn");
             } catch (LockLostException | ClusterUnavailableException e) {
@@ -82,7 +86,13 @@ final class ScalingLoop {
         Sight sight = survey.take();
         ScalingDecision decision = policy.decide(sight.look(), AwakeClock.nanoTime());
         if (!decision.changesNothing()) {
+            long decided = AwakeClock.nanoTime();
             guard.get();
+            if (AwakeClock.isOver(STALE, decided)) {
+                log.note("the cluster was slow to answer, so the scaler looks again before it changes anything");
+                policy.withdraw(decision);
+                return;
+            }
         }
         log.tell(sight.look().desired(), decision, scaler.logs());
         carryOut(decision, sight);
