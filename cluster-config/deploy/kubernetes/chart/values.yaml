@@ -3,6 +3,8 @@
 # Required: the image of Akkord, or one made from it, with its tag.
 image: ""
 imagePullSecrets: []
+# Always, IfNotPresent or Never. Kubernetes chooses by the tag if this is empty.
+imagePullPolicy: ""
 
 database:
   # Required, such as jdbc:postgresql://db.example:5432/akkord
@@ -26,6 +28,20 @@ certificates:
 # More settings for all nodes, in HOCON.
 settings: ""
 
+# These values apply to all pods, and have the form that Kubernetes gives them. Each may also stand under coordinators,
+# workers or scaler. There a list adds to the one here, and a key, a variable or a class replaces the one here.
+nodeSelector: {}
+tolerations: []
+affinity: {}
+topologySpreadConstraints: []
+priorityClassName: ""
+podLabels: {}
+podAnnotations: {}
+extraEnv: []
+extraEnvFrom: []
+extraVolumes: []
+extraVolumeMounts: []
+
 coordinators:
   # 1, 3 or 5.
   replicas: 3
@@ -33,8 +49,6 @@ coordinators:
   resources:
     requests: {cpu: "1", memory: 2Gi}
     limits: {memory: 2Gi}
-  nodeSelector: {}
-  tolerations: []
 
 workers:
   replicas: 2
@@ -44,6 +58,8 @@ workers:
   leaveSeconds: 60
   # How many may be evicted at a time.
   maxUnavailable: 1
+  # The size of the volume for spilled results and sent code, such as 50Gi. Kubernetes evicts a worker that exceeds it.
+  spillSizeLimit: ""
   # More options of "akkord node", such as [--classpath, /app/app.jar]
   args: []
   # Tables and arrays take memory beside the heap.
@@ -51,8 +67,6 @@ workers:
   resources:
     requests: {cpu: "2", memory: 4Gi}
     limits: {memory: 4Gi}
-  nodeSelector: {}
-  tolerations: []
 
 # Sets the number of workers by the work that is expected, in place of workers.replicas.
 scaler:
@@ -65,8 +79,6 @@ scaler:
   resources:
     requests: {cpu: 100m, memory: 512Mi}
     limits: {memory: 512Mi}
-  nodeSelector: {}
-  tolerations: []
 
 # Of coordinators and workers.
 serviceAccount:

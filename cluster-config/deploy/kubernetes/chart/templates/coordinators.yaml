@@ -1,4 +1,15 @@
 {{- $role := dict "root" . "role" "coordinator" "own" .Values.coordinators -}}
+{{- $_ := set $role "affinity" (include "akkord.spread" $role | fromYaml) -}}
+{{- define "akkord.spread" -}}
+podAntiAffinity:
+  preferredDuringSchedulingIgnoredDuringExecution:
+    - weight: 100
+      podAffinityTerm:
+        topologyKey: kubernetes.io/hostname
+        labelSelector:
+          matchLabels:
+            {{- include "akkord.roleLabels" . | nindent 12 }}
+{{- end -}}
 # They keep no state, but a stateful set never has more of them than the vote counts.
 apiVersion: apps/v1
 kind: StatefulSet
@@ -19,15 +30,6 @@ spec:
     spec:
       {{- include "akkord.pod" $role | nindent 6 }}
       terminationGracePeriodSeconds: 60
-      affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels:
-                    {{- include "akkord.roleLabels" $role | nindent 20 }}
       {{- if .Values.database.createSchema }}
       initContainers:
         - name: create-schema

@@ -141,6 +141,7 @@ spec:
         app.kubernetes.io/instance: akkord
         app.kubernetes.io/component: worker
       annotations:
+        "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes": "work,tmp"
         # Other settings make other pods.
         checksum/settings: b5ca6ae2c519ddab2cb8e2d49ba50a2ce2645a0e4f589b7914640c211a168991
     spec:
@@ -215,6 +216,7 @@ spec:
         app.kubernetes.io/instance: akkord
         app.kubernetes.io/component: coordinator
       annotations:
+        "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes": "work,tmp"
         # Other settings make other pods.
         checksum/settings: b5ca6ae2c519ddab2cb8e2d49ba50a2ce2645a0e4f589b7914640c211a168991
     spec:
@@ -224,23 +226,23 @@ spec:
         runAsNonRoot: true
         fsGroup: 10001
         seccompProfile: {type: RuntimeDefault}
+      affinity:
+        podAntiAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+          - podAffinityTerm:
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/component: coordinator
+                  app.kubernetes.io/instance: akkord
+                  app.kubernetes.io/name: akkord
+              topologyKey: kubernetes.io/hostname
+            weight: 100
       volumes:
         - {name: settings, configMap: {name: akkord}}
         - {name: certificates, secret: {secretName: akkord-certs, defaultMode: 288}} # r--r-----
         - {name: work, emptyDir: {}}
         - {name: tmp, emptyDir: {}}
       terminationGracePeriodSeconds: 60
-      affinity:
-        podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels:
-                    app.kubernetes.io/name: akkord
-                    app.kubernetes.io/instance: akkord
-                    app.kubernetes.io/component: coordinator
       initContainers:
         - name: create-schema
           args: [journal, create-schema]

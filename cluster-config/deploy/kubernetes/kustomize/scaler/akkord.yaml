@@ -58,6 +58,7 @@ spec:
         app.kubernetes.io/instance: akkord
         app.kubernetes.io/component: scaler
       annotations:
+        "cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes": "work,tmp"
         # Other settings make other pods.
         checksum/settings: b5ca6ae2c519ddab2cb8e2d49ba50a2ce2645a0e4f589b7914640c211a168991
     spec:

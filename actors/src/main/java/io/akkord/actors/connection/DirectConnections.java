@@ -10,6 +10,7 @@ import akka.actor.typed.ExtensionId;
 import com.typesafe.config.Config;
 import io.akkord.execution.handshake.Connection;
 import io.akkord.execution.handshake.Handshake;
+import io.akkord.execution.handshake.NodeAddresses;
 import io.akkord.execution.transfer.OtherProtocol;
 import io.akkord.execution.transfer.PortRange;
 import io.akkord.execution.transfer.TransferServer;
@@ -132,7 +133,7 @@ public final class DirectConnections implements Extension, OtherProtocol {
                     .listen(
                             0,
                             port -> TransferServer.start(
-                                    new InetSocketAddress(host.get(), port),
+                                    NodeAddresses.of(host.get(), port),
                                     handshake,
                                     (graph, task) -> Optional.empty(),
                                     MOST_OF_A_CLIENT));

@@ -2,6 +2,7 @@ package io.akkord.actors.connection;
 
 import io.akkord.execution.handshake.Connection;
 import io.akkord.execution.handshake.Handshake;
+import io.akkord.execution.handshake.NodeAddresses;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
@@ -50,7 +51,7 @@ final class OutgoingConnection implements AutoCloseable {
     static OutgoingConnection connect(InetSocketAddress peer, Opening opening, Executor executor) throws IOException {
         SocketChannel channel = SocketChannel.open();
         try {
-            channel.socket().connect(new InetSocketAddress(peer.getHostString(), peer.getPort()), CONNECT_MILLIS);
+            channel.socket().connect(NodeAddresses.of(peer.getHostString(), peer.getPort()), CONNECT_MILLIS);
             channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
             channel.setOption(StandardSocketOptions.SO_KEEPALIVE, true);
             channel.socket().setSoTimeout(CONNECT_MILLIS);

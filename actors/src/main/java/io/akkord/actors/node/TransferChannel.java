@@ -2,11 +2,11 @@ package io.akkord.actors.node;
 
 import io.akkord.api.SettingsException;
 import io.akkord.execution.handshake.Handshake;
+import io.akkord.execution.handshake.NodeAddresses;
 import io.akkord.execution.transfer.ResultSource;
 import io.akkord.execution.transfer.TransferClient;
 import io.akkord.execution.transfer.TransferServer;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.time.Duration;
 
 /** Both ends of the transfer channel with the limits that all nodes share. */
@@ -30,7 +30,7 @@ public final class TransferChannel {
                     .listen(
                             settings.port(),
                             port -> TransferServer.start(
-                                    new InetSocketAddress(settings.host(), port),
+                                    NodeAddresses.of(settings.host(), port),
                                     settings.handshake(),
                                     source,
                                     CONNECTIONS));

@@ -9,6 +9,7 @@ import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.Units;
 import io.akkord.cluster.tls.AnsweringEngine;
 import io.akkord.execution.handshake.Handshake;
+import io.akkord.execution.handshake.NodeAddresses;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -99,7 +100,7 @@ public final class CoordinatorProbe {
 
     private boolean connect(ProbeResult visit, Socket socket) {
         HostPort at = visit.coordinator();
-        InetSocketAddress address = new InetSocketAddress(at.host(), at.port());
+        InetSocketAddress address = NodeAddresses.of(at.host(), at.port());
         if (!visit.note(name(at, address), Outcome.NO_ANSWER)) {
             return false;
         }
@@ -133,7 +134,7 @@ public final class CoordinatorProbe {
     private Finding address(ProbeResult visit) {
         InetAddress own = visit.ownAddress();
         String host = Endpoint.of(plan.config()).known().host();
-        InetAddress known = new InetSocketAddress(host, 0).getAddress();
+        InetAddress known = NodeAddresses.of(host, 0).getAddress();
         if (hasAddress && !own.isLoopbackAddress() && known != null && known.isLoopbackAddress()) {
             return Check.ADDRESS.failed("this node listens on " + host + ", which the coordinator on another machine, "
                     + visit.coordinator() + ", cannot reach. Start it with --host " + own.getHostAddress()
@@ -235,7 +236,7 @@ public final class CoordinatorProbe {
         try (Socket socket = new Socket()) {
             socket.setSoTimeout(Math.toIntExact(patience.toMillis()));
             socket.connect(
-                    new InetSocketAddress(at.host(), at.port()),
+                    NodeAddresses.of(at.host(), at.port()),
                     Math.toIntExact(connectPatience().toMillis()));
             handshake.connect(socket, at.host(), at.port()).close();
             return Check.TRANSFER_PORT.ok(at + " takes connections");

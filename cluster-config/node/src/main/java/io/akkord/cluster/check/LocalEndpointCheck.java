@@ -7,6 +7,7 @@ import io.akkord.cluster.settings.HttpSettings;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.SettingsReader;
 import io.akkord.cluster.tls.TlsMaterial;
+import io.akkord.execution.handshake.NodeAddresses;
 import io.akkord.execution.transfer.PortRange;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -133,7 +134,7 @@ public final class LocalEndpointCheck {
     private static ServerSocket open(String host, int port) throws IOException {
         ServerSocket socket = new ServerSocket();
         try {
-            socket.bind(new InetSocketAddress(host, port));
+            socket.bind(NodeAddresses.of(host, port));
             return socket;
         } catch (IOException e) {
             socket.close();

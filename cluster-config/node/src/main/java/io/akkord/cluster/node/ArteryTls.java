@@ -13,6 +13,7 @@ import io.akkord.cluster.tls.ExpiryWatch;
 import io.akkord.cluster.tls.SecretEngine;
 import io.akkord.cluster.tls.TlsMaterial;
 import io.akkord.execution.handshake.ClusterSecret;
+import io.akkord.execution.handshake.NodeAddresses;
 import java.net.InetSocketAddress;
 import java.time.Clock;
 import java.time.Duration;
@@ -61,13 +62,13 @@ public final class ArteryTls implements SSLEngineProvider {
     @Override
     public SSLEngine createClientSSLEngine(String hostname, int port) {
         return material.<SSLEngine>map(files -> files.get().clientEngine(hostname, port))
-                .orElseGet(() -> SecretEngine.connecting(secret.get(), new InetSocketAddress(hostname, port)));
+                .orElseGet(() -> SecretEngine.connecting(secret.get(), NodeAddresses.of(hostname, port)));
     }
 
     /** By which others reach this node; there may be something in between that forwards connections. */
     private InetSocketAddress ownAddress() {
         Address own = system.provider().getDefaultAddress();
-        return new InetSocketAddress(own.getHost().orElseThrow(), own.getPort().orElseThrow());
+        return NodeAddresses.of(own.getHost().orElseThrow(), own.getPort().orElseThrow());
     }
 
     @Override

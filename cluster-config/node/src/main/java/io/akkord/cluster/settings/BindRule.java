@@ -1,8 +1,8 @@
 package io.akkord.cluster.settings;
 
 import io.akkord.api.SettingsException;
+import io.akkord.execution.handshake.NodeAddresses;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 
 /**
  * A node listens on loopback, or with TLS. Akka, and the transfer channel, trust every peer that gets a connection, and
@@ -26,11 +26,11 @@ final class BindRule {
     }
 
     private static InetAddress resolve(String key, String host, String origin) {
-        try {
-            return InetAddress.getByName(host);
-        } catch (UnknownHostException e) {
+        InetAddress address = NodeAddresses.of(host, 0).getAddress();
+        if (address == null) {
             throw new SettingsException(
                     key + " is " + host + " (" + origin + "), a name that this machine cannot resolve");
         }
+        return address;
     }
 }

@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigValueFactory;
 import io.akkord.api.SettingsException;
 import io.akkord.cluster.classpath.ClientArtifact;
 import io.akkord.cluster.discovery.Discovery;
+import io.akkord.cluster.discovery.PodDnsProvider;
 import io.akkord.cluster.internal.message.SpellingSuggestion;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,7 +43,7 @@ public final class ConfigLayers {
      * What a program says of actor systems of its own, in the file that we read too. Here it would start its extensions again, join
      * its cluster, keep our journal where it keeps its own, and let everybody in.
      */
-    private static final List<String> OF_OTHER_SYSTEMS = List.of(
+    public static final List<String> OF_OTHER_SYSTEMS = List.of(
             "akka.actor.provider",
             "akka.actor.typed.extensions",
             "akka.extensions",
@@ -140,7 +141,10 @@ public final class ConfigLayers {
         if (discovery.isEmpty() || writtenText(all, SettingTable.HOST.path()).isPresent()) {
             return all;
         }
-        return resolve(withHost(user, discovery.get().host(all), SettingTable.DISCOVERY.path()), names);
+        String host = discovery.get().host(all);
+        return resolve(
+                withHost(user, host, SettingTable.DISCOVERY.path()).withFallback(PodDnsProvider.settingsFor(host)),
+                names);
     }
 
     private static Config resolve(Config user, List<String> names) {

@@ -3,6 +3,7 @@ package io.akkord.cluster.settings;
 import com.typesafe.config.Config;
 import io.akkord.api.SettingsException;
 import io.akkord.cluster.tls.TlsMaterial;
+import io.akkord.execution.handshake.NodeAddresses;
 import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -31,7 +32,7 @@ public record HttpSettings(InetSocketAddress address, Optional<Supplier<TlsMater
             throw checked.refuse(SettingTable.HTTP_PORT);
         }
         String host = checked.text(SettingTable.HTTP_HOST);
-        InetSocketAddress address = new InetSocketAddress(host, Integer.parseInt(port));
+        InetSocketAddress address = NodeAddresses.of(host, Integer.parseInt(port));
         String given =
                 SettingTable.HTTP_HOST.path() + " is " + host + " (" + checked.origin(SettingTable.HTTP_HOST) + ")";
         if (address.isUnresolved()) {

@@ -1,12 +1,12 @@
 package io.akkord.execution.transfer;
 
 import io.akkord.execution.handshake.Handshake;
+import io.akkord.execution.handshake.NodeAddresses;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -40,7 +40,7 @@ final class PeerConnection implements AutoCloseable {
             throws IOException {
         Socket plain = new Socket();
         try {
-            plain.connect(new InetSocketAddress(host, port), (int) connect.toMillis());
+            plain.connect(NodeAddresses.of(host, port), (int) connect.toMillis());
             plain.setTcpNoDelay(true);
             plain.setSoTimeout((int) read.toMillis());
             return new PeerConnection(handshake.connect(plain, host, port));

@@ -31,7 +31,7 @@ final class Pod {
         return written.startsWith("<") ? read("pod-namespace-path") : written;
     }
 
-    /** The name that the cluster's DNS has for each address; unlike addresses, all of them fit one certificate. */
+    /** Returns the name that spells an address. Unlike addresses, all such names fit one certificate. */
     String nameOf(String address) {
         return address.replaceAll("[.:]", "-") + "." + namespace() + ".pod." + settings.getString("pod-domain");
     }

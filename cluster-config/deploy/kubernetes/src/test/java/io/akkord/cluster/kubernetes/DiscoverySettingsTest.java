@@ -9,7 +9,10 @@ import io.akkord.api.SettingsException;
 import io.akkord.cluster.settings.ConfigLayers;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.SettingsReader;
+import io.akkord.execution.handshake.NodeAddresses;
+import java.net.InetAddress;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -70,5 +73,18 @@ class DiscoverySettingsTest {
 
     private static Config over(String settings) {
         return ConfigFactory.parseString(settings).withFallback(ConfigFactory.load());
+    }
+
+    @Test
+    void theNameOfAPodGivesItsAddressBack() throws Exception {
+        Pod pod = pod("pod-namespace = graphs, pod-domain = corp.example");
+
+        for (String address : List.of("10.1.2.255", "fd00::1:a", "2001::1:2")) {
+            assertThat(NodeAddresses.ofPod(pod.nameOf(address))).contains(InetAddress.getByName(address));
+        }
+        for (String other :
+                List.of(pod.nameOf("10.1.2.256"), pod.nameOf("db"), pod.nameOf("7"), "10-1-2-3.corp.example")) {
+            assertThat(NodeAddresses.ofPod(other)).as(other).isEmpty();
+        }
     }
 }

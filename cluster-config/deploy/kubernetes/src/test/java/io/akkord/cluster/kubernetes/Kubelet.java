@@ -15,7 +15,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import javax.net.ssl.SSLSocketFactory;
 
-/** Does what a kubelet and the cluster's DNS would, each step when the test says so. No address is given twice. */
+/** Does what a kubelet would, each step when the test says so. No name of a pod can be looked up. No address is given twice. */
 final class Kubelet implements AutoCloseable {
 
     private final ControlPlane plane;
@@ -30,11 +30,7 @@ final class Kubelet implements AutoCloseable {
         this.plane = plane;
         this.directory = Files.createDirectories(directory);
         this.sockets = ApiServer.trusting(authority).getSocketFactory();
-        List<String> names = new ArrayList<>(List.of("127.0.0.1 localhost"));
-        for (int last = 1; last < 255; last++) {
-            names.add(network + last + " " + RunningPod.hostOf(network + last));
-        }
-        this.hosts = Files.write(directory.resolve("hosts"), names);
+        this.hosts = Files.writeString(directory.resolve("hosts"), "127.0.0.1 localhost\n");
     }
 
     /** Starts the pods that are new and of these components, as soon as there are so many; the API server is not told yet. */

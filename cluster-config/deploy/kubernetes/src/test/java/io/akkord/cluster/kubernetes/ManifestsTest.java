@@ -2,8 +2,12 @@ package io.akkord.cluster.kubernetes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -113,5 +117,73 @@ class ManifestsTest {
         assertThat(plane.helm(template + ",workers.slot=4", CHART).refusal()).contains("slot");
         assertThat(plane.helm(template + ",coordinators.replicas=2", CHART).refusal())
                 .contains("1, 3, 5");
+    }
+
+    @Test
+    void podsGetTheSharedValuesAndThoseOfTheirRole() throws Exception {
+        Path values = plane.file(
+                """
+                imagePullPolicy: Always
+                priorityClassName: usual
+                podLabels: {team: data}
+                podAnnotations: {scrape: true}
+                extraEnv: [{name: TZ, value: UTC}]
+                extraEnvFrom: [{configMapRef: {name: site}}]
+                tolerations: [{key: batch, operator: Exists}]
+                topologySpreadConstraints:
+                  - {maxSkew: 1, topologyKey: zone, whenUnsatisfiable: ScheduleAnyway, labelSelector: {}}
+                affinity:
+                  nodeAffinity:
+                    requiredDuringSchedulingIgnoredDuringExecution:
+                      nodeSelectorTerms: [{matchExpressions: [{key: ssd, operator: Exists}]}]
+                scaler: {enabled: true}
+                workers:
+                  priorityClassName: low
+                  spillSizeLimit: 50Gi
+                  podLabels: {team: tasks}
+                  tolerations: [{key: spot, operator: Exists}]
+                  extraEnv: [{name: TZ, value: CET}]
+                  extraVolumes: [{name: data, persistentVolumeClaim: {claimName: sales}}]
+                  extraVolumeMounts: [{name: data, mountPath: /data}]
+                """);
+        Path rendered = plane.file(plane.helm("template usual " + REQUIRED + " --values", values, CHART)
+                .output());
+        Map<String, JsonNode> pods = new HashMap<>();
+        new ObjectMapper()
+                .readTree(plane.kubectl(STRICTLY + " --output=json --filename", rendered)
+                        .output())
+                .findValues("template")
+                .forEach(pod -> pods.put(
+                        pod.at("/metadata/labels/app.kubernetes.io~1component").asText(), pod));
+
+        assertThat(pods).hasSize(3).allSatisfy((role, pod) -> {
+            boolean isWorker = role.equals("worker");
+            assertThat(pod.at("/metadata/labels/team").asText()).isEqualTo(isWorker ? "tasks" : "data");
+            assertThat(pod.at("/metadata/annotations/scrape").asText()).isEqualTo("true");
+            assertThat(pod.at("/spec/priorityClassName").asText()).isEqualTo(isWorker ? "low" : "usual");
+            assertThat(pod.at("/spec/tolerations")).hasSize(isWorker ? 2 : 1);
+            assertThat(pod.at("/spec/topologySpreadConstraints")).hasSize(1);
+            assertThat(pod.at("/spec/affinity").has("nodeAffinity")).isTrue();
+            assertThat(pod.at("/spec/affinity").has("podAntiAffinity")).isEqualTo(role.equals("coordinator"));
+            assertThat(pod.findValuesAsText("imagePullPolicy")).containsOnly("Always");
+            assertThat(pod.findValuesAsText("value"))
+                    .contains(isWorker ? "CET" : "UTC")
+                    .doesNotContain(isWorker ? "UTC" : "CET");
+            assertThat(pod.findPath("configMapRef").path("name").asText()).isEqualTo("site");
+            assertThat(pod.findPath("sizeLimit").asText()).isEqualTo(isWorker ? "50Gi" : "");
+            assertThat(pod.findValuesAsText("mountPath").contains("/data")).isEqualTo(isWorker);
+        });
+    }
+
+    @Test
+    void theChartRefusesValuesThatWouldReplaceItsOwnVariablesOrLabels() throws Exception {
+        String template = "template akkord " + REQUIRED;
+
+        assertThat(plane.helm(template + ",extraEnv[0].name=AKKORD_JAVA_OPTS", CHART)
+                        .refusal())
+                .contains("use javaOptions");
+        assertThat(plane.helm(template + ",podLabels.app\\.kubernetes\\.io/name=x", CHART)
+                        .refusal())
+                .contains("choose another label");
     }
 }
