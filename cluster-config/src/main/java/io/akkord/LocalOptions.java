@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.akkord.api.SettingsException;
+import io.akkord.api.internal.Redaction;
 import io.akkord.cluster.settings.LocalPlan;
 import io.akkord.cluster.settings.SettingsFiles;
 import io.akkord.execution.instance.NamedInstances;
@@ -76,7 +77,9 @@ public final class LocalOptions {
             throw new SettingsException(key + " is not a setting. Maybe you mean akkord." + key);
         }
         if (!(value instanceof List<?> list ? list.stream().allMatch(LocalOptions::isPlain) : isPlain(value))) {
-            throw new SettingsException(key + " cannot be the object " + value + "; give it as a text");
+            throw new SettingsException(key + " cannot be the object "
+                    + (Redaction.namesSecret(key) ? Redaction.MASK : Redaction.value(String.valueOf(value)))
+                    + "; give it as a text");
         }
         return new LocalOptions(
                 settings.withValue(key, ConfigValueFactory.fromAnyRef(value, "LocalOptions")), instances);

@@ -14,6 +14,7 @@ import io.akkord.cluster.check.LocalEndpointCheck;
 import io.akkord.cluster.settings.Endpoint;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.cluster.settings.NodePlan;
+import io.akkord.cluster.settings.WrittenSettings;
 import io.akkord.execution.log.LogFields;
 import io.akkord.execution.transfer.PortRange;
 import java.io.IOException;
@@ -72,7 +73,7 @@ final class ActorSystems {
 
     private static ActorSystem<Void> start(String name, Config config) throws IOException {
         try {
-            ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), name, config);
+            ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), name, logIfAsked(config));
             LogFields.node(address(system).toString());
             return system;
         } catch (RuntimeException e) {
@@ -81,6 +82,16 @@ final class ActorSystems {
             }
             throw e;
         }
+    }
+
+    /** Akka itself would log the settings with their passwords. */
+    private static Config logIfAsked(Config config) {
+        String key = "akka.log-config-on-start";
+        if (!config.getBoolean(key)) {
+            return config;
+        }
+        LOG.info("the settings are:\n{}", WrittenSettings.listing(config));
+        return config.withValue(key, ConfigValueFactory.fromAnyRef(false));
     }
 
     /** The driver wants seconds, as a text without a unit. */

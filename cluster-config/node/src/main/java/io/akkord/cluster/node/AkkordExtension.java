@@ -12,6 +12,7 @@ import com.typesafe.config.ConfigValueFactory;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.api.SettingsException;
+import io.akkord.cluster.check.IgnoredSettings;
 import io.akkord.cluster.monitor.NodeStatus;
 import io.akkord.cluster.settings.HttpSettings;
 import io.akkord.cluster.settings.NodePlan;
@@ -80,6 +81,7 @@ public final class AkkordExtension implements Extension {
             return beside(system);
         }
         NodePlan plan = SettingsReader.read(withRoles(system));
+        IgnoredSettings.log(IgnoredSettings.of(plan, IgnoredSettings.Use.NODE));
         Preflight.check(plan);
         NodeStatus vitals = new NodeStatus();
         HttpSettings.read(plan.config())

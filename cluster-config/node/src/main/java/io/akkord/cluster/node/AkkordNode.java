@@ -5,6 +5,7 @@ import io.akkord.actors.client.ClusterSession;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.api.Session;
+import io.akkord.cluster.check.IgnoredSettings;
 import io.akkord.cluster.monitor.HttpPort;
 import io.akkord.cluster.monitor.NodeStatus;
 import io.akkord.cluster.settings.ConfigLayers;
@@ -93,6 +94,7 @@ public final class AkkordNode implements AutoCloseable {
     public static AkkordNode startLocal(Config config) {
         LocalPlan local = new LocalPlan(config);
         NodePlan plan = local.node();
+        IgnoredSettings.log(IgnoredSettings.of(plan, IgnoredSettings.Use.PROGRAM));
         UnfinishedGraphs unfinished = UnfinishedGraphs.of(plan);
         AkkordNode node = start(
                 plan,
@@ -128,6 +130,7 @@ public final class AkkordNode implements AutoCloseable {
     }
 
     static AkkordNode start(NodePlan plan, ClassLoader userClasses, NodeActors actors) {
+        IgnoredSettings.log(IgnoredSettings.of(plan, IgnoredSettings.Use.NODE));
         return start(plan, userClasses, Preflight.withVersion(plan, actors, false), AbandonedGraphs.thatGoOn());
     }
 

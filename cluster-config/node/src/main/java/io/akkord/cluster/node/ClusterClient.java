@@ -12,6 +12,7 @@ import io.akkord.api.internal.DaemonThreads;
 import io.akkord.cluster.check.Check;
 import io.akkord.cluster.check.CoordinatorProbe;
 import io.akkord.cluster.check.Finding;
+import io.akkord.cluster.check.IgnoredSettings;
 import io.akkord.cluster.check.ProbeResult;
 import io.akkord.cluster.check.ReverseConnectionCheck;
 import io.akkord.cluster.settings.ConfigLayers;
@@ -47,6 +48,7 @@ public final class ClusterClient implements ClusterAccess {
      */
     public static ClusterClient connect(Config config, List<HostPort> coordinators) {
         NodePlan here = plan(config);
+        IgnoredSettings.log(IgnoredSettings.of(here, IgnoredSettings.Use.CLIENT));
         List<HostPort> addresses = coordinators.isEmpty() ? SettingsReader.cluster(here.config()) : coordinators;
         ProbeResult visit = enter(here, addresses);
         InetAddress own = visit.ownAddress();

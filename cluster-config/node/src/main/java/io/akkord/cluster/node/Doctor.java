@@ -12,6 +12,7 @@ import io.akkord.cluster.check.Check;
 import io.akkord.cluster.check.ClockSkewCheck;
 import io.akkord.cluster.check.CoordinatorProbe;
 import io.akkord.cluster.check.Finding;
+import io.akkord.cluster.check.IgnoredSettings;
 import io.akkord.cluster.check.LocalEndpointCheck;
 import io.akkord.cluster.check.MachineCheck;
 import io.akkord.cluster.check.ProbeResult;
@@ -26,6 +27,7 @@ import io.akkord.cluster.settings.MisspeltAkkaKeys;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.Role;
 import io.akkord.cluster.settings.SettingsReader;
+import io.akkord.cluster.settings.WrittenSettings;
 import io.akkord.persistence.checkpoint.Bucket;
 import io.akkord.persistence.leveldb.LevelDbPreflight;
 import io.akkord.persistence.postgres.PostgresAccess;
@@ -84,6 +86,7 @@ public final class Doctor {
         String roles = plan.roles().stream().sorted().map(Role::word).collect(Collectors.joining(", "));
         report.accept(Check.SETTINGS.ok(roles + " of the cluster " + plan.name()));
         MisspeltAkkaKeys.in(plan.config()).stream().map(Check.SETTINGS::warning).forEach(report);
+        IgnoredSettings.of(plan, use()).forEach(report);
         examineCoordinators(examineOwnEnd());
         if (stores()) {
             report.accept(checkpoints());
@@ -94,6 +97,13 @@ public final class Doctor {
         }
         report.accept(MachineCheck.memory(plan));
         report.accept(MachineCheck.fileDescriptors());
+    }
+
+    /** Settings that name no role are those of a program that is its own cluster. */
+    private IgnoredSettings.Use use() {
+        boolean namesRole = WrittenSettings.origins(plan.config()).containsKey("akkord.roles")
+                || !WrittenSettings.entries(plan.config(), "akkord.profile").isEmpty();
+        return namesRole ? IgnoredSettings.Use.NODE : IgnoredSettings.Use.PROGRAM;
     }
 
     private boolean stores() {

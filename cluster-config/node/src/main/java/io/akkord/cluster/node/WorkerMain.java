@@ -2,6 +2,8 @@ package io.akkord.cluster.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigParseOptions;
+import io.akkord.cluster.check.IgnoredSettings;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -29,7 +31,8 @@ final class WorkerMain {
         System.setIn(InputStream.nullInputStream());
         AtomicReference<AkkordNode> started = new AtomicReference<>();
         try {
-            Config settings = ConfigFactory.parseString(program.readLine());
+            Config settings = ConfigFactory.parseString(
+                    program.readLine(), ConfigParseOptions.defaults().setOriginDescription(IgnoredSettings.PASSED_ON));
             new Thread(() -> endWith(program, started), "akkord-program-watch").start();
             AkkordNode node = AkkordNode.start(settings, "worker");
             started.set(node);

@@ -3,8 +3,10 @@ package io.akkord.cluster.node;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigRenderOptions;
 import io.akkord.api.Results;
+import io.akkord.api.internal.Redaction;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.cluster.settings.LocalPlan;
+import io.akkord.cluster.tls.SecretArguments;
 import io.akkord.execution.code.ClassPath;
 import io.akkord.execution.code.CodeStore;
 import io.akkord.execution.log.Notice;
@@ -16,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -100,7 +103,19 @@ final class WorkerProcesses implements AutoCloseable {
 
     /** Runs one process, and says how it ended; throws if it never joined. */
     private String live(CompletableFuture<Void> first) throws IOException, InterruptedException {
-        Process process = new ProcessBuilder(command).start();
+        SecretArguments arguments = new SecretArguments(
+                command, Path.of(System.getProperty("java.io.tmpdir", ""), "akkord-option-" + UUID.randomUUID()));
+        try {
+            arguments.write();
+            return live(first, arguments);
+        } finally {
+            arguments.delete();
+        }
+    }
+
+    private String live(CompletableFuture<Void> first, SecretArguments arguments)
+            throws IOException, InterruptedException {
+        Process process = new ProcessBuilder(arguments.visible()).start();
         BlockingQueue<Optional<String>> failure = new LinkedBlockingQueue<>();
         daemon(() -> relay(process.inputReader(), line -> System.out.println(line)));
         daemon(() -> {
@@ -109,8 +124,10 @@ final class WorkerProcesses implements AutoCloseable {
         });
         try {
             Optional<String> said = failure.take();
+            arguments.delete();
             if (said.isPresent()) {
-                throw new IOException("It ended with status " + process.waitFor() + said.get());
+                throw new IOException(
+                        "It ended with status " + process.waitFor() + Redaction.arguments(said.get(), command));
             }
             first.complete(null);
             return "worker process " + process.pid() + " has ended with status " + process.waitFor();

@@ -58,7 +58,19 @@ final class CheckedConfig {
 
     String text(Setting setting) {
         String value = read(setting, config::getString).trim();
-        return inRange(setting, !value.isEmpty(), value);
+        return inRange(setting, !value.isEmpty() && !isMisplacedSecret(setting, value), value);
+    }
+
+    /** A URL with a password that was taken for a path or a name would appear in messages, logs and file names. */
+    private static boolean isMisplacedSecret(Setting setting, String value) {
+        boolean hasOwnCheck = List.of(
+                        SettingTable.DATABASE_URL,
+                        SettingTable.STORAGE_CHECKPOINTS,
+                        SettingTable.FILES_ALLOW,
+                        SettingTable.JOIN,
+                        SettingTable.CLUSTER)
+                .contains(setting);
+        return !hasOwnCheck && Redaction.isUrlWithCredentials(value);
     }
 
     /** Also an empty text. */
@@ -77,7 +89,7 @@ final class CheckedConfig {
 
     StoreLocation place(Setting.Text setting) {
         String value = text(setting);
-        if (Redaction.hasUserInfo(value)) {
+        if (Redaction.isUrlWithCredentials(value)) {
             throw new SettingsException(setting.path() + " is " + shown(setting) + " (" + origin(setting)
                     + "), but its URL may have no user or password; give credentials in the environment of each node");
         }
@@ -95,7 +107,7 @@ final class CheckedConfig {
 
     /** A list, or one text with commas between the entries. */
     List<String> texts(Setting.Texts setting) {
-        return read(setting, path -> {
+        List<String> all = read(setting, path -> {
             if (config.getValue(path).valueType() == ConfigValueType.LIST) {
                 return List.copyOf(config.getStringList(path));
             }
@@ -104,6 +116,7 @@ final class CheckedConfig {
                     .filter(entry -> !entry.isEmpty())
                     .toList();
         });
+        return inRange(setting, all.stream().noneMatch(entry -> isMisplacedSecret(setting, entry)), all);
     }
 
     Map<String, Integer> counts(Setting.Counts setting) {

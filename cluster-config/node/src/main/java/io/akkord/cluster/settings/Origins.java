@@ -43,4 +43,12 @@ final class Origins {
         String source = value.origin().description();
         return source.startsWith("merge of") && source.contains("reference.conf");
     }
+
+    /** Tells whether the value comes from one of the profiles that Akkord ships. */
+    static boolean isShippedProfile(ConfigValue value) {
+        String resource = value.origin().resource();
+        return resource == null
+                ? value.origin().description().equals("profile")
+                : resource.matches("akkord/(base|local|coordinator|worker|client|secure|postgresql|fast)\\.conf");
+    }
 }

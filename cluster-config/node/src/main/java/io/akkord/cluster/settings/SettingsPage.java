@@ -47,7 +47,12 @@ public final class SettingsPage {
             `application.conf` is a missing include a warning, unless it is `required(...)`.
 
             Errors do not repeat secrets: they mask the credentials and parameters of a URL, and they give the file and line of a syntax
-            error without quoting it. Akka's own `akka.log-config-on-start` prints all settings, including passwords.
+            error without quoting it. A URL with a password is refused where a path or a name is expected. `akka.log-config-on-start`
+            hides passwords too, except in an actor system of your own. Other accounts can read a command line, so give passwords
+            in a file or in the environment.
+
+            Options win over `--set`, which wins over `--conf`, which wins over system properties, `application.conf` and the
+            environment. A node and `akkord doctor` name [each setting that is overridden or has no effect](doctor.md#settings-without-effect).
 
             Environment variables:
 

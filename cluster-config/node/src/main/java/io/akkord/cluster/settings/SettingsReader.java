@@ -127,6 +127,7 @@ public final class SettingsReader {
     }
 
     private NodePlan plan() {
+        checked.path(SettingTable.DIRECTORY);
         checked.path(SettingTable.TLS_DIRECTORY);
         JournalBackend backend = JournalBackend.of(checked.choice(SettingTable.JOURNAL_BACKEND));
         Set<Role> roles = roles();

@@ -33,7 +33,7 @@ final class UnknownKeys {
     private static void requireSystemProperty(String path, ConfigValue value) {
         if (System.getProperty(path) == null) {
             throw new SettingsException(path + " (" + Origins.of(value) + ") has no effect there. Start Java with -D"
-                    + path + "=" + value.unwrapped());
+                    + path + "=" + CheckedConfig.redacted(value.unwrapped()));
         }
     }
 

@@ -2,6 +2,7 @@ package io.akkord.api.internal;
 
 import java.util.Collections;
 import java.util.IdentityHashMap;
+import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -17,7 +18,7 @@ public final class Redaction {
     public static final String MASK = "***";
 
     private static final String SECRET_NAME =
-            "(?i:pass(?:word|wd|phrase)?\\d?|pwd|secret|token|(?:api|access|private)_?key)";
+            "(?i:pass(?:word|wd|phrase)?\\d?|pwd|secret|token|(?:api|access|private|secret)[_.-]?key)";
     private static final Pattern ENDS_WITH_SECRET_NAME = Pattern.compile(SECRET_NAME + "\\s*=?$");
     private static final Pattern SECRET_ASSIGNMENT = Pattern.compile("(" + SECRET_NAME + "\\s*=).*", Pattern.DOTALL);
 
@@ -39,7 +40,42 @@ public final class Redaction {
     /** Matches a separator between a colon and an at sign before any path, unless the separator follows a port. */
     private static final Pattern SEPARATOR_IN_PASSWORD = Pattern.compile("[^/]*:[^/]*[^/\\d][?;][^/]*@");
 
+    /** Also matches a URL that was taken for a path, and so has lost a slash. */
+    private static final Pattern URL_START = Pattern.compile("\\s*(?:[\\w+.-]{2,}:)+/");
+
     private Redaction() {}
+
+    /** Tells whether a value is a URL with credentials, as opposed to a path or a name that merely looks similar. */
+    public static boolean isUrlWithCredentials(String value) {
+        return hasUserInfo(value) || (URL_START.matcher(value).lookingAt() && hasPassword(value));
+    }
+
+    /** Redacts a message that may repeat arguments of a command line, or the values behind their equals signs, also as paths. */
+    public static String arguments(String message, List<String> arguments) {
+        String rest = message;
+        for (String argument : arguments) {
+            for (String part : List.of(argument, argument.substring(argument.indexOf('=') + 1))) {
+                if (hasPassword(part)) {
+                    rest = rest.replace(part, value(part)).replace(part.replace("//", "/"), value(part));
+                }
+            }
+        }
+        return rest;
+    }
+
+    /** Redacts the complaint of a parser, which puts the arguments that it does not understand in single quotes. */
+    public static String quotedArguments(String message, List<String> arguments) {
+        String rest = message;
+        String before = "";
+        for (String argument : arguments) {
+            boolean isSecret = before.matches(".*[-.].*") && namesSecret(before);
+            for (String part : List.of(argument, argument.substring(argument.indexOf('=') + 1))) {
+                rest = rest.replace("'" + part + "'", "'" + (isSecret ? MASK : value(part)) + "'");
+            }
+            before = argument;
+        }
+        return arguments(rest, arguments);
+    }
 
     /** Tells whether a URL or connection string contains a password, before its host or as a parameter. */
     public static boolean hasPassword(String url) {

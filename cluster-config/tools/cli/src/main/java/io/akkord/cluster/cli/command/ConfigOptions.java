@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
 import io.akkord.api.SettingsException;
+import io.akkord.cluster.check.Finding;
 import io.akkord.cluster.settings.ConfigLayers;
 import io.akkord.cluster.settings.SettingsFiles;
 import java.nio.file.Files;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Settings that come from the command line; they win over files, and messages name the option they came from. */
 public final class ConfigOptions {
@@ -19,13 +21,13 @@ public final class ConfigOptions {
     private static final Pattern KEY = Pattern.compile("akk(?:a|ord)[\\w.-]*");
 
     private final List<String> profiles = new ArrayList<>();
-    private Config above = ConfigFactory.empty();
+
+    /** The first wins. */
+    private final List<Config> sources = new ArrayList<>();
 
     /** A value that an option of its own gives. */
     public ConfigOptions option(String name, String path, Object value) {
-        above = ConfigFactory.empty()
-                .withValue(path, ConfigValueFactory.fromAnyRef(value, name))
-                .withFallback(above);
+        sources.add(0, ConfigFactory.empty().withValue(path, ConfigValueFactory.fromAnyRef(value, name)));
         return this;
     }
 
@@ -35,7 +37,7 @@ public final class ConfigOptions {
             if (setting.indexOf('=') < 1) {
                 throw new SettingsException(name(setting) + " is not key=value, such as --set akkord.worker.slots=4");
             }
-            above = parse(setting).withFallback(above);
+            sources.add(0, parse(setting));
         }
         return this;
     }
@@ -76,7 +78,8 @@ public final class ConfigOptions {
 
     /** These values over those of {@code application.conf} and the system properties. */
     public Config load() {
-        return over(SettingsFiles.load());
+        Config all = withEnvironment().stream().reduce(ConfigFactory.empty(), Config::withFallback);
+        return profiles.isEmpty() ? all : ConfigLayers.withProfiles(all, profiles);
     }
 
     /** These values over those of a file. */
@@ -84,11 +87,16 @@ public final class ConfigOptions {
         if (Files.isDirectory(file) || !Files.isReadable(file)) {
             throw new SettingsException("--conf " + file + " cannot be read; name a file with settings");
         }
-        return over(SettingsFiles.parse(file).withFallback(SettingsFiles.load()));
+        sources.add(SettingsFiles.parse(file));
+        return load();
     }
 
-    private Config over(Config below) {
-        Config all = above.withFallback(below);
-        return profiles.isEmpty() ? all : ConfigLayers.withProfiles(all, profiles);
+    /** Returns what a node would not use as it was given. Call it after loading. */
+    public List<Finding> overrides() {
+        return Overrides.among(withEnvironment());
+    }
+
+    private List<Config> withEnvironment() {
+        return Stream.concat(sources.stream(), Stream.of(SettingsFiles.load())).toList();
     }
 }

@@ -3,6 +3,7 @@ package io.akkord.cluster.cli.command;
 import com.typesafe.config.Config;
 import io.akkord.actors.measure.MeasurementFiles;
 import io.akkord.api.GraphNotFoundException;
+import io.akkord.cluster.check.IgnoredSettings;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.cluster.internal.message.SpellingSuggestion;
 import io.akkord.cluster.settings.ConfigLayers;
@@ -61,6 +62,8 @@ public final class JournalOptions {
 
     @Option(names = "--json", description = "Print JSON, one object a line.")
     private boolean json;
+
+    private boolean isChecked;
 
     public boolean json() {
         return json;
@@ -172,7 +175,13 @@ public final class JournalOptions {
 
     /** The database of the journal; empty if it is in a directory. */
     public Optional<PostgresAccess> database() {
-        return DatabaseSettings.readIfUsed(coordinator());
+        Config config = coordinator();
+        Optional<PostgresAccess> database = DatabaseSettings.readIfUsed(config);
+        if (!isChecked) {
+            isChecked = true;
+            IgnoredSettings.log(IgnoredSettings.ofJournal(config));
+        }
+        return database;
     }
 
     /** The settings of the coordinator, as far as they are given here. */

@@ -1,6 +1,7 @@
 package io.akkord.cluster.cli.node;
 
 import io.akkord.api.SettingsException;
+import io.akkord.api.internal.Redaction;
 import io.akkord.cluster.check.Check;
 import io.akkord.cluster.check.CoordinatorProbe;
 import io.akkord.cluster.check.Finding;
@@ -15,9 +16,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** Says whether a node would start and get into its cluster, and if not, why. */
 @Command(
@@ -46,6 +50,10 @@ public final class DoctorCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print JSON, one object a line.")
     private boolean json;
 
+    @Spec
+    @SuppressWarnings("NullAway.Init") // set by picocli
+    private CommandSpec spec;
+
     public DoctorCommand(CommandContext context) {
         this.context = context;
     }
@@ -57,10 +65,13 @@ public final class DoctorCommand implements Callable<Integer> {
                     + " to " + Units.show(LONGEST));
         }
         List<Finding> findings = new ArrayList<>();
-        Doctor.examine(options.asWorkerIfItJoins()::config, timeout, finding -> {
+        List<String> arguments = spec.commandLine().getParseResult().expandedArgs();
+        Consumer<Finding> report = found -> {
+            Finding finding = new Finding(found.check(), found.verdict(), Redaction.arguments(found.text(), arguments));
             findings.add(finding);
             show(finding);
-        });
+        };
+        Doctor.examine(() -> options.asWorkerIfItJoins().config(report), timeout, report);
         Optional<Finding> failure = Finding.firstFailure(findings);
         failure.ifPresent(first -> context.terminal().error(first.text()));
         return failure.map(first -> exitCode(first.check())).orElse(ExitCode.OK);

@@ -1,12 +1,19 @@
 package io.akkord.cluster.cli.node;
 
+import com.typesafe.config.Config;
+import io.akkord.cluster.check.Finding;
+import io.akkord.cluster.check.IgnoredSettings;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.Version;
 import io.akkord.cluster.node.AkkordNode;
+import io.akkord.cluster.settings.ConfigLayers;
 import io.akkord.cluster.settings.Role;
+import io.akkord.cluster.settings.SettingsReader;
 import io.akkord.execution.log.LogFields;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
@@ -57,11 +64,26 @@ public final class NodeCommand implements Callable<Integer> {
         if (options.jsonLogs()) {
             System.setProperty(LogFields.FORMAT, "json");
         }
-        AkkordNode node = AkkordNode.start(options.config(), options.userClasses());
+        List<Finding> findings = new ArrayList<>();
+        Config config = options.config(findings::add);
+        IgnoredSettings.log(findings);
+        AkkordNode node = AkkordNode.start(config, options.userClasses());
+        findings.addAll(
+                IgnoredSettings.of(SettingsReader.read(ConfigLayers.forNode(config)), IgnoredSettings.Use.NODE));
+        mention(findings);
         announce(node);
         node.ended().toCompletableFuture().get();
         node.close();
         return ExitCode.OK;
+    }
+
+    /** Says what the log leaves out at its usual level. */
+    private void mention(List<Finding> findings) {
+        if (!LogFields.WANTED && !LoggerFactory.getLogger(IgnoredSettings.class).isInfoEnabled()) {
+            findings.stream()
+                    .filter(finding -> finding.verdict() == Finding.Verdict.OK)
+                    .forEach(finding -> context.terminal().say(finding.text()));
+        }
     }
 
     private void announce(AkkordNode node) {

@@ -1,18 +1,24 @@
 package io.akkord.cluster.cli.node;
 
 import com.typesafe.config.Config;
+import io.akkord.cluster.check.Check;
+import io.akkord.cluster.check.Finding;
 import io.akkord.cluster.cli.command.ConfigOptions;
 import io.akkord.cluster.cli.command.UserClasses;
+import io.akkord.cluster.settings.ConfigLayers;
 import io.akkord.cluster.settings.Role;
+import io.akkord.cluster.settings.WrittenSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that say what a node is, for the commands that start it and the one that checks it. */
 public final class NodeOptions {
+    private static final String ALLOW = "akkord.allow";
 
     @Option(
             names = "--role",
@@ -56,7 +62,7 @@ public final class NodeOptions {
             split = ",",
             paramLabel = "ENTRY",
             description = "What may run here: package.*, package.**, Class or Class#method(signature). Default: the"
-                    + " classes in --classpath.")
+                    + " classes in --classpath, unless akkord.allow is set.")
     private List<String> allow = new ArrayList<>();
 
     @Option(
@@ -115,12 +121,17 @@ public final class NodeOptions {
     }
 
     public Config config() {
+        return config(finding -> {});
+    }
+
+    /** @param report is told of options and settings that others override */
+    Config config(Consumer<Finding> report) {
         List<String> words = roles.stream().map(word -> Role.of(word).word()).toList();
         ConfigOptions options =
                 new ConfigOptions().setAll(settings).profiles(words).profiles(profiles);
         given(options, "--role", "akkord.roles", words);
         given(options, "--join", "akkord.join", join);
-        given(options, "--allow", "akkord.allow", allow.isEmpty() ? UserClasses.allowAll(classpath) : allow);
+        given(options, "--allow", ALLOW, allow);
         given(options, "--allow-files", "akkord.files.allow", allowFiles);
         given(options, "--host", "akkord.host", host);
         given(options, "--port", "akkord.port", port);
@@ -129,7 +140,21 @@ public final class NodeOptions {
         given(options, "--directory", "akkord.directory", directory == null ? null : directory.toString());
         Optional.ofNullable(certs).ifPresent(options::certificates);
         Optional.ofNullable(secret).ifPresent(options::secret);
-        return conf == null ? options.load() : options.load(conf);
+        Config config = conf == null ? options.load() : options.load(conf);
+        options.overrides().forEach(report);
+        if (classpath.isEmpty() || !allow.isEmpty()) {
+            return config;
+        }
+        List<String> classes = UserClasses.allowAll(classpath);
+        Config layered = ConfigLayers.forNode(config);
+        String written = WrittenSettings.origins(layered).get(ALLOW);
+        if (written != null && !WrittenSettings.entries(layered, ALLOW).isEmpty()) {
+            report.accept(
+                    Check.SETTINGS.ok(ALLOW + " (" + written + ") says what may run; --classpath adds nothing to it"));
+            return config;
+        }
+        given(options, "--classpath", ALLOW, classes);
+        return options.load();
     }
 
     private static void given(ConfigOptions options, String name, String path, @Nullable Object value) {

@@ -24,6 +24,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
@@ -72,13 +73,14 @@ public final class ErrorReport implements IExecutionExceptionHandler, IParameter
 
     @Override
     public int handleExecutionException(Exception thrown, CommandLine line, ParseResult parsed) {
-        return report(thrown);
+        return report(thrown, parsed.expandedArgs());
     }
 
-    int report(Throwable thrown) {
+    int report(Throwable thrown, List<String> arguments) {
+        UnaryOperator<String> redaction = text -> Redaction.arguments(text, arguments);
         Throwable error = unwrap(thrown);
         if (verbose.getAsBoolean()) {
-            error.printStackTrace(terminal.messages());
+            Redaction.exception(error, redaction).printStackTrace(terminal.messages());
         }
         if (error instanceof OutputLostException) {
             terminal.sayLost();
@@ -86,12 +88,12 @@ public final class ErrorReport implements IExecutionExceptionHandler, IParameter
         }
         for (Map.Entry<Class<? extends Throwable>, Integer> code : CODES.entrySet()) {
             if (code.getKey().isInstance(error)) {
-                terminal.error(message(error));
+                terminal.error(redaction.apply(message(error)));
                 return code.getValue();
             }
         }
-        terminal.error(
-                "unexpected " + error + (verbose.getAsBoolean() ? "" : ". Run again with --verbose to see where"));
+        terminal.error("unexpected " + redaction.apply(error.toString())
+                + (verbose.getAsBoolean() ? "" : ". Run again with --verbose to see where"));
         return ExitCode.FAILED;
     }
 
@@ -99,26 +101,13 @@ public final class ErrorReport implements IExecutionExceptionHandler, IParameter
     @Override
     public int handleParseException(ParameterException wrong, String[] args) {
         CommandLine line = wrong.getCommandLine();
-        terminal.error(redacted(String.valueOf(wrong.getMessage()), args));
+        terminal.error(Redaction.quotedArguments(String.valueOf(wrong.getMessage()), List.of(args)));
         if (!UnmatchedArgumentException.printSuggestions(wrong, line.getErr())) {
             terminal.say(line.getHelp().synopsisHeading()
                     + line.getHelp().synopsis(0).strip());
         }
         terminal.say("Try: " + line.getCommandSpec().qualifiedName() + " --help");
         return ExitCode.USAGE;
-    }
-
-    /** The parser quotes the arguments that it does not understand, or the values behind their equals signs. */
-    private static String redacted(String message, String[] args) {
-        String rest = message;
-        for (int i = 0; i < args.length; i++) {
-            boolean isSecret = i > 0 && args[i - 1].matches(".*[-.].*") && Redaction.namesSecret(args[i - 1]);
-            for (String quoted : List.of(args[i], args[i].substring(args[i].indexOf('=') + 1))) {
-                String shown = isSecret ? Redaction.MASK : Redaction.value(quoted);
-                rest = rest.replace("'" + quoted + "'", "'" + shown + "'");
-            }
-        }
-        return rest;
     }
 
     private static String message(Throwable error) {
