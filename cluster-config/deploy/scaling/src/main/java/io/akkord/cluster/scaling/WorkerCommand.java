@@ -3,6 +3,8 @@ package io.akkord.cluster.scaling;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigUtil;
 import io.akkord.api.SettingsException;
+import io.akkord.api.internal.Redaction;
+import io.akkord.cluster.check.IgnoredSettings;
 import io.akkord.cluster.cli.Main;
 import io.akkord.cluster.cli.node.NodeOptions;
 import io.akkord.cluster.settings.ConfigLayers;
@@ -10,6 +12,8 @@ import io.akkord.cluster.settings.HostPort;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.Role;
 import io.akkord.cluster.settings.SettingsReader;
+import io.akkord.cluster.tls.SecretArguments;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,6 +67,17 @@ public final class WorkerCommand {
             throw new SettingsException("the options after -- make each worker a coordinator; leave that role out");
         }
         this.folder = plan.directory().resolve("pools").resolve(pool.id()).toAbsolutePath();
+        try {
+            secretArguments().write();
+        } catch (IOException e) {
+            throw new SettingsException("an option after -- holds a password, which cannot be written into " + folder
+                    + " (" + e + "); give another --directory");
+        }
+        IgnoredSettings.log(IgnoredSettings.of(plan, IgnoredSettings.Use.NODE));
+    }
+
+    private SecretArguments secretArguments() {
+        return new SecretArguments(arguments, folder.resolve("argument"));
     }
 
     private void offer(Config given, String key, String value) {
@@ -76,7 +91,8 @@ public final class WorkerCommand {
             return CommandLine.populateCommand(new NodeOptions(), options.toArray(String[]::new))
                     .config();
         } catch (CommandLine.ParameterException e) {
-            throw new SettingsException("the options after -- are not those of a worker: " + e.getMessage()
+            throw new SettingsException("the options after -- are not those of a worker: "
+                    + Redaction.quotedArguments(String.valueOf(e.getMessage()), options)
                     + ". \"akkord node --help\" lists them");
         }
     }
@@ -102,7 +118,7 @@ public final class WorkerCommand {
                         "-cp",
                         System.getProperty("java.class.path", ""),
                         Main.class.getName());
-        return Stream.of(program, List.of("node"), arguments)
+        return Stream.of(program, List.of("node"), secretArguments().visible())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -121,7 +137,11 @@ public final class WorkerCommand {
      * @param heapPercent of the memory that a worker's heap may take, unless the user's options of Java say otherwise
      */
     public static Map<String, String> environment(double heapPercent) {
-        String users = System.getenv().getOrDefault("JDK_JAVA_OPTIONS", "");
+        return environment(heapPercent, System.getenv().getOrDefault("JDK_JAVA_OPTIONS", ""));
+    }
+
+    /** As {@link #environment(double)}, with these options of Java as the user's. */
+    public static Map<String, String> environment(double heapPercent, String users) {
         return Map.of(
                 "AKKORD_NO_BUILD",
                 "1",

@@ -1,5 +1,6 @@
 package io.akkord.cluster.scaling.slurm;
 
+import io.akkord.api.internal.Redaction;
 import io.akkord.cluster.scaling.Pool;
 import io.akkord.cluster.scaling.WorkerCommand;
 import java.util.ArrayList;
@@ -27,6 +28,12 @@ record JobScript(Pool pool, WorkerCommand command, List<String> header) {
     }
 
     String text() {
+        return text(System.getenv().getOrDefault("JDK_JAVA_OPTIONS", ""));
+    }
+
+    /** Options of Java that hold a password are not written. The job takes them from the environment that sbatch passes on. */
+    String text(String javaOptions) {
+        boolean isSecret = Redaction.hasPassword(javaOptions);
         boolean hasShell = !header.isEmpty() && header.get(0).startsWith("#!");
         List<String> lines = new ArrayList<>(List.of(
                 hasShell ? header.get(0) : "#!/bin/bash",
@@ -37,8 +44,11 @@ record JobScript(Pool pool, WorkerCommand command, List<String> header) {
                 // The worker drains before its time is over.
                 "#SBATCH --signal=B:TERM@120"));
         lines.addAll(header.subList(hasShell ? 1 : 0, header.size()));
-        WorkerCommand.environment(HEAP_PERCENT).entrySet().stream()
-                .map(variable -> "export " + variable.getKey() + "=" + quoted(variable.getValue()))
+        WorkerCommand.environment(HEAP_PERCENT, isSecret ? "" : javaOptions).entrySet().stream()
+                .map(variable -> "export " + variable.getKey() + "=" + quoted(variable.getValue())
+                        + (isSecret && variable.getKey().equals("JDK_JAVA_OPTIONS")
+                                ? "\" ${JDK_JAVA_OPTIONS:-}\""
+                                : ""))
                 .sorted()
                 .forEach(lines::add);
         lines.add("exec " + command.words().stream().map(JobScript::quoted).collect(Collectors.joining(" ")) + " \\");

@@ -1,5 +1,6 @@
 package io.akkord.cluster.scaling.slurm;
 
+import io.akkord.actors.membership.AwakeClock;
 import io.akkord.api.SettingsException;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Terminal;
@@ -49,7 +50,7 @@ public final class SlurmCommand extends ScaleCommand {
 
     @Override
     protected Scaler scaler(Pool pool) throws IOException {
-        return new SlurmScaler(script(pool), new SlurmTools(""));
+        return new SlurmScaler(script(pool), new SlurmTools(""), AwakeClock::nanoTime);
     }
 
     private JobScript script(Pool pool) {

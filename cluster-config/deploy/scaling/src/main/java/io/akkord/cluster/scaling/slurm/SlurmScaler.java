@@ -1,6 +1,5 @@
 package io.akkord.cluster.scaling.slurm;
 
-import io.akkord.actors.membership.AwakeClock;
 import io.akkord.cluster.scaling.Scaler;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -8,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.LongSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -22,10 +22,16 @@ final class SlurmScaler implements Scaler {
     private final JobScript script;
     private final SlurmTools tools;
     private final Path folder;
+    private final LongSupplier nanoTime;
+    private final Backoff listing;
+    private final Backoff cancelling;
     private @Nullable List<Instance> known;
     private long knownNanos;
 
-    SlurmScaler(JobScript script, SlurmTools tools) throws IOException {
+    SlurmScaler(JobScript script, SlurmTools tools, LongSupplier nanoTime) throws IOException {
+        this.nanoTime = nanoTime;
+        this.listing = new Backoff(nanoTime);
+        this.cancelling = new Backoff(nanoTime);
         this.script = script;
         this.tools = tools;
         this.folder = Files.createDirectories(script.command().folder());
@@ -33,9 +39,9 @@ final class SlurmScaler implements Scaler {
 
     @Override
     public List<Instance> instances() throws IOException {
-        if (known == null || AwakeClock.isOver(FRESH, knownNanos)) {
-            known = ask();
-            knownNanos = AwakeClock.nanoTime();
+        if (known == null || nanoTime.getAsLong() - knownNanos >= FRESH.toNanos()) {
+            known = listing.call(this::ask);
+            knownNanos = nanoTime.getAsLong();
         }
         return known;
     }
@@ -75,8 +81,11 @@ final class SlurmScaler implements Scaler {
 
     @Override
     public void stop(String name) throws IOException {
-        known = null;
-        tools.run("scancel", "--quiet", name.substring(script.prefix().length()));
+        cancelling.call(() -> {
+            known = null;
+            return tools.run(
+                    "scancel", "--quiet", name.substring(script.prefix().length()));
+        });
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.akkord.cluster.scaling.slurm;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.cluster.cli.node.NodeOptions;
 import io.akkord.cluster.scaling.Pool;
 import io.akkord.cluster.scaling.Pools;
 import io.akkord.cluster.scaling.Scaler.Instance;
@@ -12,11 +13,14 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import picocli.CommandLine;
 
 /** SLURM needs root and daemons, so scripts stand in for its commands here: they note their arguments, and answer as 22.05 does. */
 @EnabledOnOs({OS.LINUX, OS.MAC})
@@ -26,6 +30,8 @@ class SlurmScalerTest {
     @TempDir
     Path directory;
 
+    private int second;
+
     private JobScript script(String coordinator, List<String> header, String... options) {
         Pool pool = Pools.of(coordinator, "");
         return new JobScript(pool, new WorkerCommand(pool, List.of(options), 1), header);
@@ -34,7 +40,8 @@ class SlurmScalerTest {
     private SlurmScaler scaler() throws IOException {
         return new SlurmScaler(
                 script("127.0.0.1:2551", List.of(), "--directory=" + directory),
-                new SlurmTools(directory + File.separator));
+                new SlurmTools(directory + File.separator),
+                () -> second * 1_000_000_000L);
     }
 
     private void tool(String name, String body) throws IOException {
@@ -95,5 +102,50 @@ class SlurmScalerTest {
         assertThat(script("localhost:2551", header, "--slots=4").text().lines())
                 .startsWith("#!/bin/zsh")
                 .containsSubsequence("#SBATCH --cpus-per-task=4", "#SBATCH --cpus-per-task=8", "module load java");
+    }
+
+    @Test
+    void aControllerThatFailsIsAskedEverLaterAndAsUsualOnceItAnswers() throws IOException {
+        tool("squeue", "echo Socket timed out >&2; exit 1");
+        tool("scancel", "exit 1");
+        SlurmScaler scaler = scaler();
+        List<Integer> asked = new ArrayList<>();
+        for (second = 0; second < 510; second++) {
+            assertThatThrownBy(scaler::instances).hasMessageContaining("Socket timed out");
+            assertThatThrownBy(() -> scaler.stop("pool-7")).hasMessageContaining("scancel");
+            if (Files.deleteIfExists(directory.resolve("calls"))) {
+                asked.add(second);
+            }
+        }
+        assertThat(asked).containsExactly(0, 10, 30, 70, 150, 270, 390);
+
+        tool("squeue", "echo 7 RUNNING");
+        for (; second < 540; second++) {
+            assertThat(scaler.instances()).containsExactly(new Instance("pool-7", Phase.RUNNING));
+        }
+        assertThat(Files.readAllLines(directory.resolve("calls"))).hasSize(3);
+    }
+
+    @Test
+    void aPasswordReachesTheWorkerButIsNeitherInTheScriptNorAmongItsArguments() throws IOException {
+        String key = "akkord.journal.postgresql.password";
+        JobScript script =
+                script("127.0.0.1:2551", List.of(), "--directory=" + directory, "--set", key + "=\"Zebra #'\\\\\"");
+        List<String> words = script.command().words();
+        String[] options =
+                words.subList(words.indexOf("node") + 1, words.size()).toArray(String[]::new);
+
+        assertThat(script.text("-Djavax.net.ssl.keyStorePassword=Zebra") + words)
+                .doesNotContain("Zebra")
+                .contains("${JDK_JAVA_OPTIONS:-}");
+        assertThat(CommandLine.populateCommand(new NodeOptions(), options)
+                        .config()
+                        .getString(key))
+                .isEqualTo("Zebra #'\\");
+        assertThat(Files.getPosixFilePermissions(Path.of(options[options.length - 1].substring(1))))
+                .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThatThrownBy(() -> script("127.0.0.1:2551", List.of(), "--password", "Zebra"))
+                .hasMessageContaining("--password")
+                .hasMessageNotContaining("Zebra");
     }
 }
