@@ -25,24 +25,43 @@ public final class GraphMeter {
     record Estimate(WorkSurvey survey, long movedNanos) {}
 
     private final Statistics statistics;
+    private final GraphId id;
     private final GraphView state;
     private final GraphScheduler scheduler;
     private final SchedulerSettings settings;
     private final List<OperationTimes.@Nullable Times> byOperation = new ArrayList<>();
     private @Nullable WorkSurvey survey;
-    private String graph = "";
+
+    /** Whether the journal has the graph's end or its passivation. The state may be ahead of it when a write fails. */
+    private boolean rests;
+
     private int secondsToNext;
     private long movedNanos;
 
-    public GraphMeter(ActorSystem<?> system, GraphView state, GraphScheduler scheduler, SchedulerSettings settings) {
+    public GraphMeter(
+            ActorSystem<?> system, GraphId id, GraphView state, GraphScheduler scheduler, SchedulerSettings settings) {
         this.statistics = Statistics.get(system);
         this.state = state;
         this.scheduler = scheduler;
         this.settings = settings;
+        this.id = id;
+        statistics.gaps.estimate(id.value()).ifPresent(left -> {
+            survey = left.survey();
+            movedNanos = left.movedNanos();
+        });
+        noteRest();
+    }
+
+    private void noteRest() {
+        rests = state.isEnded() || state.passivation().isPresent();
+        if (rests) {
+            statistics.gaps.close(id.value());
+        }
     }
 
     public void recorded(List<GraphEvent> events) {
         if (statistics.isKept()) {
+            noteRest();
             events.forEach(this::count);
         }
     }
@@ -80,21 +99,7 @@ public final class GraphMeter {
         return times;
     }
 
-    public void eachSecond(GraphId id) {
-        if (!graph.isEmpty()) {
-            report(id);
-            return;
-        }
-        graph = id.value();
-        statistics.gaps.estimate(graph).ifPresent(left -> {
-            survey = left.survey();
-            movedNanos = left.movedNanos();
-        });
-        report(id);
-        statistics.gaps.close(graph);
-    }
-
-    private void report(GraphId id) {
+    public void eachSecond() {
         if (!statistics.isKept() || !state.isBegun() || state.isEnded()) {
             return;
         }
@@ -104,6 +109,7 @@ public final class GraphMeter {
         }
         GraphStatus status = scheduler.status(id);
         statistics.graphs.put(this, new GraphMetrics(status.state(), scheduler.condition(status), survey));
+        statistics.gaps.close(id.value());
     }
 
     private WorkSurvey look(@Nullable WorkSurvey before) {
@@ -118,11 +124,11 @@ public final class GraphMeter {
 
     public void stop() {
         GraphMetrics last = statistics.graphs.get(this);
-        boolean goesOn = !state.isEnded() && state.passivation().isEmpty();
+
         if (last != null
-                && goesOn
+                && !rests
                 && (last.demand().runnable() > 0 || last.tasks().heldAlone() > 0)) {
-            statistics.gaps.interrupted(graph, new Estimate(last.tasks(), movedNanos), AwakeClock.nanoTime());
+            statistics.gaps.interrupted(id.value(), new Estimate(last.tasks(), movedNanos), AwakeClock.nanoTime());
         }
         statistics.graphs.remove(this);
     }

@@ -84,7 +84,7 @@ final class SupervisorShell {
         this.scheduler = new GraphScheduler(state, environment.scheduling());
         this.versions = ClusterVersions.get(context.getSystem());
         scheduler.raiseVersion(versions.version());
-        this.meter = new GraphMeter(context.getSystem(), state.view(), scheduler, environment.scheduling());
+        this.meter = new GraphMeter(context.getSystem(), id, state.view(), scheduler, environment.scheduling());
         this.links = new WorkerLinks(context, id.value(), scheduler::epoch);
         this.space = id.isTransient() ? SpaceGauge.unlimited() : environment.space();
         this.entry = new CatalogueEntry(context, environment, id, state.view(), scheduler, space);
@@ -313,7 +313,7 @@ final class SupervisorShell {
     }
 
     private void eachSecond() {
-        meter.eachSecond(id);
+        meter.eachSecond();
         entry.eachSecond();
         errands.eachSecond();
         reports.eachSecond();
