@@ -21,6 +21,9 @@ public final class GraphMeter {
     /** A larger graph is looked at less often, so that the looks take the same small share of its supervisor's time. */
     static final int TASKS_A_SECOND = 250_000;
 
+    /** What the next supervisor of the graph needs in order not to take long tasks for new ones. */
+    record Estimate(WorkSurvey survey, long movedNanos) {}
+
     private final Statistics statistics;
     private final GraphId id;
     private final GraphView state;
@@ -28,20 +31,37 @@ public final class GraphMeter {
     private final SchedulerSettings settings;
     private final List<OperationTimes.@Nullable Times> byOperation = new ArrayList<>();
     private @Nullable WorkSurvey survey;
+
+    /** Whether the journal has the graph's end or its passivation. The state may be ahead of it when a write fails. */
+    private boolean rests;
+
     private int secondsToNext;
     private long movedNanos;
 
     public GraphMeter(
             ActorSystem<?> system, GraphId id, GraphView state, GraphScheduler scheduler, SchedulerSettings settings) {
         this.statistics = Statistics.get(system);
-        this.id = id;
         this.state = state;
         this.scheduler = scheduler;
         this.settings = settings;
+        this.id = id;
+        statistics.gaps.estimate(id.value()).ifPresent(left -> {
+            survey = left.survey();
+            movedNanos = left.movedNanos();
+        });
+        noteRest();
+    }
+
+    private void noteRest() {
+        rests = state.isEnded() || state.passivation().isPresent();
+        if (rests) {
+            statistics.gaps.close(id.value());
+        }
     }
 
     public void recorded(List<GraphEvent> events) {
         if (statistics.isKept()) {
+            noteRest();
             events.forEach(this::count);
         }
     }
@@ -95,6 +115,7 @@ public final class GraphMeter {
         GraphStatus status = scheduler.status(id);
         statistics.noteRetries(status, 0);
         statistics.graphs.put(this, new GraphMetrics(status.state(), scheduler.condition(status), survey));
+        statistics.gaps.close(id.value());
     }
 
     private WorkSurvey look(@Nullable WorkSurvey before) {
@@ -108,6 +129,13 @@ public final class GraphMeter {
     }
 
     public void stop() {
+        GraphMetrics last = statistics.graphs.get(this);
+
+        if (last != null
+                && !rests
+                && (last.demand().runnable() > 0 || last.tasks().heldAlone() > 0)) {
+            statistics.gaps.interrupted(id.value(), new Estimate(last.tasks(), movedNanos), AwakeClock.nanoTime());
+        }
         statistics.graphs.remove(this);
     }
 }

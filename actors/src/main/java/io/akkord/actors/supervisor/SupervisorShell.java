@@ -87,9 +87,8 @@ final class SupervisorShell {
         this.scheduler = new GraphScheduler(state, environment.scheduling());
         this.versions = ClusterVersions.get(context.getSystem());
         scheduler.raiseVersion(versions.version());
-this.view = state.view();
+        this.view = state.view();
         this.meter = new GraphMeter(context.getSystem(), id, state.view(), scheduler, environment.scheduling());
-
         this.links = new WorkerLinks(context, id.value(), scheduler::epoch);
         this.space = id.isTransient() ? SpaceGauge.unlimited() : environment.space();
         this.entry = new CatalogueEntry(context, environment, id, state.view(), scheduler, space);
