@@ -1,6 +1,7 @@
 package io.akkord.opentelemetry;
 
 import io.akkord.api.GraphStatus;
+import io.akkord.api.internal.Redaction;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.execution.trace.Tracing;
 import io.opentelemetry.api.trace.Span;
@@ -53,7 +54,7 @@ public final class OpenTelemetryTracing implements Tracing {
                 .setStartTimestamp(Instant.ofEpochMilli(submittedMillis))
                 .startSpan();
         if (end.outcome() == GraphStatus.State.FAILED) {
-            span.setStatus(StatusCode.ERROR, end.message());
+            span.setStatus(StatusCode.ERROR, Redaction.message(end.message()));
         }
         span.end(Instant.ofEpochMilli(Math.max(submittedMillis, end.wallMillis())));
     }
@@ -67,9 +68,9 @@ public final class OpenTelemetryTracing implements Tracing {
     }
 
     private static void fail(Span span, Throwable thrown) {
-        span.setStatus(StatusCode.ERROR, Objects.requireNonNullElse(thrown.getMessage(), ""))
+        span.setStatus(StatusCode.ERROR, Redaction.message(Objects.requireNonNullElse(thrown.getMessage(), "")))
                 .setAttribute("error.type", thrown.getClass().getName())
-                .recordException(thrown);
+                .recordException(Redaction.exception(thrown, Redaction::message));
     }
 
     private static final class TrySpan implements Try {
