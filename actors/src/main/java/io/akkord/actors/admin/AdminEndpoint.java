@@ -20,6 +20,7 @@ import io.akkord.actors.statistics.WorkerMetrics;
 import io.akkord.actors.worker.WorkerHost;
 import io.akkord.api.Results;
 import io.akkord.core.admin.NodeReport;
+import io.akkord.persistence.checkpoint.CodeFiles;
 import io.akkord.persistence.checkpoint.StateFiles;
 import io.akkord.persistence.store.GraphIndex;
 import java.util.Optional;
@@ -127,6 +128,9 @@ public final class AdminEndpoint {
                     .toList()));
         } else if (command instanceof AdminCommand.ReadStateFile read) {
             return fromFiles(() -> new AdminReply.StateBytes(stateFiles().read(read.file(), read.offset())));
+        } else if (command instanceof AdminCommand.ReadCode read) {
+            CodeFiles code = new CodeFiles(node.settings().storage().checkpoints());
+            return fromFiles(() -> new AdminReply.StateBytes(code.read(read.hash(), read.offset())));
         }
         return CompletableFuture.completedStage(
                 command instanceof AdminCommand.LocateResults

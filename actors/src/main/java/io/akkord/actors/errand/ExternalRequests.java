@@ -17,6 +17,7 @@ import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.decision.Instruction;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.status.TaskResult;
+import io.akkord.execution.trace.GraphSpans;
 import io.akkord.persistence.checkpoint.GivenValues;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -106,7 +107,7 @@ public final class ExternalRequests {
             GraphId id = Schedule.runOf(values.graph().value(), Instant.ofEpochMilli(run.dueMillis()));
             begin(
                     new RunSubmission(
-                            run,
+                            new Instruction.SubmitRun(run.dueMillis(), GraphSpans.beginRun(id, run.segment())),
                             refusal -> supervisor.later(() -> scheduler.runs().submitted(refusal))),
                     id);
         }

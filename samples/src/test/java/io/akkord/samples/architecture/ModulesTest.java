@@ -49,6 +49,7 @@ class ModulesTest {
             "http: " + NODE,
             "cluster-config: " + NODE,
             "spring: cluster-config " + NODE,
+            "opentelemetry: api core execution",
             "testkit: " + TOOLS,
             "console: http " + TOOLS,
             "sql: storage table " + TOOLS,

@@ -47,7 +47,12 @@ public final class SettingsPage {
             `application.conf` is a missing include a warning, unless it is `required(...)`.
 
             Errors do not repeat secrets: they mask the credentials and parameters of a URL, and they give the file and line of a syntax
-            error without quoting it. Akka's own `akka.log-config-on-start` prints all settings, including passwords.
+            error without quoting it. A URL with a password is refused where a path or a name is expected. `akka.log-config-on-start`
+            hides passwords too, except in an actor system of your own. Other accounts can read a command line, so give passwords
+            in a file or in the environment.
+
+            Options win over `--set`, which wins over `--conf`, which wins over system properties, `application.conf` and the
+            environment. A node and `akkord doctor` name [each setting that is overridden or has no effect](doctor.md#settings-without-effect).
 
             Environment variables:
 
@@ -57,6 +62,7 @@ public final class SettingsPage {
             | `AKKORD_TOKEN_FILE` | `akkord.access.token-file`: [who you are](access.md) |
             | `AKKORD_POSTGRESQL_PASSWORD` | `akkord.journal.postgresql.password` |
             | `AKKORD_LOG` | level of the log on standard error, `WARN` by default, of what `./akkord` starts; a `logback.xml` on the class path wins |
+            | `AKKORD_CLASSPATH` | further jars beside those of Akkord, such as those for [tracing](tracing.md), when it is started by `./akkord` |
             | `AKKORD_JAVA_OPTS` | options for Java, such as `-Xmx4g`, when it is started by `./akkord` |
             | `AKKORD_NO_BUILD` | if set, `./akkord` does not look for changed sources |
             | `AKKORD_CACHE` | the folder in which an [installed](installing.md) `akkord` keeps what makes its start faster, `~/.cache/akkord` by default; `off` for none |

@@ -3,16 +3,19 @@ package io.akkord.cluster.cli.command;
 import com.typesafe.config.Config;
 import io.akkord.actors.measure.MeasurementFiles;
 import io.akkord.api.GraphNotFoundException;
+import io.akkord.cluster.check.IgnoredSettings;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.cluster.internal.message.SpellingSuggestion;
 import io.akkord.cluster.settings.ConfigLayers;
 import io.akkord.cluster.settings.DatabaseSettings;
 import io.akkord.cluster.settings.SettingsReader;
+import io.akkord.cluster.tls.OwnerOnly;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.leveldb.LevelDbFiles;
 import io.akkord.persistence.manage.GraphTransfer;
 import io.akkord.persistence.manage.Housekeeping;
 import io.akkord.persistence.manage.JournalEdit;
+import io.akkord.persistence.manage.Restore;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.postgres.PostgresSnapshots;
 import io.akkord.persistence.replay.GraphJournal;
@@ -62,6 +65,8 @@ public final class JournalOptions {
     @Option(names = "--json", description = "Print JSON, one object a line.")
     private boolean json;
 
+    private boolean isChecked;
+
     public boolean json() {
         return json;
     }
@@ -73,6 +78,14 @@ public final class JournalOptions {
     /** Whether a directory or a coordinator's settings are given. */
     boolean namesJournal() {
         return directory != null || conf != null || !profiles.isEmpty();
+    }
+
+    /** Whether the given settings say where the checkpoint store is. */
+    public boolean namesCheckpoints() {
+        return directory != null
+                || written("directory").isPresent()
+                || ConfigLayers.writtenText(given(), "akkord.storage.checkpoints")
+                        .isPresent();
     }
 
     /** The journal that should have a graph, if there is any journal; one that was asked for must be there. */
@@ -172,7 +185,13 @@ public final class JournalOptions {
 
     /** The database of the journal; empty if it is in a directory. */
     public Optional<PostgresAccess> database() {
-        return DatabaseSettings.readIfUsed(coordinator());
+        Config config = coordinator();
+        Optional<PostgresAccess> database = DatabaseSettings.readIfUsed(config);
+        if (!isChecked) {
+            isChecked = true;
+            IgnoredSettings.log(IgnoredSettings.ofJournal(config));
+        }
+        return database;
     }
 
     /** The settings of the coordinator, as far as they are given here. */
@@ -235,6 +254,17 @@ public final class JournalOptions {
         return database()
                 .map(database -> new GraphTransfer(database, checkpoints("")))
                 .orElseGet(() -> new GraphTransfer(journal.get(), checkpointsBeside(journal.get())));
+    }
+
+    /** What puts a backup into the journal, which is made if it is a directory that does not exist. */
+    public Restore restore() throws IOException {
+        if (database().isEmpty()) {
+            OwnerOnly.directory(directory == null ? home() : directory);
+        }
+        makeJournalIfMissing();
+        return database()
+                .map(database -> Restore.into(database, checkpoints("")))
+                .orElseGet(() -> Restore.into(journal(), checkpoints("")));
     }
 
     /** The journal in words. */
