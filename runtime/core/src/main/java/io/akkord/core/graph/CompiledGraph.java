@@ -257,6 +257,18 @@ public final class CompiledGraph {
         return row >= 0 ? keys.text(row) : derivedName(operation(task)) + "#" + task;
     }
 
+    /**
+     * The key that a failure names. A workflow may have passed it on to a step, so the graphs of earlier releases keep the name "fused";
+     * otherwise their replays would diverge.
+     */
+    public String keyInFailure(int task) {
+        return hasKey(task) || program().readableVersion() > ClusterVersion.OLDEST ? key(task) : formerKey(task);
+    }
+
+    private String formerKey(int task) {
+        return operation(task).displayName() + "#" + task;
+    }
+
     /** A fused chain is named by its first and last operation, such as {@code Logs.read..Logs.count}. */
     private String derivedName(OperationSpec operation) {
         int[] steps = operation.steps();
@@ -300,7 +312,7 @@ public final class CompiledGraph {
             return -1;
         }
         // Earlier releases call each fused chain "fused".
-        return key(task).equals(key) || key.equals(operation(task).displayName() + "#" + task) ? task : -1;
+        return key(task).equals(key) || key.equals(formerKey(task)) ? task : -1;
     }
 
     /**

@@ -111,8 +111,9 @@ public final class ResultLookup {
         for (int at = state.graph().inputStart(task);
                 at < state.graph().inputEnd(task) && inputs.size() < SHOWN_INPUTS;
                 at++) {
-            inputs.add(state.graph().key(state.graph().input(at)));
+            inputs.add(state.graph().keyInFailure(state.graph().input(at)));
         }
-        return new TaskResult.Failed(state.graph().key(task), kept.node(), kept.attempt(), inputs, kept.failure());
+        return new TaskResult.Failed(
+                state.graph().keyInFailure(task), kept.node(), kept.attempt(), inputs, kept.failure());
     }
 }
