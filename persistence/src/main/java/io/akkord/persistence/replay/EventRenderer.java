@@ -2,6 +2,7 @@ package io.akkord.persistence.replay;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.akkord.api.internal.Redaction;
 import io.akkord.persistence.schema.EventSchema;
 import java.lang.reflect.Array;
 import java.time.Instant;
@@ -87,7 +88,7 @@ public final class EventRenderer<E> {
             } else if (value instanceof List<?> list && !full) {
                 out.put(name + "Count", list.size());
             } else {
-                out.put(name, value);
+                out.put(name, value instanceof String text && !full ? Redaction.message(text) : value);
             }
         });
     }

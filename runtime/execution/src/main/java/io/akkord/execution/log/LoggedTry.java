@@ -1,5 +1,6 @@
 package io.akkord.execution.log;
 
+import io.akkord.api.internal.Redaction;
 import io.akkord.api.internal.RescheduleException;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.execution.call.Unwinding;
@@ -26,7 +27,7 @@ public final class LoggedTry {
                 return body.run();
             } catch (Throwable thrown) {
                 if (!(thrown instanceof Unwinding || thrown instanceof RescheduleException) && !task.isGone()) {
-                    log.warn("the task threw", thrown);
+                    log.warn("the task threw", Redaction.exception(thrown, Redaction::message));
                 }
                 throw thrown;
             }

@@ -39,6 +39,11 @@ public final class ConsoleServer implements AutoCloseable {
         return new ConsoleServer(Site.asGuest(RunningCluster.of(session), Optional.of(images)), 0);
     }
 
+    /** As {@link #of(Session)}, but the key also shows values and logs, and acts on graphs with the rights of the session. */
+    public static ConsoleServer withFullAccess(Session session) throws IOException {
+        return new ConsoleServer(new Site(RunningCluster.of(session), Optional.empty(), Site.GUEST_BYTES, true), 0);
+    }
+
     /** With the key that lets its holder in. */
     public URI address() {
         return server.url().resolve(site.entry());

@@ -36,6 +36,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -62,6 +63,7 @@ class ConsoleTest {
 
     private static ClosedJournal journal;
     private static ConsoleServer server;
+    private static final List<String> valuesInProgram = new ArrayList<>();
 
     static int parse(String text) {
         return Integer.parseInt(text);
@@ -84,7 +86,7 @@ class ConsoleTest {
     }
 
     @BeforeAll
-    static void runAGraphThatFailsInPart() throws IOException {
+    static void runAGraphThatFailsInPart() throws Exception {
         try (AkkordNode node = node(closed, "coordinator,worker")) {
             GraphHandle<List<Integer>> rows = node.akkord()
                     .submit(
@@ -101,6 +103,15 @@ class ConsoleTest {
                             "long",
                             Task.call(ConsoleTest::repeat, login, 100_000).map(String::strip)));
             awaitEnd(node.akkord().submit("sound", Task.call(ConsoleTest::parse, "1")));
+            for (ConsoleServer own :
+                    List.of(ConsoleServer.of(node.akkord()), ConsoleServer.withFullAccess(node.akkord()))) {
+                try (own) {
+                    valuesInProgram.add(get(own.address()
+                                    .resolve("/api/values?graph=rows&task=7&"
+                                            + own.address().getQuery()))
+                            .body());
+                }
+            }
         }
         journal = new ClosedJournal(
                 GraphJournal.open(closed.resolve("journal")),
@@ -291,5 +302,11 @@ class ConsoleTest {
         follower.readOn();
         return follower.look(
                 run -> run.history().after(run.history().lastEvent()).status().recorded());
+    }
+
+    @Test
+    void theConsoleOfAProgramShowsValuesOnlyWithFullAccess() {
+        assertThat(valuesInProgram.get(0)).contains("the key gives no values");
+        assertThat(valuesInProgram.get(1)).contains("argument 1 of row-7");
     }
 }

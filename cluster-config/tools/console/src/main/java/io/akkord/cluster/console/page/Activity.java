@@ -1,7 +1,7 @@
 package io.akkord.cluster.console.page;
 
 import io.akkord.actors.client.ClusterAdmin;
-import io.akkord.actors.client.LiveTasks;
+import io.akkord.actors.operator.LiveTasks;
 import io.akkord.api.ClusterVersionException;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;

@@ -1,6 +1,7 @@
 package io.akkord.cluster.console.page;
 
 import io.akkord.api.GraphNotFoundException;
+import io.akkord.api.internal.Redaction;
 import io.akkord.cluster.cli.graph.ExplanationJson;
 import io.akkord.cluster.cli.graph.FailuresCommand;
 import io.akkord.cluster.cli.graph.ProfileView;
@@ -117,7 +118,7 @@ final class Analyses {
     private static Json thrown(Failure failure) {
         return Json.object()
                 .put("type", failure.type())
-                .put("message", failure.message())
+                .put("message", Redaction.message(failure.message()))
                 .put("stack", failure.frames())
                 .put("causes", failure.causes().stream().map(Analyses::thrown).toList());
     }

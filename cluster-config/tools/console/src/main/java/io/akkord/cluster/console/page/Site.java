@@ -21,6 +21,9 @@ import java.util.function.Supplier;
 
 /** The page, which holds no data, and the answers to it, which need a {@linkplain SignIn credential}. */
 public final class Site implements ConsoleRoutes {
+    /** The heap of a console in a process that has other work. */
+    public static final long GUEST_BYTES = Runtime.getRuntime().maxMemory() / 8;
+
     static final Duration MEASUREMENTS_WITHIN = Duration.ofSeconds(1);
 
     private static final Duration OFTEN = Duration.ofMillis(500);
@@ -50,7 +53,7 @@ public final class Site implements ConsoleRoutes {
 
     /** A console in a process that has other work. */
     public static Site asGuest(GraphSource source, Optional<Path> images) {
-        return new Site(source, images, Runtime.getRuntime().maxMemory() / 8, false);
+        return new Site(source, images, GUEST_BYTES, false);
     }
 
     @Override
