@@ -115,6 +115,7 @@
                 <exclude>io/akkord/actors/node/BucketCode*</exclude>
                 <exclude>io/akkord/actors/index/**</exclude>
                 <exclude>io/akkord/actors/node/SpillLog*</exclude>
+                <exclude>io/akkord/actors/node/ServedResults*</exclude>
               </excludes>
             </configuration>
           </execution>

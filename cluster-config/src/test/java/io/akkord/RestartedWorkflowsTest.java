@@ -83,7 +83,7 @@ class RestartedWorkflowsTest {
                             Task.call(RestartedWorkflowsTest::charge, "declined")
                                     .effect()
                                     .withRetry(daily)),
-                    "try 2 of 3");
+                    "has failed 1 of 3 tries");
             Statuses.awaitMessage(
                     session.submit(
                             "offer", Task.call(RestartedWorkflowsTest::offer).impure()),
@@ -100,7 +100,7 @@ class RestartedWorkflowsTest {
                 assertThat(ended).hasMessageContaining("has ended");
             }
             assertThat(session.attach("offer", String.class).await()).isEqualTo("expired");
-            assertThat(Statuses.awaitMessage(session.attach("dunning"), "try 2 of 3"))
+            assertThat(Statuses.awaitMessage(session.attach("dunning"), "has failed 1 of 3 tries"))
                     .isEqualTo(pause);
             assertThat(LEDGER).containsExactly("declined");
         }

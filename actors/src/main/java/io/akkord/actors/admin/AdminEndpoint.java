@@ -16,8 +16,8 @@ import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
 import io.akkord.actors.protocol.DirectoryCommand;
+import io.akkord.actors.statistics.ObservedWorker;
 import io.akkord.actors.statistics.WorkerMetrics;
-import io.akkord.actors.worker.WorkerHost;
 import io.akkord.api.Results;
 import io.akkord.core.admin.NodeReport;
 import io.akkord.persistence.checkpoint.CodeFiles;
@@ -44,13 +44,13 @@ public final class AdminEndpoint {
     public record Node(
             NodeSettings settings,
             ActorRef<DirectoryCommand> directory,
-            Optional<WorkerHost> host,
+            Optional<? extends ObservedWorker> host,
             int transferPort,
             LocalAccessCheck inspection,
             Optional<GraphIndex> index,
             Function<AdminCommand.SearchGraphs, CompletionStage<AdminReply>> search) {
         Supplier<Optional<WorkerMetrics>> worker() {
-            return () -> host.map(WorkerHost::figures);
+            return () -> host.map(ObservedWorker::figures);
         }
     }
 

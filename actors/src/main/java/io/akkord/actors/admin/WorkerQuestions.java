@@ -8,7 +8,7 @@ import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
 import io.akkord.actors.protocol.DirectoryCommand;
-import io.akkord.actors.worker.WorkerHost;
+import io.akkord.actors.statistics.ObservedWorker;
 import io.akkord.core.admin.WorkerActivity;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.ProgramCode;
@@ -21,7 +21,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** Answers the questions of operators that only workers can answer: for this node's worker, or by asking all of them. */
-record WorkerQuestions(ActorSystem<?> system, ActorRef<DirectoryCommand> directory, Optional<WorkerHost> host) {
+record WorkerQuestions(
+        ActorSystem<?> system, ActorRef<DirectoryCommand> directory, Optional<? extends ObservedWorker> host) {
     CompletionStage<AdminReply> activity(AdminCommand.GetActivity get) {
         CompletionStage<WorkerActivity> found = get.ofAll()
                 ? new NodeSurvey(system)
@@ -44,8 +45,8 @@ record WorkerQuestions(ActorSystem<?> system, ActorRef<DirectoryCommand> directo
     }
 
     private CompletionStage<WorkerActivity> ownActivity(WorkerActivity.Query query) {
-        return blocking(() -> host.map(own -> own.monitor().activity(query, Addresses.of(system)))
-                .orElse(WorkerActivity.NONE));
+        return blocking(
+                () -> host.map(own -> own.activity(query, Addresses.of(system))).orElse(WorkerActivity.NONE));
     }
 
     /** A coordinator without a worker loads no code of users, but it can make the values of the JDK. */

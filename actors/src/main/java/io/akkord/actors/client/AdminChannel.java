@@ -3,10 +3,12 @@ package io.akkord.actors.client;
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.AskPattern;
+import io.akkord.actors.access.Pass;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.AdminLookup;
 import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.membership.ClusterVersions;
+import io.akkord.actors.operator.OperatorChannel;
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
 import io.akkord.actors.protocol.ClientReply;
@@ -26,7 +28,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the endpoint of one coordinator, and of another if that does not answer. Questions change nothing. Safe for several threads. */
-final class AdminChannel {
+final class AdminChannel implements OperatorChannel {
 
     private static final Duration TRY = Duration.ofSeconds(20);
     private static final Duration PATIENCE = Duration.ofSeconds(30);
@@ -39,7 +41,13 @@ final class AdminChannel {
         this.gateway = gateway;
     }
 
-    <R extends AdminReply> R ask(Class<R> kind, Function<ActorRef<AdminReply>, AdminCommand> question) {
+    @Override
+    public Optional<String> user() {
+        return gateway.pass().map(Pass::name);
+    }
+
+    @Override
+    public <R extends AdminReply> R ask(Class<R> kind, Function<ActorRef<AdminReply>, AdminCommand> question) {
         for (long since = AwakeClock.nanoTime(); !AwakeClock.isOver(PATIENCE, since) && !gateway.isClosed(); ) {
             Optional<AdminReply> reply = endpoint().flatMap(found -> tryOnce(found, question));
             if (reply.isPresent()) {
@@ -65,17 +73,21 @@ final class AdminChannel {
         return isNewest;
     }
 
-    void requireNewestVersion() {
+    @Override
+    public void requireNewestVersion() {
         if (!hasNewestVersion()) {
             throw new ClusterVersionException(ClusterVersion.lacking("this request"));
         }
     }
 
-    /** Sends a supervisor a command that needs the newest version. */
-    <R extends ClientReply> R askGraph(
+    @Override
+    public <R extends ClientReply> R askGraph(
             Class<R> kind, GraphId graph, Function<ActorRef<ClientReply>, GraphCommand> command) {
         requireNewestVersion();
         ClientReply reply = Results.await(gateway.ask(graph.value(), command));
+        if (reply instanceof ClientReply.Accepted accepted && accepted.status().epoch() == 0) {
+            throw ResultFetcher.unknown(graph);
+        }
         if (!kind.isInstance(reply)) {
             throw ResultFetcher.exception(reply);
         }

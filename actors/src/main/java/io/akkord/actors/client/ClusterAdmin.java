@@ -1,6 +1,8 @@
 package io.akkord.actors.client;
 
 import io.akkord.actors.access.Pass;
+import io.akkord.actors.operator.LiveTasks;
+import io.akkord.actors.operator.OperatorRequests;
 import io.akkord.actors.protocol.AdminReply;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;

@@ -3,6 +3,8 @@ package io.akkord.actors.client;
 import io.akkord.actors.access.Pass;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.ClusterVersions;
+import io.akkord.actors.operator.LiveTasks;
+import io.akkord.actors.operator.OperatorRequests;
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
 import io.akkord.actors.protocol.ClientReply;
@@ -47,12 +49,12 @@ final class GatewayAdmin implements ClusterAdmin {
 
     @Override
     public LiveTasks tasks() {
-        return new LiveTasks(gateway, channel);
+        return new LiveTasks(channel);
     }
 
     @Override
     public OperatorRequests requests() {
-        return new OperatorRequests(gateway, channel);
+        return new OperatorRequests(channel);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.akkord.actors.worker;
 
 import io.akkord.actors.measure.Measurement.Way;
 import io.akkord.actors.membership.AwakeClock;
+import io.akkord.actors.node.ServedResults;
 import io.akkord.api.GraphId;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.scratch.Holds;

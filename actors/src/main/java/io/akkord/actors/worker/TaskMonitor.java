@@ -84,8 +84,7 @@ public final class TaskMonitor {
         return failedTries.get();
     }
 
-    /** @param node the address of this worker */
-    public WorkerActivity activity(WorkerActivity.Query query, String node) {
+    WorkerActivity activity(WorkerActivity.Query query, String node) {
         List<Seen> seen = new ArrayList<>();
         host.locked(() -> host.supply().assignment().runs().forEach(run -> {
             TaskRow row = run.row();

@@ -7,14 +7,17 @@ import io.akkord.actors.membership.SleeplessClock;
 import io.akkord.actors.membership.WorkerIdentity;
 import io.akkord.actors.node.BucketCode;
 import io.akkord.actors.node.NodeSettings;
+import io.akkord.actors.node.ServedResults;
 import io.akkord.actors.node.SpaceGauge;
 import io.akkord.actors.node.SpillLog;
 import io.akkord.actors.node.TransferChannel;
+import io.akkord.actors.statistics.ObservedWorker;
 import io.akkord.actors.statistics.WorkerMetrics;
 import io.akkord.api.GraphId;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.scratch.Provisions;
 import io.akkord.api.scratch.ScratchFolder;
+import io.akkord.core.admin.WorkerActivity;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
@@ -50,7 +53,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * state. At most one worker actor is attached at a time; the dataflow and the runs are touched under {@link #locked} only,
  * by the actor and by slots that go on with the next task.
  */
-public final class WorkerHost implements AutoCloseable {
+public final class WorkerHost implements ObservedWorker, AutoCloseable {
 
     private static final AtomicInteger SERIAL = new AtomicInteger();
 
@@ -170,7 +173,12 @@ public final class WorkerHost implements AutoCloseable {
         return known == null ? codec : known.code().codec();
     }
 
-    /** Makes values of the program's classes. */
+    @Override
+    public WorkerActivity activity(WorkerActivity.Query query, String node) {
+        return monitor.activity(query, node);
+    }
+
+    @Override
     public ValueCodec codec(ProgramCode program) {
         return code.of(program).codec();
     }
@@ -275,6 +283,7 @@ public final class WorkerHost implements AutoCloseable {
         return stuck.unwell();
     }
 
+    @Override
     public WorkerMetrics figures() {
         int[] counts = new int[2];
         locked(() -> {

@@ -34,6 +34,7 @@ final class StoredContext implements TextMapGetter<String> {
     }
 
     @Override
+    @SuppressWarnings("deprecation") // Older versions of the API require it.
     public Iterable<String> keys(String stored) {
         return HEADERS;
     }

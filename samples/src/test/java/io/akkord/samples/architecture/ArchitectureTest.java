@@ -140,6 +140,8 @@ class ArchitectureTest {
                         "io\\.akkord\\.(execution\\.log\\.Notice|cluster\\.node\\.(WorkerMain|WorkerProcesses))")
                 .and()
                 .doNotHaveSimpleName("TableActions") // show() is called in order to print.
+                .and()
+                .doNotHaveSimpleName("TaskOutput") // It wraps the streams, and prints nothing of its own.
                 .should(ACCESS_STANDARD_STREAMS));
     }
 

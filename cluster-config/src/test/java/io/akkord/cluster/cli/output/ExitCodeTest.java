@@ -42,7 +42,7 @@ class ExitCodeTest {
         Path file = directory.resolve("later.akkord");
         Files.createDirectories(directory.resolve("node/journal"));
         int magic = 0x414B4558;
-        for (int later : new int[] {2, 77}) {
+        for (int later : new int[] {3, 77}) {
             Files.write(file, ByteBuffer.allocate(8).putInt(magic).putInt(later).array());
             CommandRun run = CommandRun.of(
                     "journal",

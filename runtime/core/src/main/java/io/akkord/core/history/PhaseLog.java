@@ -3,8 +3,8 @@ package io.akkord.core.history;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.event.StateWatcher;
 import io.akkord.core.supervisor.state.GraphView;
-import io.akkord.core.supervisor.state.StateWatcher;
 import java.util.Arrays;
 
 /**

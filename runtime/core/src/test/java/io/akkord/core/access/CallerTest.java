@@ -81,6 +81,8 @@ class CallerTest {
                         Action.CANCEL,
                         Action.CANCEL_TASK,
                         Action.RETRY_TASK,
+                        Action.PAUSE,
+                        Action.RESUME,
                         Action.ACCEPT_CODE,
                         Action.RESOLVE_DIVERGENCE,
                         Action.DELETE);

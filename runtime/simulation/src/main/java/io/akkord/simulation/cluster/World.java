@@ -8,6 +8,7 @@ import io.akkord.simulation.check.Fingerprint;
 import io.akkord.simulation.check.JournalRules;
 import io.akkord.simulation.check.Oracle;
 import io.akkord.simulation.check.Tasks;
+import io.akkord.simulation.engine.FairNetwork;
 import io.akkord.simulation.engine.SimProcess;
 import io.akkord.simulation.engine.SimRandom;
 import io.akkord.simulation.engine.TaskStatistics;

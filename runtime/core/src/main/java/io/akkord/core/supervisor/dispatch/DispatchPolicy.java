@@ -4,8 +4,8 @@ import io.akkord.core.collection.IntHeap;
 import io.akkord.core.collection.IntList;
 import io.akkord.core.supervisor.decision.SchedulerSettings;
 import io.akkord.core.supervisor.decision.WorkerSessions;
+import io.akkord.core.supervisor.event.StateWatcher;
 import io.akkord.core.supervisor.state.GraphView;
-import io.akkord.core.supervisor.state.StateWatcher;
 import io.akkord.core.supervisor.state.TaskTable;
 
 /**

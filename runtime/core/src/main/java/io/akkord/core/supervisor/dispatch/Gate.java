@@ -1,6 +1,6 @@
 package io.akkord.core.supervisor.dispatch;
 
-import io.akkord.core.supervisor.state.StateWatcher;
+import io.akkord.core.supervisor.event.StateWatcher;
 import java.util.Optional;
 
 /**

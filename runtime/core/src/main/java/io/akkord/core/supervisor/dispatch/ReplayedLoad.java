@@ -2,8 +2,8 @@ package io.akkord.core.supervisor.dispatch;
 
 import io.akkord.core.supervisor.decision.SchedulerSettings;
 import io.akkord.core.supervisor.decision.WorkerSessions;
+import io.akkord.core.supervisor.event.StateWatcher;
 import io.akkord.core.supervisor.state.GraphView;
-import io.akkord.core.supervisor.state.StateWatcher;
 import io.akkord.core.supervisor.state.TaskTable;
 
 /**

@@ -15,6 +15,7 @@ import io.akkord.core.replay.CallMarks;
 import io.akkord.core.replay.CleanUpTable;
 import io.akkord.core.replay.RetryTable;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.event.StateWatcher;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;

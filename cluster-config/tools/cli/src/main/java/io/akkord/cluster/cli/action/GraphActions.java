@@ -1,6 +1,6 @@
 package io.akkord.cluster.cli.action;
 
-import io.akkord.actors.client.OperatorRequests;
+import io.akkord.actors.operator.OperatorRequests;
 import io.akkord.actors.protocol.AdminReply;
 import io.akkord.api.AkkordException;
 import io.akkord.api.Awaited;

@@ -1,6 +1,6 @@
 package io.akkord.cluster.cli.graph;
 
-import io.akkord.actors.client.LiveTasks;
+import io.akkord.actors.operator.LiveTasks;
 import io.akkord.cluster.cli.command.ClusterOptions;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.GraphArgument;

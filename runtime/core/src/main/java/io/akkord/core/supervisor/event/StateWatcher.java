@@ -1,4 +1,4 @@
-package io.akkord.core.supervisor.state;
+package io.akkord.core.supervisor.event;
 
 /**
  * Told what changes in the truth of a graph while facts are applied, so that policy need not search for it. What it

@@ -1,7 +1,6 @@
-package io.akkord.actors.client;
+package io.akkord.actors.operator;
 
 import akka.actor.typed.ActorRef;
-import io.akkord.actors.access.Pass;
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
 import io.akkord.actors.protocol.ClientReply;
@@ -15,6 +14,7 @@ import io.akkord.core.await.OutsideValues;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.graph.SegmentCodec;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 
 /**
@@ -24,17 +24,15 @@ import java.util.function.Function;
 public final class OperatorRequests {
     private static final int MOST_SIGNAL_CHARS = 16 * 1024;
 
-    private final GatewayClient gateway;
-    private final AdminChannel channel;
+    private final OperatorChannel channel;
 
-    OperatorRequests(GatewayClient gateway, AdminChannel channel) {
-        this.gateway = gateway;
+    public OperatorRequests(OperatorChannel channel) {
         this.channel = channel;
     }
 
     /** The name that the session proves by a token or a certificate. */
     public Optional<String> user() {
-        return gateway.pass().map(Pass::name);
+        return channel.user();
     }
 
     public GraphStatus pause(GraphId graph, String by, String reason) {
@@ -70,18 +68,14 @@ public final class OperatorRequests {
 
     /** As {@link Session#signal(GraphId, String, Object, String)}, with a value from {@link #convert}. */
     public GraphStatus signal(GraphId graph, String name, AdminReply.Converted value, Optional<String> idempotencyKey) {
-        long id = idempotencyKey.map(key -> OutsideValues.signalId(name, key)).orElseGet(GraphNames::unique);
+        long id = OutsideValues.signalId(
+                name, idempotencyKey.orElseGet(() -> UUID.randomUUID().toString()));
         long digest = SegmentCodec.digest(value.value());
         return change(
                 graph, asker -> new GraphCommand.SendSignal(id, name, value.types(), 1, digest, value.value(), asker));
     }
 
     private GraphStatus change(GraphId graph, Function<ActorRef<ClientReply>, GraphCommand> command) {
-        GraphStatus status =
-                channel.askGraph(ClientReply.Accepted.class, graph, command).status();
-        if (status.epoch() == 0) {
-            throw ResultFetcher.unknown(graph);
-        }
-        return status;
+        return channel.askGraph(ClientReply.Accepted.class, graph, command).status();
     }
 }

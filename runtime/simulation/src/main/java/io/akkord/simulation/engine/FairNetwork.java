@@ -1,6 +1,5 @@
-package io.akkord.simulation.cluster;
+package io.akkord.simulation.engine;
 
-import io.akkord.simulation.engine.VirtualTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.PriorityQueue;
@@ -78,19 +77,19 @@ public final class FairNetwork {
     private boolean asked;
     private long bytesMoved;
 
-    FairNetwork(VirtualTime time, long bytesPerSecond) {
+    public FairNetwork(VirtualTime time, long bytesPerSecond) {
         this.time = time;
         this.bytesPerNano = bytesPerSecond == Long.MAX_VALUE ? Double.POSITIVE_INFINITY : bytesPerSecond / 1e9;
     }
 
     /** Adds a worker's interfaces; workers are numbered in this order. */
-    void addWorker() {
+    public void addWorker() {
         outs.add(new Interface());
         ins.add(new Interface());
     }
 
     /** Moves bytes; {@code end} is called when the last one is there. */
-    void begin(int from, int to, long bytes, Runnable end) {
+    public void begin(int from, int to, long bytes, Runnable end) {
         bytesMoved += bytes;
         if (Double.isInfinite(bytesPerNano) || bytes == 0) {
             time.after(0, end);
@@ -105,7 +104,7 @@ public final class FairNetwork {
     }
 
     /** Counts a small result that travelled in a message. */
-    void countMessage(long bytes) {
+    public void countMessage(long bytes) {
         bytesMoved += bytes;
     }
 

@@ -1,13 +1,14 @@
-package io.akkord.actors.client;
+package io.akkord.actors.operator;
 
 import io.akkord.actors.protocol.AdminCommand;
 import io.akkord.actors.protocol.AdminReply;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.ClusterVersionException;
+import io.akkord.api.GraphDamagedException;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
-import io.akkord.api.Results;
+import io.akkord.api.GraphRejectedException;
 import io.akkord.core.admin.PendingTasks;
 import io.akkord.core.admin.WorkerActivity;
 import java.util.HashMap;
@@ -25,11 +26,9 @@ import java.util.stream.Stream;
 public final class LiveTasks {
     private record TaskId(String graph, int task) {}
 
-    private final GatewayClient gateway;
-    private final AdminChannel channel;
+    private final OperatorChannel channel;
 
-    LiveTasks(GatewayClient gateway, AdminChannel channel) {
-        this.gateway = gateway;
+    public LiveTasks(OperatorChannel channel) {
         this.channel = channel;
     }
 
@@ -115,11 +114,16 @@ public final class LiveTasks {
                     .limit(WorkerActivity.MOST_RUNNING)
                     .mapToInt(TaskId::task)
                     .toArray();
-            if (Results.await(gateway.ask(graph, asker -> new GraphCommand.NameTasks(page, List.of(), asker)))
-                    instanceof ClientReply.TaskKeys named) {
+            try {
+                ClientReply.TaskKeys named = channel.askGraph(
+                        ClientReply.TaskKeys.class,
+                        new GraphId(graph),
+                        asker -> new GraphCommand.NameTasks(page, List.of(), asker));
                 for (int i = 0; i < named.tasks().length; i++) {
                     keys.put(new TaskId(graph, named.tasks()[i]), named.keys().get(i));
                 }
+            } catch (GraphRejectedException | GraphDamagedException gone) {
+                return;
             }
         }
     }

@@ -1,9 +1,8 @@
-package io.akkord.simulation.cluster;
+package io.akkord.simulation.engine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-import io.akkord.simulation.engine.VirtualTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.akkord.actors.worker;
+package io.akkord.actors.node;
 
 import io.akkord.api.GraphId;
 import io.akkord.execution.result.ResultStore;
@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** What a worker gives to who fetches from it: what it holds, else what is stored. */
-record ServedResults(ResultStore results, CheckpointStore checkpoints) implements ResultSource {
+public record ServedResults(ResultStore results, CheckpointStore checkpoints) implements ResultSource {
     private static final int LARGE_BYTES = 1 << 20;
 
     /** A large result is read twice, first to be checked. */
@@ -34,7 +34,7 @@ record ServedResults(ResultStore results, CheckpointStore checkpoints) implement
     }
 
     /** A stored result that is intact, and too large to be taken onto the heap: it may consist of blobs. */
-    static Optional<EncodedSource> storedLarge(CheckpointStore checkpoints, GraphId graph, int task) {
+    public static Optional<EncodedSource> storedLarge(CheckpointStore checkpoints, GraphId graph, int task) {
         long size = checkpoints.size(graph, task).orElse(0);
         if (size < (checkpoints.isRemote() ? LARGE_REMOTE_BYTES : LARGE_BYTES) || size > Integer.MAX_VALUE) {
             return Optional.empty();
@@ -51,7 +51,7 @@ record ServedResults(ResultStore results, CheckpointStore checkpoints) implement
     }
 
     /** Reads the whole file only if the parts are not intact by themselves. */
-    static Optional<List<EncodedSource>> storedParts(
+    public static Optional<List<EncodedSource>> storedParts(
             CheckpointStore checkpoints, GraphId graph, int task, int[] parts) {
         return checkpoints
                 .locate(graph, task)
