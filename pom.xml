@@ -203,6 +203,8 @@
 
     <!-- The coverage agent puts itself in here; empty when it is off. -->
     <argLine/>
+    <!-- Modules with a jar for clients leave these out of their main classes. Records keep the names of their components anyway. -->
+    <parameter.names>true</parameter.names>
   </properties>
 
   <dependencyManagement>
@@ -680,8 +682,7 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.13.0</version>
           <configuration>
-            <!-- Records travel as CBOR by their components' names. -->
-            <parameters>true</parameters>
+            <parameters>${parameter.names}</parameters>
             <!-- Each place that puts texts together would make its own code when it is reached first, at every start. -->
             <compilerArgument>-XDstringConcat=inline</compilerArgument>
             <showWarnings>true</showWarnings>
@@ -1233,6 +1234,7 @@
                   <!-- This compiler loads Error Prone once for all modules, which saves seconds in each. It cannot load NullAway,
                        which tests do not want: a test may pass null to see what happens. -->
                   <compilerId>javac-with-errorprone</compilerId>
+                  <parameters>true</parameters>
                   <proc>none</proc>
                   <compilerArgs>
                     <arg>-XDcompilePolicy=simple</arg>
@@ -1284,6 +1286,9 @@
                 <goals>
                   <goal>testCompile</goal>
                 </goals>
+                <configuration>
+                  <parameters>true</parameters>
+                </configuration>
               </execution>
             </executions>
           </plugin>

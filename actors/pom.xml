@@ -14,10 +14,9 @@
   <description>Protocol, graph supervisor, worker, task actor, client: Akka shells around the core.</description>
 
   <properties>
-    <!-- The names of local variables would take a tenth of the jar for clients, whose size is limited. -->
-    <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
     <!-- akkord-client has a size limit, and the names of local variables are a tenth of these classes. -->
     <maven.compiler.debuglevel>lines,source</maven.compiler.debuglevel>
+    <parameter.names>false</parameter.names>
     <!-- These tests often wait for timeouts, and most other modules wait for this one. -->
     <forkCount>2</forkCount>
   </properties>
@@ -116,6 +115,7 @@
                 <exclude>io/akkord/actors/index/**</exclude>
                 <exclude>io/akkord/actors/node/SpillLog*</exclude>
                 <exclude>io/akkord/actors/node/ServedResults*</exclude>
+                <exclude>**/package-info.class</exclude>
               </excludes>
             </configuration>
           </execution>

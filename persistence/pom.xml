@@ -16,6 +16,7 @@
   <properties>
     <!-- akkord-client has a size limit, and the names of local variables are a tenth of these classes. -->
     <maven.compiler.debuglevel>lines,source</maven.compiler.debuglevel>
+    <parameter.names>false</parameter.names>
   </properties>
 
   <dependencies>
@@ -167,6 +168,8 @@
                 <exclude>io/akkord/persistence/store/IndexUnusableException*</exclude>
                 <exclude>io/akkord/persistence/store/StoredSnapshot*</exclude>
                 <exclude>**/package-info.class</exclude>
+                <exclude>io/akkord/persistence/postgres/HistoryEnds*</exclude>
+                <exclude>io/akkord/persistence/store/IndexChanges*</exclude>
               </excludes>
             </configuration>
           </execution>

@@ -15,10 +15,9 @@
   <description>Settings and their profiles, TLS, and how a node starts, joins and ends.</description>
 
   <properties>
-    <!-- The names of local variables would take a tenth of the jar for clients, whose size is limited. -->
-    <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
     <!-- akkord-client has a size limit, and the names of local variables are a tenth of these classes. -->
     <maven.compiler.debuglevel>lines,source</maven.compiler.debuglevel>
+    <parameter.names>false</parameter.names>
     <!-- These tests often wait for timeouts, and most other modules wait for this one. -->
     <forkCount>2</forkCount>
   </properties>
@@ -94,6 +93,7 @@
                 <exclude>io/akkord/cluster/settings/SettingsPage*</exclude>
                 <exclude>io/akkord/cluster/settings/ReferenceComments*</exclude>
                 <exclude>**/package-info.class</exclude>
+                <exclude>io/akkord/cluster/tls/SecretArguments*</exclude>
               </excludes>
             </configuration>
           </execution>

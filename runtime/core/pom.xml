@@ -14,10 +14,9 @@
   <description>The pure decisions: graph compilation, scheduling, placement, worker dataflow, liveness.</description>
 
   <properties>
-    <!-- The names of local variables would take a tenth of the jar for clients, whose size is limited. -->
-    <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
     <!-- akkord-client has a size limit, and the names of local variables are a tenth of these classes. -->
     <maven.compiler.debuglevel>lines,source</maven.compiler.debuglevel>
+    <parameter.names>false</parameter.names>
   </properties>
 
   <dependencies>
@@ -98,6 +97,7 @@
                 <exclude>io/akkord/core/space/CompactionRule*</exclude>
                 <exclude>io/akkord/core/space/SnapshotRule*</exclude>
                 <exclude>**/package-info.class</exclude>
+                <exclude>io/akkord/core/admin/GraphListing*</exclude>
               </excludes>
             </configuration>
           </execution>

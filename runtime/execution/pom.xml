@@ -14,10 +14,9 @@
   <description>The effects on one worker: operations, executor, result store, spill, codecs.</description>
 
   <properties>
-    <!-- The names of local variables would take a tenth of the jar for clients, whose size is limited. -->
-    <maven.compiler.debuglevel>source,lines</maven.compiler.debuglevel>
     <!-- akkord-client has a size limit, and the names of local variables are a tenth of these classes. -->
     <maven.compiler.debuglevel>lines,source</maven.compiler.debuglevel>
+    <parameter.names>false</parameter.names>
   </properties>
 
   <dependencies>
@@ -103,6 +102,9 @@
                 <exclude>io/akkord/execution/call/SuspendedException*</exclude>
                 <exclude>io/akkord/execution/instance/HeldBackException*</exclude>
                 <exclude>**/package-info.class</exclude>
+                <exclude>io/akkord/execution/call/TracedBody*</exclude>
+                <exclude>io/akkord/execution/code/CodeWatch*</exclude>
+                <exclude>io/akkord/execution/code/MissingProgramException*</exclude>
               </excludes>
             </configuration>
           </execution>

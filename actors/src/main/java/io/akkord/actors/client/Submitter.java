@@ -6,7 +6,6 @@ import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
-import io.akkord.core.supervisor.SubmissionReply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -95,7 +94,7 @@ final class Submitter {
                         return sendAgain(wanted.next(), tries, upload);
                     }
                     if (reply instanceof ClientReply.Refused refused
-                            && refused.message().contains(SubmissionReply.MIXED_PARTS)
+                            && refused.message().contains(SegmentCodec.MIXED_PARTS)
                             && tries < MOST_TRIES) {
                         return sendAgain(0, tries, upload);
                     }

@@ -12,6 +12,8 @@ import io.akkord.core.supervisor.decision.SchedulerSettings;
 import io.akkord.core.supervisor.dispatch.WorkSurvey;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.execution.trace.GraphSpans;
+import io.akkord.execution.trace.Tracing;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +65,15 @@ public final class GraphMeter {
         if (statistics.isKept()) {
             noteRest();
             events.forEach(this::count);
+        }
+        for (GraphEvent event : events) {
+            if (event instanceof GraphEvent.GraphCompleted end
+                    && !state.schedule().isSet()) {
+                GraphSpans.ended(
+                        id,
+                        state.graph(),
+                        new Tracing.End(end.outcome(), end.message(), state.submittedMillis(), end.wallMillis()));
+            }
         }
     }
 

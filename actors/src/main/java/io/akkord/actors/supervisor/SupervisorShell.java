@@ -24,8 +24,6 @@ import io.akkord.core.supervisor.decision.Decision;
 import io.akkord.core.supervisor.decision.Instruction;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
-import io.akkord.core.supervisor.state.GraphView;
-import io.akkord.execution.trace.GraphSpans;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -59,7 +57,6 @@ final class SupervisorShell {
     private final InputSupply supply;
     private final SpaceGauge space;
     private final GraphMeter meter;
-    private final GraphView view;
     private final WorkerChanges workers;
     private final KnownDead knownDead;
     private final JournalCutting cutting;
@@ -87,7 +84,6 @@ final class SupervisorShell {
         this.scheduler = new GraphScheduler(state, environment.scheduling());
         this.versions = ClusterVersions.get(context.getSystem());
         scheduler.raiseVersion(versions.version());
-        this.view = state.view();
         this.meter = new GraphMeter(context.getSystem(), id, state.view(), scheduler, environment.scheduling());
         this.links = new WorkerLinks(context, id.value(), scheduler::epoch);
         this.space = id.isTransient() ? SpaceGauge.unlimited() : environment.space();
@@ -400,7 +396,6 @@ final class SupervisorShell {
         links.flush();
         cutting.recorded(decision.events());
         meter.recorded(decision.events());
-        GraphSpans.recorded(id, view, decision.events());
         entry.usage().afterDecision();
         ringIfDueSoon();
         boolean news = !decision.events().isEmpty();

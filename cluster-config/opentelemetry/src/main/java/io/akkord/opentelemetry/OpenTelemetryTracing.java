@@ -2,7 +2,6 @@ package io.akkord.opentelemetry;
 
 import io.akkord.api.GraphStatus;
 import io.akkord.api.internal.Redaction;
-import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.execution.trace.Tracing;
 import io.opentelemetry.api.trace.Span;
 import io.opentelemetry.api.trace.SpanBuilder;
@@ -48,7 +47,8 @@ public final class OpenTelemetryTracing implements Tracing {
     }
 
     @Override
-    public void ended(String context, Subject subject, long submittedMillis, GraphEvent.GraphCompleted end) {
+    public void ended(String context, Subject subject, Tracing.End end) {
+        long submittedMillis = end.submittedMillis();
         Span span = span("graph", subject, StoredContext.read(context))
                 .setAttribute("akkord.graph.state", end.outcome().name())
                 .setStartTimestamp(Instant.ofEpochMilli(submittedMillis))

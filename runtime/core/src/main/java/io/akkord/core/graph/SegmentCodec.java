@@ -34,6 +34,10 @@ public final class SegmentCodec {
     /** Segments of this and later versions can be read. */
     private static final int OLDEST = 1;
 
+    /** The refusal of parts that come from two submissions, such as the same graph from two traces. */
+    public static final String MIXED_PARTS =
+            "the parts do not have the digest that was announced; send the graph again";
+
     private SegmentCodec() {}
 
     public static byte[] encode(GraphSegment segment) {

@@ -132,7 +132,7 @@ final class Submission {
         }
         return SegmentCodec.digest(SegmentCodec.join(state.submission().parts())) == digest
                 ? Optional.empty()
-                : Optional.of(SubmissionReply.MIXED_PARTS);
+                : Optional.of(SegmentCodec.MIXED_PARTS);
     }
 
     /** Facts are applied as they are decided; a segment that does not fit the graph changes nothing and is refused. */

@@ -5,9 +5,6 @@ import java.util.Optional;
 /** What a client is told that has sent the last part of a submission or an extension. */
 public sealed interface SubmissionReply {
 
-    /** The refusal of parts that come from two submissions, such as the same graph from two traces. */
-    String MIXED_PARTS = "the parts do not have the digest that was announced; send the graph again";
-
     /** The graph has it, or had it already. */
     record Taken() implements SubmissionReply {}
 

@@ -6,9 +6,6 @@ import io.akkord.core.graph.CompiledGraph;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.graph.SegmentCodec;
-import io.akkord.core.supervisor.event.GraphEvent;
-import io.akkord.core.supervisor.state.GraphView;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -66,19 +63,17 @@ public final class GraphSpans {
                 : segment.withProgram(segment.program().inTrace(span.context()));
     }
 
-    /** Takes the events that a supervisor has just recorded. */
-    public static void recorded(GraphId id, GraphView state, List<GraphEvent> events) {
-        if (Tracing.PROVIDER.isEmpty() || state.schedule().isSet()) {
-            return;
-        }
-        CompiledGraph graph = state.graph();
-        for (GraphEvent event : events) {
-            if (event instanceof GraphEvent.GraphCompleted end
-                    && !graph.program().traceContext().isEmpty()) {
-                Tracing.Subject subject =
-                        subject(id, IntStream.range(0, graph.operationCount()).mapToObj(graph::operationAt));
-                Tracing.PROVIDER.get().ended(graph.program().traceContext(), subject, state.submittedMillis(), end);
-            }
+    /** Makes the span of a graph whose end was just recorded. */
+    public static void ended(GraphId id, CompiledGraph graph, Tracing.End end) {
+        if (Tracing.PROVIDER.isPresent() && !graph.program().traceContext().isEmpty()) {
+            Tracing.PROVIDER
+                    .get()
+                    .ended(
+                            graph.program().traceContext(),
+                            subject(
+                                    id,
+                                    IntStream.range(0, graph.operationCount()).mapToObj(graph::operationAt)),
+                            end);
         }
     }
 

@@ -1,6 +1,6 @@
 package io.akkord.execution.trace;
 
-import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.api.GraphStatus;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
@@ -23,6 +23,9 @@ public interface Tracing {
      */
     record Submission(String context, Consumer<Optional<Throwable>> end) {}
 
+    /** How and when a graph has ended. */
+    record End(GraphStatus.State outcome, String message, long submittedMillis, long wallMillis) {}
+
     /** The span of a try is current in its thread until it is closed. */
     interface Try extends AutoCloseable {
         void failed(Throwable thrown);
@@ -40,5 +43,5 @@ public interface Tracing {
     Try run(String context, Subject subject, int task, int attempt);
 
     /** Makes the span of a whole graph, which has just ended. */
-    void ended(String context, Subject subject, long submittedMillis, GraphEvent.GraphCompleted end);
+    void ended(String context, Subject subject, End end);
 }
