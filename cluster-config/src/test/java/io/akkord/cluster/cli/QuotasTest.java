@@ -7,8 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
+import io.akkord.api.GraphOptions;
+import io.akkord.api.OpenGraph;
+import io.akkord.api.Results;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.cluster.node.ClusterClient;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -77,7 +81,7 @@ class QuotasTest {
     }
 
     @Test
-    void theGraphsOfAnOwnerShareTheSlotsOfTheQuotaAndThoseThatWaitHoldNone() {
+    void theGraphsOfAnOwnerShareTheSlotsOfTheQuotaAndThoseThatWaitOrArePausedHoldNone() {
         try (GuardedCluster cluster =
                         new GuardedCluster(directory, ConfigFactory.empty(), user("ada", "slots = " + SLOTS));
                 Session ada = cluster.as("ada")) {
@@ -88,6 +92,17 @@ class QuotasTest {
 
             assertThat(graphs).allSatisfy(graph -> assertThat(graph.await()).hasSize(20));
             assertThat(MOST).hasValue(SLOTS);
+            try (OpenGraph paused = ada.open(GraphOptions.DEFAULT.withId("paused"));
+                    ClusterClient operator = cluster.client(
+                            "akkord.access.token-file", directory.resolve("ada"), cluster.coordinator())) {
+                paused.submit(Task.gather(IntStream.range(300, 900)
+                        .mapToObj(i -> Task.call(QuotasTest::crowd, i))
+                        .toList()));
+                paused.submit(Task.call(QuotasTest::crowd, -1).withPriority(9)).await();
+                operator.admin().requests().pause(GraphId.of("paused"), "ada", "");
+                assertThat(ada.compute(crowdOf(1_000))).hasSize(20);
+                Results.await(ada.attach("paused").terminate("done"));
+            }
             assertThat(ada.compute(Task.literal(7).map(QuotasTest::fibonacci))).isEqualTo(13);
         }
     }

@@ -93,7 +93,7 @@ public sealed interface ToSupervisor
     }
 
     /**
-     * Tasks that are given back without having started: the code of their operations is another here, or another
+     * Tasks that are given back without having started: the graph is paused, the code of their operations is another here, or another
      * attempt's result of an impure task is here already.
      *
      * @param attempts the attempt of each, as it was dispatched

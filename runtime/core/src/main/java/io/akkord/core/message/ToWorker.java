@@ -166,6 +166,6 @@ public sealed interface ToWorker
      */
     record EarlierTries(int task, int failures, List<EarlierCall> calls, ReplayCheck check) implements ToWorker {}
 
-    /** The graph is paused, so everything that has not started is wanted back. The answer is {@link ToSupervisor.Retracted}. */
+    /** The graph is paused, so everything that has not started is wanted back. The answer is {@link ToSupervisor.Refused}. */
     record Recall() implements ToWorker {}
 }

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** The recorded retries of the tasks that have not ended. Only events change it. */
+/** The recorded retries of the tasks that have not ended, and the attempts of effects that a pause has taken back. Only events change it. */
 public final class RetryTable {
 
     /**
@@ -25,6 +25,7 @@ public final class RetryTable {
     }
 
     private final Map<Integer, Retry> byTask = new TreeMap<>();
+    private final Map<Integer, Integer> recalls = new TreeMap<>();
 
     public Map<Integer, Retry> byTask() {
         return Collections.unmodifiableMap(byTask);
@@ -52,6 +53,20 @@ public final class RetryTable {
         return failures(task) > 0 && Objects.requireNonNull(byTask.get(task)).dueMillis() != 0;
     }
 
+    /** A pause has taken an attempt of an effect back before it started. */
+    public void recalled(int task) {
+        recalls.merge(task, 1, Integer::sum);
+    }
+
+    /** Whether a pause has taken an effect back, and none of its so many attempts is under way or has an unknown outcome. */
+    public boolean isRecalled(int task, int attempts) {
+        return recalls.containsKey(task) && recalls.get(task) + failures(task) == attempts;
+    }
+
+    public boolean isEmpty() {
+        return byTask.isEmpty() && recalls.isEmpty();
+    }
+
     public void dispatched(int task) {
         if (!byTask.isEmpty()) {
             byTask.computeIfPresent(task, (same, retry) -> retry.dueAt(0));
@@ -60,8 +75,9 @@ public final class RetryTable {
 
     /** The task has completed, or has failed for good. If it runs again it has all its tries. */
     public void forget(int task) {
-        if (!byTask.isEmpty()) {
+        if (!isEmpty()) {
             byTask.remove(task);
+            recalls.remove(task);
         }
     }
 
@@ -83,12 +99,17 @@ public final class RetryTable {
         }
     }
 
-    /** The times of the first retries are in an optional section of a snapshot. */
-    public void writeTimesTo(PackedWriter out) {
+    /** The times of the first retries, and the recalls, are in an optional section of a snapshot. */
+    public void writeRestTo(PackedWriter out) {
         byTask.values().forEach(retry -> out.signed(retry.sinceMillis()));
+        out.unsigned(recalls.size());
+        recalls.forEach((task, count) -> out.unsigned(task).unsigned(count));
     }
 
-    public void readTimesFrom(PackedReader in) {
+    public void readRestFrom(PackedReader in) {
         byTask.replaceAll((task, retry) -> new Retry(retry.failures(), retry.dueMillis(), retry.cause(), in.signed()));
+        for (int n = in.unsignedInt(); n > 0; n--) {
+            recalls.put(in.unsignedInt(), in.unsignedInt());
+        }
     }
 }

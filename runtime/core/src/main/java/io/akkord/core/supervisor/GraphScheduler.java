@@ -314,7 +314,11 @@ public final class GraphScheduler {
         for (int task : truth.pending().drainIrreplaceable()) {
             reports.irreplaceable(task);
         }
-        dispatcher.failUnsatisfiable(nowNanos, isPaused());
+        if (isPaused()) {
+            dispatcher.pause(nowNanos);
+        } else {
+            dispatcher.failUnsatisfiable(nowNanos);
+        }
         limits.advance(dispatcher, nowNanos);
         waits.advance(wallMillis);
         runs.advance(wallMillis);

@@ -53,15 +53,20 @@ final class ReturnedTasks {
     /** This worker is about to leave. Not what has begun to be tried here: it goes on, and is waited for. */
     void handBack(WorkerGraph graph) {
         graph.isHandedBack = true;
-        recall(graph);
+        port.toSupervisor(graph.id, takeUntried(graph));
     }
 
-    /** Gives back all tasks that have not been tried here. */
+    /** The graph is paused. A refusal tells the supervisor that these tasks have certainly not started. */
     void recall(WorkerGraph graph) {
+        ToSupervisor.Retracted untried = takeUntried(graph);
+        port.toSupervisor(graph.id, new ToSupervisor.Refused(untried.tasks(), untried.attempts()));
+    }
+
+    private ToSupervisor.Retracted takeUntried(WorkerGraph graph) {
         IntList tasks = new IntList();
         IntList attempts = new IntList();
         takeOut(graph, row -> !hasBegun(row), tasks, attempts);
-        port.toSupervisor(graph.id, new ToSupervisor.Retracted(tasks.toArray(), attempts.toArray()));
+        return new ToSupervisor.Retracted(tasks.toArray(), attempts.toArray());
     }
 
     /** The body of a started task will never end, and this worker is about to leave. */

@@ -35,7 +35,7 @@ final class ChoiceRules {
 
     private boolean isSuspending;
 
-    /** Effects whose last try has failed, and whose next one has not been dispatched. */
+    /** Effects whose last try has failed or was recalled by a pause, and whose next one has not been dispatched. */
     private final BitSet betweenTries = new BitSet();
 
     ChoiceRules(Workflow tasks, JournalRules journal) {
@@ -86,6 +86,8 @@ final class ChoiceRules {
             Arrays.stream(cancelled.skipped()).forEach(suspended::add);
         } else if (event instanceof GraphEvent.RetryScheduled retry) {
             betweenTries.set(retry.task());
+        } else if (event instanceof GraphEvent.TasksRetracted retracted && journal.isPaused()) {
+            Arrays.stream(retracted.tasks()).forEach(betweenTries::set);
         } else if (event instanceof GraphEvent.TasksRevived revived) {
             Arrays.stream(revived.tasks()).forEach(suspended::remove);
         }

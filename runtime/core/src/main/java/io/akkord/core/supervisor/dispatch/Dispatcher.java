@@ -107,15 +107,19 @@ public final class Dispatcher {
         }
     }
 
+    /** Stands for {@link #dispatch} while the graph is paused: it claims no further slots, and no task waits in vain for a worker. */
+    public void pause(long nowNanos) {
+        share.begin(policy == null ? 0 : policy.ledger.ready());
+        unplaceable.restart(nowNanos);
+    }
+
     public SlotShare share() {
         return share;
     }
 
-    /** Fails what no worker may run, when it has waited long enough. The time of a pause does not count. */
-    public void failUnsatisfiable(long nowNanos, boolean isPaused) {
-        if (isPaused) {
-            unplaceable.restart(nowNanos);
-        } else if (policy != null) {
+    /** Fails what no worker may run, when it has waited long enough. */
+    public void failUnsatisfiable(long nowNanos) {
+        if (policy != null) {
             unplaceable.fail(policy, nowNanos);
         }
     }

@@ -9,6 +9,7 @@ import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Moves tasks that have not started from a worker with a backlog to one with an idle slot: retract, then run. The busy
@@ -50,7 +51,22 @@ public final class Stealing {
     public void retracted(WorkerSession session, ToSupervisor.Retracted report) {
         session.retracting = false;
         answered.add(session);
+        if (state.pause().isPresent()) {
+            loseEffects(session.worker, report);
+        }
         takeBack(session.worker, report.tasks(), report.attempts());
+    }
+
+    /** A worker that shuts down also gives back what has started, which must not count as recalled by the pause. */
+    private void loseEffects(int worker, ToSupervisor.Retracted report) {
+        int[] effects = IntStream.range(0, report.tasks().length)
+                .filter(i -> isWith(worker, report.tasks()[i], report.attempts()[i]))
+                .map(i -> report.tasks()[i])
+                .filter(task -> state.graph().options(task).effect())
+                .toArray();
+        if (effects.length > 0) {
+            recorder.record(new GraphEvent.ResultsMissing(worker, new int[0], effects));
+        }
     }
 
     /** A worker will not run what it was given: what of that is still its own waits to be dispatched anew. */

@@ -242,7 +242,7 @@ public final class CleanUps {
     private boolean isBusy(int vertex) {
         if (vertex >= 0) {
             return !state.tasks().isFinal(vertex)
-                    && (Skipping.isCommitted(state, vertex) || state.cleanUps().isInterrupted(vertex));
+                    && (Skipping.isUnsettled(state, vertex) || state.cleanUps().isInterrupted(vertex));
         }
         return state.cleanUps().due().contains(vertex)
                 || state.lateTasks().cleanUpOf(vertex).stream().anyMatch(cleanUp -> !hasEnded(cleanUp));

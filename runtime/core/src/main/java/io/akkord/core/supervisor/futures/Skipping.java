@@ -136,6 +136,12 @@ final class Skipping {
      * The same holds for a call that an entity was sent, so its answer is waited for.
      */
     static boolean isCommitted(GraphView state, int task) {
+        return isUnsettled(state, task)
+                && !state.retries().isRecalled(task, state.tasks().attempt(task));
+    }
+
+    /** As {@link #isCommitted}, with recalled effects. One that was committed when it was given up still runs, so clean-ups wait for it. */
+    static boolean isUnsettled(GraphView state, int task) {
         if (state.waits().awaits(task)) {
             return state.waits().awaited(task) instanceof Awaited.Result result && EntityGraph.isAnswer(result.key());
         }

@@ -53,6 +53,9 @@ final class Losses {
             if (locations.loseAttempt(task, retracted.worker())) {
                 locations.queue(task);
                 tasks.set(task, TaskTable.RETRACTED);
+                if (!truth.pause.isEmpty() && truth.graph.options(task).effect()) {
+                    truth.retries.recalled(task);
+                }
             }
         }
     }

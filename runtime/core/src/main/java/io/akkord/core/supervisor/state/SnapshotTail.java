@@ -48,8 +48,8 @@ final class SnapshotTail {
             out.text(truth.code.replacement()).unsigned(truth.workers.firstKnown());
             out.unsigned(truth.failures.contained.size());
             truth.failures.contained.forEach((task, entry) -> write(out.unsigned(task), entry));
-            if (!truth.pause.isEmpty() || !truth.retries.byTask().isEmpty()) {
-                truth.retries.writeTimesTo(out.text(truth.pause));
+            if (!truth.pause.isEmpty() || !truth.retries.isEmpty()) {
+                truth.retries.writeRestTo(out.text(truth.pause));
             }
         }
     }
@@ -114,7 +114,7 @@ final class SnapshotTail {
             }
             if (!in.atEnd()) {
                 truth.pause = in.text();
-                truth.retries.readTimesFrom(in);
+                truth.retries.readRestFrom(in);
             }
         }
     }
