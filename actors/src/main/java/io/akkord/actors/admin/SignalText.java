@@ -24,6 +24,7 @@ import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.type.Supertypes;
 import io.akkord.execution.value.type.UndecodableException;
 import java.io.IOException;
+import java.sql.Timestamp;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,6 +35,7 @@ import java.time.ZonedDateTime;
 import java.util.Date;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes the value of a signal from the text that an operator has typed. It guesses nothing, because a signal cannot be taken back. */
@@ -55,7 +57,7 @@ final class SignalText {
 
     private SignalText() {}
 
-    /** Jackson would take a number for a time, in a unit of its own choice, and 200 for the byte -56. */
+    /** Jackson would take a number for a time, in a unit of its own choice, 200 for the byte -56, and 1e50 for an infinite float. */
     private static SimpleModule exactForms() {
         SimpleModule forms = new SimpleModule();
         addForm(forms, Instant.class, Instant::parse);
@@ -65,9 +67,21 @@ final class SignalText {
         addForm(forms, LocalDateTime.class, LocalDateTime::parse);
         addForm(forms, OffsetDateTime.class, OffsetDateTime::parse);
         addForm(forms, ZonedDateTime.class, ZonedDateTime::parse);
+        addForm(forms, Timestamp.class, text -> Timestamp.from(Instant.parse(text)));
+        addForm(forms, java.sql.Date.class, text -> java.sql.Date.valueOf(LocalDate.parse(text)));
+        Stream.of(Double.class, double.class)
+                .forEach(type -> addForm(forms, type, text -> finite(Double.valueOf(text))));
+        Stream.of(Float.class, float.class).forEach(type -> addForm(forms, type, text -> finite(Float.valueOf(text))));
         addForm(forms, Byte.class, Byte::valueOf);
         addForm(forms, byte.class, Byte::valueOf);
         return forms;
+    }
+
+    private static <N extends Number> N finite(N number) {
+        if (!Double.isFinite(number.doubleValue())) {
+            throw new IllegalArgumentException();
+        }
+        return number;
     }
 
     private static <T> void addForm(SimpleModule forms, Class<T> type, Function<String, T> parse) {
@@ -80,7 +94,9 @@ final class SignalText {
                     throw context.weirdStringException(
                             parser.getText(),
                             type,
-                            wrong instanceof DateTimeException ? "write it as in ISO 8601" : "it is out of range");
+                            wrong instanceof DateTimeException
+                                    ? "write it as in ISO 8601"
+                                    : "it is not a number in the range of that type");
                 }
             }
         });

@@ -3,6 +3,7 @@ package io.akkord.cluster.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.api.Entity;
 import io.akkord.api.GraphCancelledException;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.RetryPolicy;
@@ -21,7 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
@@ -34,10 +35,18 @@ import org.junit.jupiter.api.TestInstance;
 abstract class ActionCommandChecks {
     private static final Set<String> SERVICES_UP = ConcurrentHashMap.newKeySet();
     private static final AtomicInteger STARTED = new AtomicInteger();
-    private static final CountDownLatch GATE = new CountDownLatch(1);
+    private static final Semaphore GATE = new Semaphore(0);
     private static final RetryPolicy HOURLY = new RetryPolicy(1000, Duration.ofHours(1), 1, Duration.ofHours(1));
 
     record Approval(String by, long cents, LocalDate day) {}
+
+    static class Counter {
+        int count;
+
+        int next() {
+            return ++count;
+        }
+    }
 
     private final GuardedCluster cluster;
     private final Map<String, ClusterClient> clients = new HashMap<>();
@@ -68,10 +77,14 @@ abstract class ActionCommandChecks {
         return Session.current().compute(Task.awaiting("approve", Approval.class));
     }
 
+    static Task<?> undo() {
+        return Task.literal(0);
+    }
+
     static int hold(int number) throws InterruptedException {
         System.out.println("holding " + number);
         STARTED.incrementAndGet();
-        GATE.await();
+        GATE.acquire();
         return number;
     }
 
@@ -150,16 +163,17 @@ abstract class ActionCommandChecks {
     }
 
     @Test
-    void aPauseLetsRunningTasksEndAndStartsNoOthers() {
+    void aPauseLetsRunningTasksEndAndStartsNoOthersEvenIfTheGraphIsThenCancelled() {
         GraphHandle<List<Integer>> graph = ada.submit(
                 "held",
                 Task.gather(IntStream.range(0, 30)
-                        .mapToObj(number ->
-                                Task.call(ActionCommandChecks::hold, number).effect())
-                        .toList()));
+                                .mapToObj(number -> Task.call(ActionCommandChecks::hold, number)
+                                        .effect())
+                                .toList())
+                        .onCancel(ActionCommandChecks::undo));
         try {
             until("status held --json", "\"runningCount\":6");
-            assertThat(until("stack held", "CountDownLatch.await"))
+            assertThat(until("stack held", "Semaphore.acquire"))
                     .contains("ActionCommandChecks.hold(", " on " + cluster.worker());
             assertThat(ok("logs held").lines())
                     .isNotEmpty()
@@ -167,13 +181,21 @@ abstract class ActionCommandChecks {
             assertThat(ok("pause held --reason outage")).contains("PAUSED", "paused by ada", "(outage)");
             until("status held --json", "\"dispatched\":6,");
         } finally {
-            GATE.countDown();
+            GATE.release(6);
         }
         until("status held --json", "\"recorded\":6,\"dispatched\":0,");
         assertThat(STARTED).hasValue(6);
         assertThat(ok("resume --state paused --prefix held --json")).contains("\"accepted\":[\"held\"]");
-        assertThat(graph.await()).hasSize(30);
-        assertThat(STARTED).hasValue(30);
+        try {
+            until("status held --json", "\"runningCount\":6");
+            ok("pause held");
+            until("status held --json", "\"dispatched\":6,");
+        } finally {
+            GATE.release(30);
+        }
+        ok("cancel held");
+        assertThatThrownBy(graph::await).isInstanceOf(GraphCancelledException.class);
+        assertThat(STARTED).hasValue(12);
         assertThat(cluster.audited("ada", "pause", "held").has("refused")).isFalse();
         assertThat(cluster.audited("ada", "resume", "held").has("refused")).isFalse();
     }
@@ -201,6 +223,11 @@ abstract class ActionCommandChecks {
                     .contains("\"accepted\":[\"batch-1\"],\"unchanged\":[\"batch-2\"]");
         }
         assertThat(first.await()).isEqualTo(2);
+        assertThat(run("ada", "cancel --state waiting --prefix=").code()).isEqualTo(2);
+        Entity<Counter> counter = ada.entity("kept", Counter::new);
+        counter.call(Counter::next);
+        ok("cancel --prefix entity.kept");
+        assertThat(counter.call(Counter::next)).isEqualTo(2);
         assertThat(run("ada", "cancel").code()).isEqualTo(2);
         assertThat(run("ada", "cancel batch-2 --all").code()).isEqualTo(2);
         ok("pause batch-2");

@@ -62,6 +62,10 @@ public final class GraphActions {
         return (operator, graph) -> {
             requireOpen(graph);
             requireNoRound(graph);
+            require(
+                    !StandingGraphs.isEntity(graph.status().id().value()),
+                    graph,
+                    "is an entity, which would lose its state; use akkord delete");
             return () -> {
                 GraphHandle<?> handle = operator.session().attach(graph.status().id());
                 return Results.await(force ? handle.terminate(reason) : handle.cancel(reason));

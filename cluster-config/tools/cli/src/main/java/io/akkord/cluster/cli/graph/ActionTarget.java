@@ -46,6 +46,14 @@ final class ActionTarget {
 
     /** The graph that is named, unless this is a dry run. */
     Optional<GraphId> single() {
+        for (String option : List.of("--prefix", "--program", "--owner")) {
+            if (command.commandLine()
+                    .getParseResult()
+                    .matchedOptionValue(option, option)
+                    .isEmpty()) {
+                throw usage(option + " is empty; give a text, or use --all for all graphs");
+            }
+        }
         if ((graph != null) == filter.isGiven()) {
             throw usage("give either GRAPH, or filters such as --prefix TEXT, --state STATE or --all");
         }

@@ -88,9 +88,9 @@ final class ListFilter {
     GraphFilter search() {
         GraphFilter filter = GraphFilter.ALL.withPrefix(prefix);
         GraphStatus.State[] wanted = states.stream()
-                .map(word -> conditions().anyMatch(word::equals)
-                        ? GraphStatus.State.RUNNING
-                        : GraphStatus.State.valueOf(word))
+                .flatMap(word -> conditions().anyMatch(word::equals)
+                        ? Stream.of(GraphStatus.State.RUNNING, GraphStatus.State.IDLE)
+                        : Stream.of(GraphStatus.State.valueOf(word)))
                 .toArray(GraphStatus.State[]::new);
         return wanted.length == 0 ? filter : filter.withStates(wanted[0], wanted);
     }
