@@ -98,6 +98,14 @@ tests:
       - {expr: 'sum(count_over_time(ALERTS{alertname="AkkordRetriesDoNotEnd",alertstate="firing"}[1h]))', eval_time: 1h, exp_samples: []}
       - {expr: 'sum(count_over_time(ALERTS{alertname="AkkordRetriesDoNotEnd",alertstate="firing"}[1h]))', eval_time: 4h30s, exp_samples: [{labels: '{}', value: 12}]}
       - {expr: 'sum(count_over_time(ALERTS{alertname="AkkordRetriesDoNotEnd",alertstate="firing"}[30m]))', eval_time: 6h, exp_samples: []}
+  - name: AkkordGraphStillPaused lasts as long as its cause
+    interval: 1m
+    input_series:
+      - {series: 'akkord_longest_pause_seconds{job="a",instance="n"}', values: '30x60 60+60x180 0x120'}
+    promql_expr_test:
+      - {expr: 'sum(count_over_time(ALERTS{alertname="AkkordGraphStillPaused",alertstate="firing"}[1h]))', eval_time: 1h, exp_samples: []}
+      - {expr: 'sum(count_over_time(ALERTS{alertname="AkkordGraphStillPaused",alertstate="firing"}[1h]))', eval_time: 4h30s, exp_samples: [{labels: '{}', value: 12}]}
+      - {expr: 'sum(count_over_time(ALERTS{alertname="AkkordGraphStillPaused",alertstate="firing"}[30m]))', eval_time: 6h, exp_samples: []}
   - name: AkkordStreamFailed lasts as long as its cause
     interval: 1m
     input_series:

@@ -103,6 +103,14 @@ groups:
           summary: 'A task of {{ $labels.job }} has failed at every try for {{ $value | humanizeDuration }}.'
           description: '"akkord list --state retrying" names the graphs, and "akkord status GRAPH" shows the exception.'
 
+      - alert: AkkordGraphStillPaused
+        expr: max by (job) (max_over_time(akkord_longest_pause_seconds[3m])) > 3600
+        labels:
+          severity: warning
+        annotations:
+          summary: 'A graph of {{ $labels.job }} has been paused for {{ $value | humanizeDuration }}.'
+          description: '"akkord list --state paused" shows who paused it, and "akkord resume" continues it.'
+
       - alert: AkkordStreamFailed
         expr: max by (job, stream) (max_over_time(akkord_stream_state{state="failed"}[3m])) == 1
         labels:
@@ -121,7 +129,7 @@ groups:
           description: 'If its lag does not shrink, add workers or raise its parallelism.'
 
       - alert: AkkordStreamStalled
-        expr: time() - max by (job, stream) (akkord_stream_updated_timestamp_seconds) > 600 and max by (job, stream) (akkord_stream_state{state="running"}) == 1
+        expr: time() - max by (job, stream) (akkord_stream_updated_timestamp_seconds) > 900 and max by (job, stream) (akkord_stream_state{state="running"}) == 1
         for: 2m
         labels:
           severity: warning

@@ -424,7 +424,7 @@ final class GraphCatalogue extends SingletonEntity<CatalogueEvent, CatalogueStat
                 .filter(resting -> !resting.status().state().isFinal())
                 .ifPresent(resting -> {
                     wakeMillis.put(graph.value(), resting.wakeMillis());
-                    Statistics.get(context.getSystem()).noteRetries(resting.status(), resting.wakeMillis());
+                    Statistics.get(context.getSystem()).noteStatus(resting.status(), resting.wakeMillis());
                 }));
         calls.lookedUp(wakeMillis);
         lookUp();

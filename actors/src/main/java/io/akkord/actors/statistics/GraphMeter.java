@@ -87,12 +87,12 @@ public final class GraphMeter {
         } else if (event instanceof GraphEvent.RetryScheduled) {
             statistics.count(AttemptEnd.RETRIED, 1);
         } else if (event instanceof GraphEvent.GraphPassivated passivated) {
-            statistics.noteRetries(scheduler.status(id), passivated.untilMillis());
+            statistics.noteStatus(scheduler.status(id), passivated.untilMillis());
         } else if (event instanceof GraphEvent.WorkerLost lost) {
             statistics.count(AttemptEnd.LOST, lost.tasks().length);
         } else if (event instanceof GraphEvent.GraphCompleted end) {
             stop();
-            statistics.noteRetries(scheduler.status(id), 0);
+            statistics.noteStatus(scheduler.status(id), 0);
             statistics.countEnd(end.outcome());
         }
     }
@@ -124,7 +124,7 @@ public final class GraphMeter {
             secondsToNext = state.tasks().count() / TASKS_A_SECOND;
         }
         GraphStatus status = scheduler.status(id);
-        statistics.noteRetries(status, 0);
+        statistics.noteStatus(status, 0);
         statistics.graphs.put(this, new GraphMetrics(status.state(), scheduler.condition(status), survey));
         statistics.gaps.close(id.value());
     }

@@ -5,6 +5,7 @@ import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
 import io.akkord.actors.membership.AwakeClock;
 import io.akkord.api.GraphStatus;
+import io.akkord.core.admin.StatusPrefix;
 import io.akkord.core.quota.Accounts;
 import io.akkord.core.scaling.DemandGaps;
 import java.util.List;
@@ -38,7 +39,8 @@ public final class Statistics implements Extension {
     private final AtomicLongArray attempts = new AtomicLongArray(AttemptEnd.values().length);
     private final AtomicLongArray ends = new AtomicLongArray(GraphStatus.State.values().length);
     final AtomicLong supervisors = new AtomicLong();
-    private final RetryAges retries = new RetryAges();
+    private final ConditionAges retries = new ConditionAges(StatusPrefix::retryingSince);
+    private final ConditionAges pauses = new ConditionAges(StatusPrefix::pausedSince);
     private volatile Map<String, Accounts.Use> quotaUse = Map.of();
     private volatile int openGraphs;
     private volatile boolean kept;
@@ -76,13 +78,18 @@ public final class Statistics implements Extension {
     }
 
     /** @param wakeMillis when the graph is due if it is passivated, else 0 */
-    public void noteRetries(GraphStatus status, long wakeMillis) {
+    public void noteStatus(GraphStatus status, long wakeMillis) {
         if (kept) {
             retries.note(status, wakeMillis, System.currentTimeMillis());
+            pauses.note(status, wakeMillis, System.currentTimeMillis());
         }
     }
 
-    public RetryAges retries() {
+    public ConditionAges pauses() {
+        return pauses;
+    }
+
+    public ConditionAges retries() {
         return retries;
     }
 

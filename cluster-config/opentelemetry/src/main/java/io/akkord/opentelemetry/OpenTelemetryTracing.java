@@ -54,7 +54,7 @@ public final class OpenTelemetryTracing implements Tracing {
                 .setStartTimestamp(Instant.ofEpochMilli(submittedMillis))
                 .startSpan();
         if (end.outcome() == GraphStatus.State.FAILED) {
-            span.setStatus(StatusCode.ERROR, Redaction.message(end.message()));
+            span.setStatus(StatusCode.ERROR, Redaction.text(end.message()));
         }
         span.end(Instant.ofEpochMilli(Math.max(submittedMillis, end.wallMillis())));
     }
@@ -68,9 +68,9 @@ public final class OpenTelemetryTracing implements Tracing {
     }
 
     private static void fail(Span span, Throwable thrown) {
-        span.setStatus(StatusCode.ERROR, Redaction.message(Objects.requireNonNullElse(thrown.getMessage(), "")))
+        span.setStatus(StatusCode.ERROR, Redaction.text(Objects.requireNonNullElse(thrown.getMessage(), "")))
                 .setAttribute("error.type", thrown.getClass().getName())
-                .recordException(Redaction.exception(thrown, Redaction::message));
+                .recordException(Redaction.exception(thrown, Redaction::text));
     }
 
     private static final class TrySpan implements Try {

@@ -227,6 +227,9 @@ abstract class ActionCommandChecks {
         Entity<Counter> counter = ada.entity("kept", Counter::new);
         counter.call(Counter::next);
         ok("cancel --prefix entity.kept");
+        assertThat(run("ada", "signal entity.kept --name call --value 5").err()).contains("only from the runtime");
+        until("status batch-2", "WAITING");
+        assertThat(ok("cancel --state running --prefix batch-2")).contains("accepted   0");
         assertThat(counter.call(Counter::next)).isEqualTo(2);
         assertThat(run("ada", "cancel").code()).isEqualTo(2);
         assertThat(run("ada", "cancel batch-2 --all").code()).isEqualTo(2);

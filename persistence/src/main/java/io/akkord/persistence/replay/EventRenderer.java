@@ -88,7 +88,7 @@ public final class EventRenderer<E> {
             } else if (value instanceof List<?> list && !full) {
                 out.put(name + "Count", list.size());
             } else {
-                out.put(name, value instanceof String text && !full ? Redaction.message(text) : value);
+                out.put(name, value instanceof String text && !full ? Redaction.text(text) : value);
             }
         });
     }

@@ -43,7 +43,30 @@ public final class Redaction {
     /** Also matches a URL that was taken for a path, and so has lost a slash. */
     private static final Pattern URL_START = Pattern.compile("\\s*(?:[\\w+.-]{2,}:)+/");
 
+    private static final Pattern CREDENTIALS_IN_TEXT =
+            Pattern.compile("(://(?=[^\\s/?#\"':@\\[]*+:(?!\\d++[/?#,;]))|:thin:(?!@))[^\\s\"']{1,300}@");
+
+    /** The name {@code pass} alone is too common in text. */
+    private static final String NAME_IN_TEXT =
+            "(?:(?!(?i:pass)\\d?\\b)" + SECRET_NAME + "|(?i:[?&]sig|signature))[\"']?\\s*+";
+
+    private static final Pattern QUOTED_SECRET = Pattern.compile(
+            "(" + NAME_IN_TEXT + "(?::=|=>|[=:])\\s*+)(?:(?:'[^']*+'?)++|\"[^\"\\\\]*+(?:\\\\.[^\"\\\\]*+)*+\"?)");
+    private static final Pattern UNQUOTED_SECRET =
+            Pattern.compile("((?:" + NAME_IN_TEXT + "=(?!>)|(?i:password):(?!=)) *+)(?!\\*{3})[^\\s&;\"']++");
+
     private Redaction() {}
+
+    /**
+     * Masks the credentials of URLs, and values with names such as {@code password}, in what a user's code has printed, thrown or
+     * returned. Unlike {@link #message} it keeps everything else, because people rely on this text.
+     */
+    public static String text(String text) {
+        String withoutUrls = CREDENTIALS_IN_TEXT.matcher(text).replaceAll("$1" + MASK + "@");
+        return UNQUOTED_SECRET
+                .matcher(QUOTED_SECRET.matcher(withoutUrls).replaceAll("$1" + MASK))
+                .replaceAll("$1" + MASK);
+    }
 
     /** Tells whether a value is a URL with credentials, as opposed to a path or a name that merely looks similar. */
     public static boolean isUrlWithCredentials(String value) {

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class RedactionTest {
@@ -85,5 +86,33 @@ class RedactionTest {
                 .contains("IllegalStateException: failed", "***@host", "refused")
                 .doesNotContain("Zebra");
         assertThat(Redaction.exception(harmless, Redaction::message)).isSameAs(harmless);
+    }
+
+    @Test
+    void theTextOfAUserLosesItsSecretsAndNothingElse() {
+        Map.of(
+                        "at postgresql://ada:Ze@b/ra@db:5432/x?ssl=true, twice",
+                        "at postgresql://***@db:5432/x?ssl=true, twice",
+                        "jdbc:x://db?user=ada&password=Zebra&ssl=true failed",
+                        "jdbc:x://db?user=ada&password=***&ssl=true failed",
+                        "jdbc:oracle:thin:ada/Zebra@db",
+                        "jdbc:oracle:thin:***@db",
+                        "https://host/a.csv?sig=Zebra&v=2",
+                        "https://host/a.csv?sig=***&v=2",
+                        "{\"apiKey\": \"Ze\\\"bra\", \"n\": 1}",
+                        "{\"apiKey\": ***, \"n\": 1}",
+                        "f(password = 'Ze''b ra', n = 1)",
+                        "f(password = ***, n = 1)",
+                        "Password: Zebra was wrong",
+                        "Password: *** was wrong")
+                .forEach((text, shown) -> assertThat(Redaction.text(text)).isEqualTo(shown));
+        assertThat(List.of(
+                        "track at https://shop.invalid:8443/t/7 or write to help@shop.invalid",
+                        "{\"url\":\"https://shop.invalid/a\",\"mail\":\"ada@shop.invalid\"}",
+                        "GET https://shop.invalid:8443/orders?by=ada@firm gave 500",
+                        "pass=2 rows=500",
+                        "unexpected token: }",
+                        "jdbc:oracle:thin:@db:1521/graphs"))
+                .allMatch(text -> Redaction.text(text).equals(text));
     }
 }

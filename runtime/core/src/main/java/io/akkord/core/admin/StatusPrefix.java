@@ -15,10 +15,12 @@ public final class StatusPrefix {
     private static final String RETRYING = "retrying since ";
     private static final Pattern SINCE = Pattern.compile(RETRYING + "(\\S+Z): ");
 
+    private static final Pattern PAUSED_AT = Pattern.compile(PAUSED + "\\S* at ([-\\dT:]+Z)");
+
     private StatusPrefix() {}
 
-    public static String paused(String by) {
-        return PAUSED + by;
+    public static String paused(String by, long sinceMillis) {
+        return PAUSED + by + " at " + Instant.ofEpochSecond(sinceMillis / 1000);
     }
 
     public static String retrying(long sinceMillis) {
@@ -32,7 +34,15 @@ public final class StatusPrefix {
 
     /** When the first retry was recorded of the task that has been failing longest. It is empty for a paused graph. */
     public static Optional<Instant> retryingSince(GraphStatus status) {
-        Matcher since = SINCE.matcher(message(status));
+        return time(SINCE, status);
+    }
+
+    public static Optional<Instant> pausedSince(GraphStatus status) {
+        return time(PAUSED_AT, status);
+    }
+
+    private static Optional<Instant> time(Pattern prefix, GraphStatus status) {
+        Matcher since = prefix.matcher(message(status));
         return since.lookingAt() ? Optional.of(Instant.parse(since.group(1))) : Optional.empty();
     }
 

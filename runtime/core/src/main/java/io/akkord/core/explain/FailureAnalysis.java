@@ -112,7 +112,7 @@ public final class FailureAnalysis implements EventSink {
                 tasks.size(),
                 operation(tasks.get(0)),
                 first.type(),
-                Redaction.message(first.message()),
+                Redaction.text(first.message()),
                 first.place(),
                 tasks.stream().limit(KEYS).map(state.graph()::key).toList(),
                 nodes);

@@ -38,6 +38,7 @@ public final class Runs {
 
         public enum Kind {
             TASK_FAILED,
+            TRY_FAILED,
             WORKER_LOST,
             EPOCH_BEGAN
         }
@@ -64,6 +65,9 @@ public final class Runs {
             add(recomputed.workers(), recomputed.completions(), number);
         } else if (event instanceof GraphEvent.TaskFailed failed) {
             marks.add(new Mark(Mark.Kind.TASK_FAILED, failed.task(), wallMillis, number));
+        } else if (event instanceof GraphEvent.RetryScheduled retry) {
+            marks.add(new Mark(Mark.Kind.TRY_FAILED, retry.task(), wallMillis, number));
+            times.accept(wallMillis * 1000);
         } else if (event instanceof GraphEvent.WorkerLost lost) {
             marks.add(new Mark(Mark.Kind.WORKER_LOST, lost.worker(), wallMillis, number));
         } else if (event instanceof GraphEvent.EpochStarted started && started.epoch() > 1) {
@@ -84,14 +88,14 @@ public final class Runs {
         }
     }
 
-    /** The start of the first run; 0 if there is none. */
+    /** The start of the first run, or an earlier failed try; 0 if there is neither. */
     public long firstMicros() {
-        return tasks.isEmpty() ? 0 : times.getMin();
+        return times.getCount() == 0 ? 0 : times.getMin();
     }
 
-    /** The end of the last run; 0 if there is none. */
+    /** The end of the last run, or a later failed try; 0 if there is neither. */
     public long lastMicros() {
-        return tasks.isEmpty() ? 0 : times.getMax();
+        return times.getCount() == 0 ? 0 : times.getMax();
     }
 
     public List<Mark> marks() {

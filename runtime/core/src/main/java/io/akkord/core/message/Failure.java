@@ -90,6 +90,6 @@ public record Failure(String type, String message, List<String> stack, List<Fail
     /** For display, so secrets are redacted. The exception that a program gets is not changed. */
     @Override
     public String toString() {
-        return message.isEmpty() ? type : type + ": " + Redaction.message(message);
+        return message.isEmpty() ? type : type + ": " + Redaction.text(message);
     }
 }

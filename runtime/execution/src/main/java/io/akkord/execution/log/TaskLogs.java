@@ -102,7 +102,7 @@ public final class TaskLogs {
                         node,
                         line.tryNumber(),
                         line.wallMillis(),
-                        Redaction.message(line.text())))
+                        Redaction.text(line.text())))
                 .toList();
     }
 

@@ -1,12 +1,12 @@
 package io.akkord.cluster.sql;
 
+import io.akkord.api.internal.Redaction;
 import io.akkord.core.graph.OperationSpec;
 import io.akkord.core.history.Stages;
 import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.allow.NotAllowedException;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.type.UndecodableException;
-import io.akkord.table.query.QueryLabels;
 import io.akkord.table.stage.StageTask;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +25,7 @@ public final class TableStages implements Stages {
         try {
             return codec.decode(operation.captured()) instanceof StageTask<?> task
                     ? Optional.of("-- " + task.stage().summary() + "\n"
-                            + QueryLabels.redacted(task.stage().select()))
+                            + Redaction.text(task.stage().select()))
                     : Optional.empty();
         } catch (UndecodableException | NotAllowedException e) {
             return Optional.of("-- not shown, as it names classes of the program; explain() of the table shows it");

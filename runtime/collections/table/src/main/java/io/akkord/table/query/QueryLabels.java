@@ -7,7 +7,6 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,9 +17,6 @@ public final class QueryLabels {
     private static final int LONGEST_TEXT = 8_000;
     private static final int DEEPEST = 20;
     private static final String RUN = "run";
-
-    /** A name, and the string that is assigned to it. */
-    private static final Pattern ASSIGNMENT = Pattern.compile("\\b(\\w++)(['\"]?\\s*+(?::=|=>|:)\\s*+)(?:'[^']*+')++");
 
     @SuppressWarnings("ThreadLocalUsage") // Each statement has its own series of queries.
     private final ThreadLocal<@Nullable QueryLabel> last = new ThreadLocal<>();
@@ -60,16 +56,9 @@ public final class QueryLabels {
         String id = before == null || before.step().equals(RUN)
                 ? "q" + Long.toUnsignedString(UUID.randomUUID().getLeastSignificantBits(), Character.MAX_RADIX)
                 : before.id();
-        QueryLabel label = new QueryLabel(id, step, redacted(text.strip())).abbreviated(LONGEST_TEXT);
+        QueryLabel label = new QueryLabel(id, step, Redaction.text(text.strip())).abbreviated(LONGEST_TEXT);
         last.set(label);
         return label;
-    }
-
-    /** Removes the secrets from an SQL text. */
-    public static String redacted(String sql) {
-        return Redaction.message(ASSIGNMENT
-                .matcher(sql)
-                .replaceAll(found -> Redaction.namesSecret(found.group(1)) ? "$1$2" + Redaction.MASK : "$0"));
     }
 
     private void append(Relation relation, int depth, StringBuilder text) {

@@ -2,7 +2,6 @@ package io.akkord.core.supervisor.state;
 
 import io.akkord.core.admin.StatusPrefix;
 import io.akkord.core.supervisor.event.GraphEvent;
-import java.time.Instant;
 import java.util.Optional;
 
 /** Applies what happens to the graph as a whole: lives of its supervisor, its end, and that it is given up. */
@@ -34,7 +33,7 @@ final class LifecycleApplier {
     }
 
     void paused(GraphEvent.GraphPaused paused) {
-        truth.pause = StatusPrefix.paused(paused.by()) + " at " + Instant.ofEpochSecond(paused.wallMillis() / 1000)
+        truth.pause = StatusPrefix.paused(paused.by(), paused.wallMillis())
                 + (paused.reason().isEmpty() ? "" : " (" + paused.reason() + ")") + "; akkord resume continues it";
     }
 

@@ -1,5 +1,6 @@
 package io.akkord.core.supervisor.waits;
 
+import io.akkord.api.internal.Redaction;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.message.ToWorker;
@@ -29,8 +30,8 @@ public final class GraphPause {
                 .cancellation()
                 .map(any -> "the graph was cancelled and is cleaning up, which cannot be paused"));
         if (refusal.isEmpty() && state.pause().isEmpty()) {
-            recorder.record(
-                    new GraphEvent.GraphPaused(by, UnicodeText.abbreviate(reason, TEXT_CHARS, "…"), wallMillis));
+            recorder.record(new GraphEvent.GraphPaused(
+                    by, UnicodeText.abbreviate(Redaction.text(reason), TEXT_CHARS, "…"), wallMillis));
         }
         return refusal;
     }

@@ -134,6 +134,11 @@ public final class GraphActions {
         return (operator, graph) -> {
             requireOpen(graph);
             requireNoRound(graph);
+            require(
+                    !StandingGraphs.isEntity(graph.status().id().value())
+                            && !StandingGraphs.isScattered(graph.status().id().value()),
+                    graph,
+                    "takes signals only from the runtime; use it from a program");
             GraphId id = graph.status().id();
             OperatorRequests requests = operator.admin().requests();
             AdminReply.Converted value = requests.convert(
@@ -164,6 +169,9 @@ public final class GraphActions {
                 !types.isEmpty(),
                 graph,
                 "does not wait for the signal \"" + name + "\"" + (others.isEmpty() ? "" : ", but for: " + others)
+                        + (StatusPrefix.isPaused(graph.status())
+                                ? ". It is paused, and may have received that signal already"
+                                : "")
                         + ". To send it ahead of its wait, name the type of its value");
         if (types.size() > 1) {
             throw new GraphRejectedException("the graph waits for this signal as " + String.join(" and as ", types)

@@ -69,7 +69,9 @@ final class ActionTarget {
         boolean isSingle = single().isPresent();
         try (ClusterAccess access = cluster.connect(context)) {
             Operator operator = Operator.of(access.session(), access.admin());
-            List<GraphSummary> graphs = graph == null ? matches(access) : List.of(Answers.summary(access, graph));
+            List<GraphSummary> graphs = graph == null
+                    ? matches(access).stream().filter(filter::namesStateOf).toList()
+                    : List.of(Answers.summary(access, graph));
             if (isSingle) {
                 StatusView.print(action.prepare(operator, graphs.get(0)).get(), cluster.json(), context.terminal());
                 return ExitCode.OK;

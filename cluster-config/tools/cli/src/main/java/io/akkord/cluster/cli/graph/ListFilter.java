@@ -124,4 +124,9 @@ final class ListFilter {
                 && (program == null || from.program().contains(program))
                 && (since == null || graph.submittedMillis() >= nowMillis - since.toMillis());
     }
+
+    /** Stricter than a listing, for which a graph that waits is running too. */
+    boolean namesStateOf(GraphSummary graph) {
+        return states.isEmpty() || states.contains(graph.word());
+    }
 }

@@ -103,7 +103,8 @@ public abstract class TaskCommand implements Callable<Integer> {
                                         .collect(Collectors.joining("\n    at ")));
             }
             if (running.isEmpty()) {
-                terminal.say("No such task occupies a slot now. akkord status shows what the graph waits for.");
+                terminal.say(
+                        "There is no stack to show, because only a task that occupies a slot has one. akkord status shows what the graph waits for.");
             } else if (activity.runningCount() > activity.running().size()) {
                 terminal.say("These are the oldest of " + activity.runningCount() + " running tasks.");
             }

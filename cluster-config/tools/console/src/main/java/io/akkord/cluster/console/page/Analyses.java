@@ -118,7 +118,7 @@ final class Analyses {
     private static Json thrown(Failure failure) {
         return Json.object()
                 .put("type", failure.type())
-                .put("message", Redaction.message(failure.message()))
+                .put("message", Redaction.text(failure.message()))
                 .put("stack", failure.frames())
                 .put("causes", failure.causes().stream().map(Analyses::thrown).toList());
     }

@@ -103,7 +103,8 @@ final class TimelinePicture {
     /** Lost workers and epochs first, as there may be more failures than fit. */
     private List<Json> marks() {
         return history.runs().marks().stream()
-                .sorted(Comparator.comparing(mark -> mark.kind() == Runs.Mark.Kind.TASK_FAILED))
+                .sorted(Comparator.comparing(
+                        mark -> mark.kind() == Runs.Mark.Kind.TASK_FAILED || mark.kind() == Runs.Mark.Kind.TRY_FAILED))
                 .limit(MOST_MARKS)
                 .sorted(Comparator.comparingLong(Runs.Mark::event))
                 .map(mark -> Json.object()

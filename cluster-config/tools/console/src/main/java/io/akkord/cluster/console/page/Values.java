@@ -1,6 +1,7 @@
 package io.akkord.cluster.console.page;
 
 import io.akkord.api.GraphNotFoundException;
+import io.akkord.api.internal.Redaction;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.console.run.GraphSource;
 import io.akkord.cluster.console.run.Run;
@@ -24,7 +25,13 @@ import java.util.stream.Stream;
 final class Values {
     private static final int MOST_OF_A_KIND = 20;
 
-    private record Named(String name, StoredValue value) {}
+    private record Named(String name, StoredValue value) {
+        Named {
+            value = Redaction.namesSecret(name)
+                    ? StoredValue.absent("It is hidden, because its name suggests a secret.")
+                    : value;
+        }
+    }
 
     private final Map<String, List<Named>> byKind = new LinkedHashMap<>();
 

@@ -61,13 +61,9 @@ public final class ValueText {
         } else if (value != null && value.getClass().isArray()) {
             writeAll("[", IntStream.range(0, Array.getLength(value)).iterator(), i -> write(Array.get(value, i)), "]");
         } else {
-            String plain = redacted(UnicodeText.abbreviate(String.valueOf(value), 2 * LONGEST, ""));
+            String plain = Redaction.text(UnicodeText.abbreviate(String.valueOf(value), 2 * LONGEST, ""));
             text.append(value instanceof String ? ValueView.json(plain) : plain);
         }
-    }
-
-    private static String redacted(String plain) {
-        return plain.contains("://") || Redaction.hasPassword(plain) ? Redaction.value(plain) : plain;
     }
 
     private void writeObject(String type, Object content) {
@@ -76,7 +72,7 @@ public final class ValueText {
             text.append(simple).append(' ');
             writeEntries(members, text::append);
         } else if (content instanceof String constant) {
-            text.append(constant.isEmpty() ? simple : redacted(constant));
+            text.append(constant.isEmpty() ? simple : Redaction.text(constant));
         } else {
             write(content);
         }

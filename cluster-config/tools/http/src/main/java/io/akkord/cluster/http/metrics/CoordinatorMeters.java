@@ -59,6 +59,10 @@ final class CoordinatorMeters {
                 "akkord.longest.retry.seconds",
                 "How long the task has been retried that has been failing longest.",
                 () -> statistics().retries().longest(System.currentTimeMillis()).toSeconds());
+        meters.gauge(
+                "akkord.longest.pause.seconds",
+                "The age of the oldest pause by an operator.",
+                () -> statistics().pauses().longest(System.currentTimeMillis()).toSeconds());
         meters.counter("akkord.journal.failures", "Writes to the journal that have failed.", () ->
                 (double) statistics().journal().failures());
     }

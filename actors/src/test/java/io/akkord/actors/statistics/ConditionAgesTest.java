@@ -8,9 +8,9 @@ import io.akkord.core.admin.StatusPrefix;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class RetryAgesTest {
+class ConditionAgesTest {
     private static final long MINUTE = 60_000;
-    private final RetryAges ages = new RetryAges();
+    private final ConditionAges ages = new ConditionAges(StatusPrefix::retryingSince);
 
     private static GraphStatus retrying(GraphStatus.State state) {
         return new GraphStatus(
