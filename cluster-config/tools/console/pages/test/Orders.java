@@ -53,12 +53,12 @@ public class Orders {
                 .ticks(Duration.ofMillis(20))
                 .map(Instant::toEpochMilli)
                 .start("clicks", JsonFiles.in(folder + "/clicks"), StreamOptions.DEFAULT.every(Duration.ofSeconds(2)));
-        Path sales = Files.writeString(folder.resolve("sales.csv"), "shop,cents\n" + "a,1\nb,2\nc,3\n".repeat(400));
+        Files.writeString(Path.of("sales.csv"), "shop,cents\n" + "a,1\nb,2\nc,3\n".repeat(400));
         Tables.in(akkord)
                 .withPartitionBytes(2_000)
-                .sql("select shop, sum(cents) as revenue\nfrom '" + sales + "'\ngroup by shop")
+                .sql("select shop, sum(cents) as revenue\nfrom 'sales.csv'\ngroup by shop")
                 .rows();
         akkord.submit("nightly-export", Task.call(Orders::export));
-        akkord.submit("order-of-ada", Task.call(Orders::fulfil, new Order(Readings.ODD + "ada", 1999), folder + "/bank"));
+        akkord.submit("order-of-ada", Task.call(Orders::fulfil, new Order(Readings.ODD + "ada", 1999), "bank"));
     }
 }

@@ -18,6 +18,7 @@ const JAVA = process.env.AKKORD_JAVA_OPTS ?? "-XX:TieredStopAtLevel=1";
 const env = { ...process.env, ODD_TEXT, AKKORD_NO_BUILD: "1", AKKORD_JAVA_OPTS: JAVA };
 const started: ChildProcess[] = [];
 
+/** Nodes and programs run in it, so that the pictures of the manual show relative paths. */
 export const directory = mkdtempSync(join(tmpdir(), "akkord-console-"));
 
 export async function akkord(...words: string[]): Promise<string> {
@@ -64,6 +65,7 @@ export function program(cluster: string, ...words: string[]): Promise<unknown> {
   return akkord("classpath").then((libraries) =>
     promisify(execFile)("java", [JAVA, "-cp", `${classes}:${withoutLargeJars(libraries)}`, ...words], {
       env: { ...env, AKKORD_CLUSTER: cluster || undefined },
+      cwd: directory,
     }),
   );
 }
@@ -77,7 +79,7 @@ export interface Running {
 
 /** A node or a console, once it has said where it is. */
 export async function start(...words: string[]): Promise<Running> {
-  const child = spawn(LAUNCHER, words, { env, stdio: ["ignore", "pipe", "ignore"] });
+  const child = spawn(LAUNCHER, words, { env, cwd: directory, stdio: ["ignore", "pipe", "ignore"] });
   const ended = once(child, "exit");
   started.push(child);
   for await (const line of createInterface(child.stdout)) {

@@ -40,8 +40,7 @@ let coordinator: Running;
 let worker: Running;
 let server: Running;
 
-const node = (...words: string[]) =>
-  start("node", "--directory", directory, "--set", "akkord.allow-code=off", ...words);
+const node = (...words: string[]) => start("node", "--directory", ".", "--set", "akkord.allow-code=off", ...words);
 const startCoordinator = (port: string) =>
   node("--role", "coordinator", "--port", port, "--http", "0", "--conf", users());
 const startWorker = () =>
