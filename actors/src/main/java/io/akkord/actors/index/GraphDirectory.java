@@ -1,5 +1,6 @@
 package io.akkord.actors.index;
 
+import akka.actor.Cancellable;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.DispatcherSelector;
@@ -30,6 +31,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -38,10 +40,12 @@ import java.util.stream.Stream;
 
 /**
  * Answers searches over all graphs that are kept. The first search reads the index into memory, and each later one reads
- * only the graphs that have changed. Graphs that rest are not asked. Searches take turns, so any thread may begin one.
+ * only the graphs that have changed. Graphs that rest are not asked. The memory is freed when nobody has searched for a while.
+ * Searches take turns, so any thread may begin one.
  */
 public final class GraphDirectory {
     private static final int AT_A_TIME = 256;
+    private static final Duration KEPT_FOR = Duration.ofMinutes(2);
     private static final Duration ANSWER_WITHIN = Duration.ofSeconds(3);
     private static final Duration INDEX_WITHIN = Duration.ofSeconds(15);
 
@@ -68,6 +72,7 @@ public final class GraphDirectory {
     private final Set<GraphId> awake = new LinkedHashSet<>();
     private GraphListing listing = new GraphListing();
     private boolean isInStep;
+    private Cancellable expiry = Cancellable.alreadyCancelled();
     private CompletionStage<?> last = CompletableFuture.allOf();
 
     public GraphDirectory(ActorSystem<?> system, Node node) {
@@ -79,15 +84,34 @@ public final class GraphDirectory {
         CompletionStage<AdminReply> answer = last.handleAsync(
                 (before, error) -> new AdminReply.Found(page(search)),
                 system.dispatchers().lookup(DispatcherSelector.blocking()));
-        last = answer;
+        last = answer.whenComplete((reply, error) -> {
+            expiry.cancel();
+            expiry = system.scheduler().scheduleOnce(KEPT_FOR, this::expire, system.executionContext());
+        });
         return answer;
+    }
+
+    private synchronized void expire() {
+        last = last.whenComplete((before, error) -> {
+            isInStep = false;
+            clear();
+            JournalIndex.of(system).forgetChanges();
+        });
+    }
+
+    private void clear() {
+        listing = new GraphListing(ThreadLocalRandom.current().nextLong());
+        awake.clear();
+        outdated.clear();
     }
 
     private Optional<GraphPage> page(AdminCommand.SearchGraphs search) {
         try {
-            takeChanges();
-            awake.stream().limit(ASKED_AGAIN).forEach(outdated::add);
-            update();
+            if (!isInStep || !listing.continues(search.cursor())) {
+                takeChanges();
+                awake.stream().limit(ASKED_AGAIN).forEach(outdated::add);
+                update();
+            }
             return Optional.of(listing.search(search.query(), search.cursor(), search.limit()));
         } catch (IndexUnusableException lasting) {
             return Optional.empty();
@@ -100,9 +124,7 @@ public final class GraphDirectory {
         isInStep = false;
         IndexChanges changes = await(JournalIndex.of(system).changes(fromStart));
         if (changes.isComplete()) {
-            listing = new GraphListing();
-            awake.clear();
-            outdated.clear();
+            clear();
             catalogued().map(GraphId::new).forEach(outdated::add);
         }
         changes.kept().stream().map(GraphId::ofKey).forEach(outdated::add);

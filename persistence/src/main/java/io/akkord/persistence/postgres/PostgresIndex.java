@@ -89,7 +89,7 @@ public final class PostgresIndex implements GraphIndex {
 
     private final JdbcBackend.DatabaseDef database;
     private final IndexTables tables;
-    private final HistoryEnds ends = new HistoryEnds();
+    private volatile HistoryEnds ends;
     private volatile boolean hasTables;
 
     /** Of the journal that this actor system writes. */
@@ -99,6 +99,7 @@ public final class PostgresIndex implements GraphIndex {
                 .database(plugin)
                 .database();
         this.tables = new IndexTables(plugin.getString("tables.event_journal.schemaName"));
+        this.ends = new HistoryEnds(tables);
     }
 
     @Override
@@ -131,7 +132,15 @@ public final class PostgresIndex implements GraphIndex {
 
     @Override
     public CompletionStage<IndexChanges> changes(boolean fromStart) {
-        return run(connection -> ends.changes(tables, connection, fromStart), this::refuse);
+        if (fromStart) {
+            forgetChanges();
+        }
+        return run(ends::changes, this::refuse);
+    }
+
+    @Override
+    public void forgetChanges() {
+        ends = new HistoryEnds(tables);
     }
 
     @SuppressWarnings("TypeParameterUnusedInFormals") // it never returns

@@ -31,9 +31,12 @@ public interface GraphIndex {
     /**
      * The graphs that have changed since the last call. It serves one reader, who waits for each answer.
      *
-     * @param fromStart whether the reader knows nothing, and so wants all graphs
+     * @param fromStart whether the reader knows nothing, or has missed an answer, and so wants all graphs
      */
     CompletionStage<IndexChanges> changes(boolean fromStart);
+
+    /** Frees what is kept of each graph for the reader of {@link #changes}, who must then begin from the start. */
+    default void forgetChanges() {}
 
     /** Has a graph that has ended count as ended at this later time. A crash may lose that. */
     CompletionStage<Void> used(GraphId graph, long millis);

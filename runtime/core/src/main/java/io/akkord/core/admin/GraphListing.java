@@ -7,6 +7,7 @@ import io.akkord.api.internal.QueryLabel;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.core.graph.Provenance;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,8 +18,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
-/** Holds graphs in memory and searches them. A search is one pass over all of them. For one thread at a time. */
+/** Holds graphs in memory and searches them. A search is one pass over all of them, unless it repeats the last query and no graph has changed. For one thread at a time. */
 public final class GraphListing implements GraphPage.Source {
     private static final int RECENTLY_ENDED = 20;
 
@@ -39,7 +41,7 @@ public final class GraphListing implements GraphPage.Source {
             if (cursor.isEmpty()) {
                 return new Place(Long.MAX_VALUE, "");
             }
-            String[] parts = cursor.split(" ", 2);
+            String[] parts = cursor.replaceFirst("^\\p{XDigit}+:", "").split(" ", 2);
             if (parts.length < 2 || !parts[0].matches("-?\\d{1,18}")) {
                 throw new IllegalArgumentException("no search has given this cursor; begin with the first page");
             }
@@ -84,8 +86,29 @@ public final class GraphListing implements GraphPage.Source {
         }
     }
 
+    /** The result of a query on all pages. */
+    private record Matches(
+            GraphQuery query, List<Place> places, List<Row> rows, Map<String, Integer> counts, int unanswered) {}
+
     private final Map<GraphId, Row> byId = new LinkedHashMap<>();
     private final TreeMap<Place, Row> rows = new TreeMap<>(Place.NEWEST_FIRST);
+
+    private final String mark;
+    private @Nullable Matches last;
+
+    public GraphListing() {
+        this(0);
+    }
+
+    /** Takes a number that tells the cursors of this listing from those of all others. */
+    public GraphListing(long identity) {
+        this.mark = Long.toHexString(identity) + ":";
+    }
+
+    /** Whether this listing gave the cursor to a reader of all pages, and so is at least as new as that search. */
+    public boolean continues(String cursor) {
+        return cursor.startsWith(mark);
+    }
 
     public void put(ListedGraph graph) {
         remove(graph.id());
@@ -95,6 +118,7 @@ public final class GraphListing implements GraphPage.Source {
     }
 
     public void remove(GraphId graph) {
+        last = null;
         Row row = byId.remove(graph);
         if (row != null) {
             rows.remove(row.place());
@@ -112,6 +136,25 @@ public final class GraphListing implements GraphPage.Source {
 
     @Override
     public GraphPage search(GraphQuery query, String cursor, int limit) {
+        Matches matches = last != null && last.query().equals(query) ? last : matches(query);
+        last = matches;
+        List<Row> found = matches.rows();
+        int at = Collections.binarySearch(matches.places(), Place.of(cursor), Place.NEWEST_FIRST);
+        int first = at < 0 ? -at - 1 : at + 1;
+        int end = first;
+        for (int bytes = 0; end < found.size() && end - first < Math.max(1, limit) && bytes < PAGE_BYTES; end++) {
+            bytes += found.get(end).bytes();
+        }
+        String from = limit == GraphPage.ALL_PAGES ? mark : "";
+        return new GraphPage(
+                found.subList(first, end).stream().map(Row::graph).toList(),
+                found.size(),
+                new TreeMap<>(matches.counts()),
+                end < found.size() ? from + found.get(end - 1).place().cursor() : "",
+                matches.unanswered());
+    }
+
+    private Matches matches(GraphQuery query) {
         Predicate<Row> isWanted = scope(query.scope()).and(filter(query));
         Map<String, Integer> counts = new TreeMap<>();
         List<Row> found = new ArrayList<>();
@@ -128,23 +171,7 @@ public final class GraphListing implements GraphPage.Source {
                 }
             }
         }
-        int first = firstBehind(Place.of(cursor), found);
-        int end = first;
-        for (int bytes = 0; end < found.size() && end - first < Math.max(1, limit) && bytes < PAGE_BYTES; end++) {
-            bytes += found.get(end).bytes();
-        }
-        return new GraphPage(
-                found.subList(first, end).stream().map(Row::graph).toList(),
-                found.size(),
-                counts,
-                end < found.size() ? found.get(end - 1).place().cursor() : "",
-                unanswered);
-    }
-
-    private static int firstBehind(Place cursor, List<Row> found) {
-        return (int) found.stream()
-                .takeWhile(row -> Place.NEWEST_FIRST.compare(row.place(), cursor) <= 0)
-                .count();
+        return new Matches(query, found.stream().map(Row::place).toList(), found, counts, unanswered);
     }
 
     /** The id of a long name ends in a hash, so the whole name is compared as an id too. */

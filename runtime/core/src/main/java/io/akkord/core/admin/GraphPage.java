@@ -15,21 +15,24 @@ import java.util.Map;
  */
 public record GraphPage(List<ListedGraph> graphs, int total, Map<String, Integer> counts, String next, int unanswered) {
 
+    /** The limit of a reader who fetches all pages at once. Its later pages need not be newer than its first one. */
+    static final int ALL_PAGES = Integer.MAX_VALUE;
+
     /** Gives the page behind a cursor. The empty cursor stands before the first page. */
     public interface Source {
         GraphPage search(GraphQuery query, String cursor, int limit);
 
         /** Gives the graphs of all pages. It searches again as long as that makes more graphs answer. */
         default GraphPage searchAll(GraphQuery query) {
-            GraphPage page = search(query, "", Integer.MAX_VALUE);
+            GraphPage page = search(query, "", ALL_PAGES);
             for (int before = Integer.MAX_VALUE; page.unanswered() > 0 && page.unanswered() < before; ) {
                 before = page.unanswered();
-                page = search(query, "", Integer.MAX_VALUE);
+                page = search(query, "", ALL_PAGES);
             }
             List<ListedGraph> all = new ArrayList<>(page.graphs());
             int unanswered = page.unanswered();
             while (!page.next().isEmpty()) {
-                page = search(query, page.next(), Integer.MAX_VALUE);
+                page = search(query, page.next(), ALL_PAGES);
                 all.addAll(page.graphs());
                 unanswered = Math.max(unanswered, page.unanswered());
             }

@@ -67,4 +67,18 @@ class GraphListingTest {
         assertThatThrownBy(listing.searchAll(JOBS.withText("ada"))::requireComplete)
                 .hasMessageContaining("1 of the graphs did not answer");
     }
+
+    @Test
+    void onlyTheListingThatBeganASearchOfAllPagesContinuesItWithoutAnUpdate() {
+        IntStream.range(0, 1_000).forEach(i -> put("order-" + i, i, GraphStatus.State.RUNNING, null));
+        String cursor = listing.search(JOBS, "", GraphPage.ALL_PAGES).next();
+        GraphListing other = new GraphListing(7);
+        other.put(listing.get(new GraphId("order-0")).orElseThrow());
+        other.put(listing.get(new GraphId("order-999")).orElseThrow());
+
+        assertThat(listing.continues(cursor)).isTrue();
+        assertThat(listing.continues(listing.search(JOBS, "", 50).next())).isFalse();
+        assertThat(other.continues(cursor)).isFalse();
+        assertThat(ids(other.search(JOBS, cursor, GraphPage.ALL_PAGES))).containsExactly("order-0");
+    }
 }

@@ -442,4 +442,69 @@ class JournalDaoTest {
                         Map.entry("later", IndexedState.OPEN),
                         Map.entry("half-deleted", IndexedState.DELETED));
     }
+
+    private static void assertChanges(GraphIndex index, List<String> kept, List<String> gone) {
+        IndexChanges changes = Results.await(index.changes(false));
+        assertThat(changes.isComplete()).isFalse();
+        assertThat(changes.kept()).containsExactlyInAnyOrderElementsOf(kept);
+        assertThat(changes.gone()).containsExactlyInAnyOrderElementsOf(gone);
+    }
+
+    @Test
+    void eachCoordinatorLearnsOnceOfEventsDeletionsAndNamesThatAreUsedAgain() {
+        List<GraphIndex> both = List.of(new PostgresIndex(system), new PostgresIndex(system));
+        failed("unchanged");
+        Life written = failed("written");
+        Life deleted = failed("deleted");
+        Life again = failed("again");
+        both.forEach(
+                index -> assertThat(Results.await(index.changes(true)).kept()).hasSize(4));
+
+        written.write(1).join();
+        prune(both.get(0), deleted.tombstone(Optional.empty()));
+        prune(both.get(0), again.tombstone(Optional.empty()));
+        failed("again");
+        failed("new");
+
+        for (GraphIndex index : both) {
+            assertChanges(index, List.of("written", "again", "new"), List.of("deleted"));
+            assertChanges(index, List.of(), List.of());
+        }
+    }
+
+    @Test
+    void anEventIsFoundThatIsCommittedAfterLaterOnes() throws Exception {
+        GraphIndex index = new PostgresIndex(system);
+        failed("slow");
+        Life fast = failed("fast");
+        Results.await(index.changes(true));
+        try (Connection slow = journal.connect("a test");
+                Statement statement = slow.createStatement()) {
+            slow.setAutoCommit(false);
+            statement.execute(
+                    "INSERT INTO " + journal.schema() + ".event_journal (persistence_id, sequence_number, writer,"
+                            + " event_ser_id, event_ser_manifest, event_payload) VALUES ('graph|slow', 3, '', 0, '', '')");
+            for (int event = 0; event < 3; event++) {
+                fast.write(event).join();
+                assertChanges(index, List.of("fast"), List.of());
+            }
+            slow.commit();
+        }
+        assertChanges(index, List.of("slow"), List.of());
+    }
+
+    @Test
+    void theHistoriesOfUnchangedGraphsAreNotReadUntilTheyAreForgotten() throws Exception {
+        GraphIndex index = new PostgresIndex(system);
+        failed("resting");
+        Life busy = failed("busy");
+        Results.await(index.changes(true));
+        // Only somebody who looks at the history again can notice this.
+        change("UPDATE %s.event_journal SET ordering = -ordering WHERE persistence_id = 'graph|resting'");
+        busy.write(1).join();
+        assertChanges(index, List.of("busy"), List.of());
+
+        index.forgetChanges();
+        assertThat(Results.await(index.changes(false)).kept()).containsExactlyInAnyOrder("resting", "busy");
+    }
 }

@@ -98,21 +98,34 @@ final class ListFilter {
     /** The graphs that match, in the order of their ids; empty if the cluster has no index to search. */
     Optional<List<GraphSummary>> searchIndex(ClusterAccess access) {
         GraphFilter filter = search();
+        long now = System.currentTimeMillis();
         GraphPage found;
         try {
-            found = access.admin()
-                    .searchAll(GraphQuery.of(isGiven() ? GraphQuery.Scope.ALL : GraphQuery.Scope.RECENT)
-                            .withPrefix(filter.prefix()));
+            found = access.admin().searchAll(query(filter.prefix(), now));
         } catch (ClusterVersionException withoutIndex) {
             return Optional.empty();
         }
-        long now = System.currentTimeMillis();
+
         return Optional.of((isGiven() ? found.requireComplete() : found.graphs())
                 .stream()
                         .sorted(Comparator.comparing(ListedGraph::id))
                         .map(ListedGraph::summary)
                         .filter(graph -> filter.accepts(graph.status()) && accepts(graph, now))
                         .toList());
+    }
+
+    /** It may find more than is wanted, because a text is not only looked for in the program. */
+    private GraphQuery query(String idPrefix, long nowMillis) {
+        // The index lists an unfinished graph under its condition, if it has one.
+        boolean wantsOpen = Stream.of(GraphStatus.State.values())
+                .anyMatch(state -> !state.isFinal() && states.contains(state.name()));
+        return new GraphQuery(
+                isGiven() ? GraphQuery.Scope.ALL : GraphQuery.Scope.RECENT,
+                program == null ? "" : program,
+                idPrefix,
+                wantsOpen ? Stream.concat(states.stream(), conditions()).toList() : states,
+                owner == null ? "" : owner,
+                since == null ? 0 : nowMillis - since.toMillis());
     }
 
     boolean accepts(GraphSummary graph, long nowMillis) {
