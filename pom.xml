@@ -205,6 +205,8 @@
     <argLine/>
     <!-- Modules with a jar for clients leave these out of their main classes. Records keep the names of their components anyway. -->
     <parameter.names>true</parameter.names>
+    <!-- The jars of akkord-client have no copy of their pom, because their size is limited. -->
+    <jar.descriptor>true</jar.descriptor>
   </properties>
 
   <dependencyManagement>
@@ -694,6 +696,7 @@
           <version>3.4.2</version>
           <configuration>
             <archive>
+              <addMavenDescriptor>${jar.descriptor}</addMavenDescriptor>
               <manifest>
                 <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
               </manifest>

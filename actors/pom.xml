@@ -115,7 +115,10 @@
                 <exclude>io/akkord/actors/index/**</exclude>
                 <exclude>io/akkord/actors/node/SpillLog*</exclude>
                 <exclude>io/akkord/actors/node/ServedResults*</exclude>
-                <exclude>**/package-info.class</exclude>
+                <exclude>io/akkord/actors/membership/JoinCheck*</exclude>
+                <exclude>io/akkord/actors/membership/LatestWorkers*</exclude>
+                <exclude>io/akkord/actors/membership/Trusting*</exclude>
+                <exclude>%regex[io/akkord/actors/(?!protocol|serialization).*package-info.class]</exclude>
               </excludes>
             </configuration>
           </execution>

@@ -16,6 +16,7 @@
   <properties>
     <!-- These tests often wait for timeouts, and most other modules wait for this one. -->
     <forkCount>3</forkCount>
+    <jar.descriptor>false</jar.descriptor>
   </properties>
 
   <dependencies>

@@ -14,6 +14,10 @@
   <name>Akkord: client</name>
   <description>For programs that only talk to a cluster: no journal, database, command line or simulator.</description>
 
+  <properties>
+    <jar.descriptor>false</jar.descriptor>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.akkord</groupId>

@@ -94,6 +94,11 @@
                 <exclude>io/akkord/cluster/settings/ReferenceComments*</exclude>
                 <exclude>**/package-info.class</exclude>
                 <exclude>io/akkord/cluster/tls/SecretArguments*</exclude>
+                <exclude>io/akkord/cluster/node/Akkord*</exclude>
+                <exclude>io/akkord/cluster/node/FileTrees*</exclude>
+                <exclude>io/akkord/cluster/monitor/HttpPort*</exclude>
+                <exclude>io/akkord/cluster/monitor/Measuring*</exclude>
+                <exclude>io/akkord/cluster/settings/LocalPlan*</exclude>
               </excludes>
             </configuration>
           </execution>

@@ -89,8 +89,7 @@ public final class Akkord {
     private static Session local(LocalOptions options, Class<?> program) {
         begin(program);
         ClientArtifact.refuse("Akkord.local()");
-        return ProgramClasses.startWith(options.instances(), () -> AkkordNode.startLocal(options.load()))
-                .sessionOf(program);
+        return Nodes.local(options, program);
     }
 
     /**
@@ -105,8 +104,7 @@ public final class Akkord {
     public static Session get(ActorSystem<?> system) {
         begin(CALLERS.getCallerClass());
         ClientArtifact.refuse("Akkord.get(system)");
-        AkkordExtension extension = AkkordExtension.get(system);
-        return new OwningSession(() -> extension.access().session(), () -> {});
+        return Nodes.beside(system);
     }
 
     /**
@@ -124,5 +122,18 @@ public final class Akkord {
     private static Session connect(List<HostPort> coordinators, Class<?> program) {
         begin(program);
         return ClusterClient.connect(SettingsFiles.load(), coordinators).sessionOf(program);
+    }
+
+    /** Keeps the classes that akkord-client lacks out of the outer class, on which reflection would otherwise fail. */
+    private static final class Nodes {
+        static Session local(LocalOptions options, Class<?> program) {
+            return ProgramClasses.startWith(options.instances(), () -> AkkordNode.startLocal(options.load()))
+                    .sessionOf(program);
+        }
+
+        static Session beside(ActorSystem<?> system) {
+            AkkordExtension extension = AkkordExtension.get(system);
+            return new OwningSession(() -> extension.access().session(), () -> {});
+        }
     }
 }
