@@ -95,6 +95,8 @@
                 <exclude>**/package-info.class</exclude>
                 <exclude>io/akkord/cluster/tls/SecretArguments*</exclude>
                 <exclude>io/akkord/cluster/node/Akkord*</exclude>
+                <exclude>io/akkord/cluster/node/ActorEntry*</exclude>
+                <exclude>io/akkord/cluster/monitor/NodeStatus*</exclude>
                 <exclude>io/akkord/cluster/node/FileTrees*</exclude>
                 <exclude>io/akkord/cluster/monitor/HttpPort*</exclude>
                 <exclude>io/akkord/cluster/monitor/Measuring*</exclude>

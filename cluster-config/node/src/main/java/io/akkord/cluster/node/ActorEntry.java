@@ -3,22 +3,14 @@ package io.akkord.cluster.node;
 import akka.actor.typed.ActorSystem;
 import io.akkord.actors.NodeRuntime;
 import io.akkord.actors.RemoteSession;
-import io.akkord.actors.client.ClusterSession;
-import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.actors.worker.WorkerHost;
-import io.akkord.api.GraphId;
-import io.akkord.api.GraphStatus;
 import io.akkord.api.Results;
-import io.akkord.api.Session;
 import io.akkord.cluster.monitor.Measuring;
 import io.akkord.cluster.monitor.NodeStatus;
-import io.akkord.cluster.settings.AccessSettings;
 import io.akkord.cluster.settings.HostPort;
-import io.akkord.core.explain.Explanation;
-import io.akkord.execution.handshake.Handshake;
 import io.akkord.persistence.store.StoredVersion;
 import java.util.List;
 import java.util.Optional;
@@ -75,7 +67,7 @@ final class ActorEntry implements NodeActors {
 
         @Override
         public ClusterAccess access() {
-            return new AccessOf(runtime.session());
+            return new SessionAccess(runtime.session());
         }
 
         @Override
@@ -121,34 +113,6 @@ final class ActorEntry implements NodeActors {
         }
     }
 
-    private record AccessOf(ClusterSession cluster) implements ClusterAccess {
-        @Override
-        public Session session() {
-            return cluster;
-        }
-
-        @Override
-        public CompletionStage<List<GraphStatus>> graphs() {
-            return cluster.recentGraphs();
-        }
-
-        @Override
-        public CompletionStage<Optional<List<String>>> askToLeave(String node) {
-            return cluster.askToLeave(node);
-        }
-
-        @Override
-        public CompletionStage<Explanation> explain(GraphId graph, String task) {
-            return cluster.explain(graph, task);
-        }
-
-        @Override
-        public void close() {
-            cluster.endCalls().toCompletableFuture().join();
-            cluster.close();
-        }
-    }
-
     private static Optional<WorkerHost> workerOf(Optional<Host> host) {
         return host.map(each -> ((HostOf) each).worker());
     }
@@ -188,15 +152,5 @@ final class ActorEntry implements NodeActors {
     @Override
     public CompletionStage<Optional<String>> misfit(ActorSystem<?> system, HostPort coordinator) {
         return RemoteSession.misfit(system, coordinator.toString());
-    }
-
-    @Override
-    public ClusterAccess connect(ActorSystem<?> system, List<HostPort> coordinators, Handshake handshake) {
-        return new AccessOf(RemoteSession.connect(
-                system,
-                system.name(),
-                coordinators.stream().map(HostPort::toString).toList(),
-                handshake,
-                AccessSettings.pass(system.settings().config(), Addresses.of(system))));
     }
 }

@@ -63,11 +63,8 @@ public final class ClusterClient implements ClusterAccess {
             }
             return new ClusterClient(
                     system,
-                    new ActorEntry()
-                            .connect(
-                                    system,
-                                    addresses,
-                                    plan.settings().transfer().handshake()));
+                    SessionAccess.connect(
+                            system, addresses, plan.settings().transfer().handshake()));
         } catch (RuntimeException e) {
             ActorSystems.abandon(system);
             throw e;

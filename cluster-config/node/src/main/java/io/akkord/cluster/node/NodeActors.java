@@ -5,9 +5,7 @@ import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.cluster.monitor.NodeStatus;
 import io.akkord.cluster.settings.HostPort;
-import io.akkord.execution.handshake.Handshake;
 import io.akkord.persistence.store.StoredVersion;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -80,7 +78,4 @@ interface NodeActors {
 
     /** Why a cluster and this node must exchange nothing, if their builds do not fit; empty too if it does not answer. */
     CompletionStage<Optional<String>> misfit(ActorSystem<?> system, HostPort coordinator);
-
-    /** A client outside the cluster. */
-    ClusterAccess connect(ActorSystem<?> system, List<HostPort> coordinators, Handshake handshake);
 }

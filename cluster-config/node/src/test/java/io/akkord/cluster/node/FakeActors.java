@@ -9,8 +9,6 @@ import io.akkord.api.Session;
 import io.akkord.cluster.monitor.NodeStatus;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.core.explain.Explanation;
-import io.akkord.execution.handshake.Handshake;
-import io.akkord.execution.handshake.SecretHandshake;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
@@ -73,7 +71,7 @@ final class FakeActors implements NodeActors {
         return new Running() {
             @Override
             public ClusterAccess access() {
-                return connect(system, List.of(), SecretHandshake.ofThisProcess());
+                return emptyAccess();
             }
 
             @Override
@@ -121,8 +119,7 @@ final class FakeActors implements NodeActors {
         return CompletableFuture.completedFuture(Optional.empty());
     }
 
-    @Override
-    public ClusterAccess connect(ActorSystem<?> system, List<HostPort> coordinators, Handshake handshake) {
+    private static ClusterAccess emptyAccess() {
         return new ClusterAccess() {
             @Override
             public Session session() {

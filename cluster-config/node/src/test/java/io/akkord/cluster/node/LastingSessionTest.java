@@ -13,9 +13,7 @@ import io.akkord.cluster.settings.ConfigLayers;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.cluster.settings.NodePlan;
 import io.akkord.cluster.settings.SettingsReader;
-import io.akkord.execution.handshake.Handshake;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -59,11 +57,6 @@ class LastingSessionTest {
         @Override
         public CompletionStage<Optional<String>> misfit(ActorSystem<?> system, HostPort coordinator) {
             return entry.misfit(system, coordinator);
-        }
-
-        @Override
-        public ClusterAccess connect(ActorSystem<?> system, List<HostPort> coordinators, Handshake handshake) {
-            return entry.connect(system, coordinators, handshake);
         }
     };
 
