@@ -100,8 +100,8 @@ class RestartedWorkflowsTest {
                 assertThat(ended).hasMessageContaining("has ended");
             }
             assertThat(session.attach("offer", String.class).await()).isEqualTo("expired");
-            assertThat(Statuses.awaitMessage(session.attach("dunning"), "has failed 1 of 3 tries"))
-                    .isEqualTo(pause);
+            // Until the node's worker has registered, the message also says that there is no worker.
+            Statuses.awaitExactMessage(session.attach("dunning"), pause);
             assertThat(LEDGER).containsExactly("declined");
         }
     }

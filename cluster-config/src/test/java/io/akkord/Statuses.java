@@ -19,6 +19,11 @@ final class Statuses {
                 .orElseThrow();
     }
 
+    /** Waits until the message is exactly this text. */
+    static void awaitExactMessage(GraphHandle<?> graph, String text) {
+        await(graph, status -> status.message().orElse("").equals(text));
+    }
+
     static void awaitTasks(GraphHandle<?> graph, int count) {
         await(graph, status -> status.tasks() >= count);
     }
