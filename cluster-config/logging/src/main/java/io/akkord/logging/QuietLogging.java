@@ -33,6 +33,7 @@ public final class QuietLogging extends ContextAwareBase implements Configurator
 
     private static final List<String> CONNECTIONS = List.of(
             "akka.stream.Materializer",
+            "akka.stream.impl.io.TLSActor",
             "akka.remote.artery.Association",
             "org.apache.kafka.clients.NetworkClient",
             "org.apache.kafka.clients.producer.internals.Sender");
