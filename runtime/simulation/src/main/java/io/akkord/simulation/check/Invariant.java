@@ -14,8 +14,10 @@ public enum Invariant {
     COUNTS_ARE_RIGHT,
     /** Replay of the journal, and a snapshot of it, give the live state byte for byte. */
     REPLAY_EQUALS_LIVE,
-    /** No worker and no client is told of anything before the journal holds it. */
+    /** No worker in another process and no client is told of anything before the journal holds it. */
     COMMITTED_BEFORE_TOLD,
+    /** No client, no impure task and no other graph sees an event that is held back from the journal, or what follows from it. */
+    HELD_IS_UNSEEN,
     /** Every prefix of the journal is closed under dependencies. */
     PREFIX_IS_CLOSED,
     /** A task is recorded once, under the epoch and attempt that follow the ones before. */

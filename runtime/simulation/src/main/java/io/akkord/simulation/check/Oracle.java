@@ -1,5 +1,6 @@
 package io.akkord.simulation.check;
 
+import java.util.function.IntPredicate;
 import static io.akkord.simulation.check.Checks.require;
 
 import java.util.BitSet;
@@ -28,7 +29,12 @@ public final class Oracle {
         impureRuns.put(run(task, value.digest()), value.number());
     }
 
-    /** The journal has the completion of an impure task. */
+    /** Forgets what was expected of other tasks, which may have followed from completions that were never committed. */
+    void keepOnly(IntPredicate recorded) {
+        known.stream().filter(recorded.negate()).boxed().toList().forEach(known::clear);
+    }
+
+    /** The journal has the completion of an impure task, or its process holds it. */
     void impureRecorded(int task, int digest) {
         Long number = impureRuns.get(run(task, digest));
         require(

@@ -1,5 +1,6 @@
 package io.akkord.simulation.cluster;
 
+import io.akkord.core.supervisor.decision.Decision;
 import io.akkord.core.liveness.LeaseAnswer;
 import io.akkord.core.liveness.SleeplessTime;
 import io.akkord.core.liveness.WorkerInfo;
@@ -88,6 +89,21 @@ public class Seams {
 
     /** Whether instructions are carried out only once the facts of their decision are durable. */
     public boolean waitsForCommit() {
+        return true;
+    }
+
+    /** Whether a decision in a single process is carried out before its commit. */
+    public boolean runsAhead(Decision decision, boolean isAllowed) {
+        return isAllowed;
+    }
+
+    /** Whether an answer to a client has the held events committed first. */
+    public boolean commitsForAnswers() {
+        return true;
+    }
+
+    /** Whether a supervisor takes over the events that its predecessor in the same process held. */
+    public boolean inheritsHeldEvents() {
         return true;
     }
 

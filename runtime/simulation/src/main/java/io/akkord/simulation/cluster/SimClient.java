@@ -34,8 +34,9 @@ public final class SimClient {
 
     public void start() {
         load();
-        next(0);
-        if (open && world.plan().changesFutures()) {
+        // A local session is handed out when its worker has registered.
+if (world.plan().isOneProcess()) { world.time().after(100 * SimRandom.MILLI, () -> next(0)); } else { next(0); }
+if (open && world.plan().changesFutures()) {
             new SimFutures(world, this::supervisor).start();
         }
         if (world.plan().cancelled()) {
@@ -68,7 +69,9 @@ public final class SimClient {
         if (supervisor == null) {
             return;
         }
-        if (index < parts.size()) {
+        if (world.plan().isOneProcess() && !open && index == 0) {
+supervisor.tell(() -> call(supervisor, mine));
+} else if (index < parts.size()) {
             supervisor.tell(() -> {
                 int wanted = supervisor.scheduler().part(segment, index, parts.get(index));
                 answer(supervisor, mine, () -> next(Math.min(wanted, parts.size())));
@@ -81,7 +84,14 @@ public final class SimClient {
         }
     }
 
-    private SubmissionReply close(GraphScheduler scheduler) {
+    /** Sends the whole graph at once, as a caller does that waits for the result. */
+private void call(SimSupervisor supervisor, long toRequest) {
+for (int index = 0; index < parts.size(); index++) { supervisor.scheduler().part(0, index, parts.get(index)); }
+SubmissionReply reception = close(supervisor.scheduler());
+supervisor.afterNextCommit(reply(toRequest, () -> closed(reception)));
+}
+
+private SubmissionReply close(GraphScheduler scheduler) {
         return segment == 0
                 ? scheduler.submit(
                         parts.size(),
@@ -94,11 +104,10 @@ public final class SimClient {
     }
 
     private void answer(SimSupervisor supervisor, long toRequest, Runnable then) {
-        supervisor.afterRecord(() -> world.time().after(world.dice().nanos(SimRandom.MILLI), () -> {
-            if (request == toRequest) {
-                then.run();
-            }
-        }));
+        supervisor.afterRecord(reply(toRequest, then)); }
+
+private Runnable reply(long toRequest, Runnable then) {
+return () -> world.time().after(world.dice().nanos(SimRandom.MILLI), () -> { if (request == toRequest) { then.run(); } });
     }
 
     private void closed(SubmissionReply reception) {

@@ -1,5 +1,6 @@
 package io.akkord.simulation.cluster;
 
+import io.akkord.core.supervisor.RunAhead;
 import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.core.collection.ByteList;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One life of the graph's supervisor, as the event-sourced actor has it: while facts are being made durable everything
- * that arrives waits, and what a decision instructs is carried out only behind its facts.
+ * that arrives waits, and what a decision instructs is carried out only after its facts, unless {@link RunAhead} allows it.
  */
 public final class SimSupervisor {
 
@@ -39,7 +40,13 @@ public final class SimSupervisor {
     private final SimLinks links;
     private final ArrayDeque<Runnable> stash = new ArrayDeque<>();
     private final List<Runnable> afterRecord = new ArrayList<>();
-    private boolean over;
+    
+/** The replies that wait for a commit without asking for one. */
+private final List<Runnable> deferred = new ArrayList<>();
+
+private final RunAhead ahead;
+private boolean commitDue;
+private boolean over;
     private boolean committing;
     private boolean decideAsked;
 
@@ -47,7 +54,13 @@ public final class SimSupervisor {
         this.world = world;
         this.home = home;
         this.state = world.journal().replay();
-        this.truth = new StateInspector(state);
+        this.ahead = new RunAhead(state.view());
+if (world.seams().inheritsHeldEvents()) {
+world.held().events().forEach(state::apply);
+ahead.hold(world.held().events());
+commitDue = ahead.isHolding();
+}
+this.truth = new StateInspector(state);
         this.scheduler = new GraphScheduler(state, world.plan().settings());
         this.links = new SimLinks(world, scheduler);
         scheduler.raiseVersion(world.version());
@@ -65,7 +78,7 @@ public final class SimSupervisor {
     /** Whatever it was doing; what it has recorded so far is what the next life will find. */
     void end() {
         over = true;
-        if (!committing && !decideAsked && world.plan().checksAll()) {
+        if (!committing && !decideAsked && !ahead.isHolding() && world.plan().checksAll()) {
             StateChecks.checkReplay(world, state);
         }
     }
@@ -106,7 +119,10 @@ public final class SimSupervisor {
         afterRecord.add(reply);
     }
 
-    private void tick() {
+    /** As {@link #afterRecord}, for a caller that waits for the graph's result anyway. */
+void afterNextCommit(Runnable reply) { deferred.add(reply); }
+
+private void tick() {
         home.after(100 * SimRandom.MILLI, () -> {
             if (!over) {
                 links.tick();
@@ -164,9 +180,11 @@ public final class SimSupervisor {
         }
         scheduler.raiseVersion(world.version());
         compactIfDue();
-        Decision decision = scheduler.decide(
-                home.awakeTime(), world.seams().decidesAt(world.time().wallMillis()));
-        if (decision.events().isEmpty()) {
+        Decision fresh = scheduler.decide(home.awakeTime(), world.seams().decidesAt(world.time().wallMillis()));
+if (runsAhead(fresh)) { hold(fresh); return; }
+commitDue = false;
+Decision decision = ahead.withHeld(fresh);
+if (decision.events().isEmpty()) {
             carryOut(decision);
             return;
         }
@@ -179,8 +197,25 @@ public final class SimSupervisor {
         home.after(world.delay(commit, commit), () -> committed(decision));
     }
 
-    private void compactIfDue() {
-        if (scheduler.compaction().isDue(world.plan().compaction())) {
+    private boolean runsAhead(Decision decision) {
+return world.plan().isOneProcess() && !commitDue && (ahead.isHolding() || !decision.events().isEmpty())
+ && (afterRecord.isEmpty() || !world.seams().commitsForAnswers())
+ && world.seams().runsAhead(decision, ahead.allows(decision));
+}
+
+private void hold(Decision decision) {
+if (!ahead.isHolding()) {
+home.after(RunAhead.LIMIT.toNanos(), () -> tell(() -> commitDue = true));
+}
+decision.events().forEach(event -> SimTrace.log(world, () -> "holds " + SimTrace.show(event)));
+ahead.hold(decision.events());
+decision.events().forEach(world.held()::add);
+instruct(decision);
+answer(afterRecord);
+}
+
+private void compactIfDue() {
+        if (!ahead.isHolding() && scheduler.compaction().isDue(world.plan().compaction())) {
             Map<Integer, byte[]> carried = new TreeMap<>();
             for (int task : scheduler.compaction().wanted()) {
                 carried.put(
@@ -203,7 +238,7 @@ public final class SimSupervisor {
         if (over) {
             return;
         }
-        world.journal().commit(decision.events());
+        world.journal().commit(decision.events()); ahead.committed(); world.held().committed();
         if (!world.plan().isExact()) {
             decision.events().forEach(world.blame()::accept);
         }
@@ -234,9 +269,11 @@ public final class SimSupervisor {
         if (decision.events().isEmpty() || world.seams().waitsForCommit()) {
             instruct(decision);
         }
-        List<Runnable> replies = List.copyOf(afterRecord);
-        afterRecord.clear();
-        replies.forEach(Runnable::run);
+        answer(afterRecord); answer(deferred); }
+
+private void answer(List<Runnable> waiting) {
+List<Runnable> replies = List.copyOf(waiting); waiting.clear();
+for (Runnable reply : replies) { world.held().answersClient(); reply.run(); }
     }
 
     private void instruct(Decision decision) {
@@ -276,7 +313,7 @@ public final class SimSupervisor {
             for (int task : recorded.tasks()) {
                 require(
                         Invariant.COMMITTED_BEFORE_TOLD,
-                        world.journal().rules().isRecorded(task),
+                        world.journal().rules().isRecorded(task) || world.held().hasCompletion(task),
                         () -> "task " + task + " is acknowledged before it is recorded");
             }
         }

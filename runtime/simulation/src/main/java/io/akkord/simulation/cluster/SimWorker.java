@@ -1,5 +1,6 @@
 package io.akkord.simulation.cluster;
 
+import java.util.Optional;
 import io.akkord.core.message.ToPeer;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
@@ -59,7 +60,7 @@ public final class SimWorker extends SimProcess {
     @Override
     public void die() {
         world.deaths().died(this, port.running(0));
-        super.die();
+        super.die(); if (world.plan().isOneProcess()) { Optional.ofNullable(world.coordinator()).ifPresent(SimCoordinator::killSupervisor); world.held().lost(); }
     }
 
     /** Whether it runs the graph with the new code. */

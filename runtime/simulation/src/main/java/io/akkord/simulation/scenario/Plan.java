@@ -94,6 +94,11 @@ public record Plan(
         return !isExact() && seed % 6 == 0;
     }
 
+    /** In three quarters of the schedules with one worker, it shares its process with the coordinator, and runs ahead of commits. */
+    public boolean isOneProcess() {
+        return checksAll() && !isExact() && cluster.workers() == 1 && seed / 16 % 4 != 0;
+    }
+
     /** In every seventh schedule the client of an open graph cancels and retries futures. */
     public boolean changesFutures() {
         return checksAll() && !isExact() && seed % 7 == 3;

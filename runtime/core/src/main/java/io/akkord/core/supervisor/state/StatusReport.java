@@ -1,5 +1,7 @@
 package io.akkord.core.supervisor.state;
 
+import java.util.List;
+import java.util.ArrayList;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.GraphStatus.State;
@@ -43,16 +45,11 @@ public final class StatusReport {
                         "it was cancelled (" + reason + ") and is cleaning up, which akkord cancel --force would stop");
         Optional<String> unread =
                 state.isEnded() || waits.isPresent() ? state.waits().unreadSignals() : Optional.empty();
-        return Stream.of(
-                        state.pause(),
-                        RetryReport.message(state),
-                        Optional.of(state.message()).filter(text -> !text.isEmpty()),
-                        cleaning,
-                        waits,
-                        unread)
-                .flatMap(Optional::stream)
-                .distinct()
-                .reduce((first, second) -> first + "; " + second);
+        List<String> parts = new ArrayList<>();
+for (Optional<String> part : List.of(state.pause(), RetryReport.message(state), Optional.of(state.message()).filter(text -> !text.isEmpty()), cleaning, waits, unread)) {
+if (part.isPresent() && !parts.contains(part.get())) { parts.add(part.get()); }
+}
+return parts.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", parts));
     }
 
     private static State stateOf(GraphView state) {

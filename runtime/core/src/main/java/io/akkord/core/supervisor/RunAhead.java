@@ -1,0 +1,194 @@
+package io.akkord.core.supervisor;
+
+import java.util.concurrent.TimeUnit;
+import io.akkord.core.message.Completions;
+import io.akkord.core.supervisor.state.TaskTable;
+import io.akkord.core.supervisor.decision.Decision;
+import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.message.ToWorker;
+import java.util.List;
+import io.akkord.core.supervisor.decision.Instruction;
+import io.akkord.core.replay.Markers;
+import java.time.Duration;
+import java.util.ArrayList;
+import io.akkord.core.graph.CompiledGraph;
+import io.akkord.api.TaskOptions;
+import io.akkord.core.collection.IntList;
+/**
+ * Decides which decisions are carried out before their events are committed, and holds these events until the next commit. It is
+ * only for a graph whose single worker shares the supervisor's process. Two cases qualify: a small, pure graph whose caller waits
+ * for nothing but its result, and the completion of a short task that lets only pure tasks continue.
+ *
+ * <p>The worker treats held events as recorded. They must therefore last as long as the process: a supervisor that stops passes
+ * them to its successor. Not safe for use by several threads.
+ */
+public final class RunAhead {
+
+    /** Held events are committed after this time. A task that has run for longer is not worth the risk of running it again. */
+    public static final Duration LIMIT = Duration.ofMillis(10);
+
+    /** More tasks than this share their commits anyway. */
+    private static final int MOST_TASKS = 64;
+
+    private final GraphView state;
+    private final List<GraphEvent> held = new ArrayList<>();
+    private int operationsSeen;
+    private boolean usesLibrary;
+
+    /** The tasks that may continue because of the decision that is being examined. */
+    private final IntList continuing = new IntList();
+
+    public RunAhead(GraphView state) {
+        this.state = state;
+    }
+
+    /** Whether nothing outside of this process can see a decision that was just made. */
+    public boolean allows(Decision decision) {
+        if (!state.isSubmitted() || state.isEnded() || !state.isSealed() || held.size() > MOST_TASKS || usesLibrary()) {
+            return false;
+        }
+        continuing.clear();
+        boolean isNew = state.eventNumber() == held.size() + decision.events().size();
+        if (isNew && !includeAllTasks()) {
+            return false;
+        }
+        for (GraphEvent event : decision.events()) {
+            if (!(event instanceof GraphEvent.TasksCompleted completed ? mayHold(completed.completions()) : isNew && isOpening(event))) {
+                return false;
+            }
+        }
+        for (Instruction instruction : decision.instructions()) {
+            if (!(instruction instanceof Instruction.Send send ? maySend(send.message(), isNew) : isNew && instruction instanceof Instruction.OpenLink)) {
+                return false;
+            }
+        }
+        return (isHolding() || !continuing.isEmpty()) && onlyPureTasksContinue();
+    }
+
+    /** The libraries' pure tasks write files under names that impure tasks have chosen, and rely on the journal to know them. */
+    private boolean usesLibrary() {
+        for (; !usesLibrary && operationsSeen < state.graph().operationCount(); operationsSeen++) {
+            OperationSpec operation = state.graph().operationAt(operationsSeen);
+            usesLibrary = operation.fingerprint() == 0 && operation.className().startsWith("io.akkord.");
+        }
+        return usesLibrary;
+    }
+
+    private boolean includeAllTasks() {
+        for (int task = 0; task < state.tasks().count(); task++) {
+            if (!include(task)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Later dispatches are always committed, so that a task which ends its process can be blamed for that. */
+    private static boolean isOpening(GraphEvent event) {
+        return event instanceof GraphEvent.EpochStarted
+                || event instanceof GraphEvent.GraphPart
+                || event instanceof GraphEvent.GraphSubmitted
+                || event instanceof GraphEvent.WorkerSeen
+                || event instanceof GraphEvent.WorkerAdopted
+                || event instanceof GraphEvent.TasksDispatched;
+    }
+
+    /**
+     * Returned tasks could get other numbers after a crash, a client waits for an output, and a body acts on another graph as soon as
+     * its marker has completed. The readers of a pure result need no check, because they never wait for its commit.
+     */
+    private boolean mayHold(Completions completions) {
+        if (completions.count() > MOST_TASKS) {
+            return false;
+        }
+        for (int row = 0; row < completions.count(); row++) {
+            int task = completions.tasks()[row];
+            if (TimeUnit.MICROSECONDS.toNanos(completions.runMicros()[row]) > LIMIT.toNanos()
+                    || state.grows(task)
+                    || state.tasks().has(task, TaskTable.OUTPUT)
+                    || Markers.isAction(state.graph().operation(task))
+                    || (state.graph().options(task).impure() && !includeReadersOf(task))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean maySend(ToWorker message, boolean isNew) {
+        if (message instanceof ToWorker.Answer answer) {
+            return answer.failure().isEmpty()
+                    && answer.result() >= 0
+                    && !Markers.isAction(state.graph().operation(answer.result()))
+                    && include(answer.call().task());
+        }
+        return (isNew && !(message instanceof ToWorker.MayLeave))
+                || message instanceof ToWorker.Recorded
+                || message instanceof ToWorker.Release
+                || message instanceof ToWorker.RemainingWork;
+    }
+
+    /** The worker passes pure results on by itself, so the readers of a continuing task continue too. */
+    private boolean onlyPureTasksContinue() {
+        for (int index = 0; index < continuing.size(); index++) {
+            int task = continuing.get(index);
+            TaskOptions options = state.graph().options(task);
+            if (options.impure() || !options.limits().isEmpty() || state.deaths().count(task) > 0 || !includeReadersOf(task)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private boolean includeReadersOf(int task) {
+        CompiledGraph graph = state.graph();
+        for (int edge = graph.firstDependent(task); edge >= 0; edge = graph.nextDependent(edge)) {
+            int reader = graph.dependent(edge);
+            if (state.tasks().has(reader, TaskTable.DISPATCHED) && !include(reader)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns false if there are too many. */
+    private boolean include(int task) {
+        for (int index = 0; index < continuing.size(); index++) {
+            if (continuing.get(index) == task) {
+                return true;
+            }
+        }
+        continuing.add(task);
+        return continuing.size() <= MOST_TASKS;
+    }
+
+    /** Keeps events that are applied to the state until the next commit. */
+    public void hold(List<GraphEvent> events) {
+        held.addAll(events);
+    }
+
+    public boolean isHolding() {
+        return !held.isEmpty();
+    }
+
+    /** The events that the worker relies on, and whose commit is not confirmed. */
+    public List<GraphEvent> held() {
+        return List.copyOf(held);
+    }
+
+    /** The decision as it has to be committed, with the held events before its own. */
+    public Decision withHeld(Decision decision) {
+        if (held.isEmpty()) {
+            return decision;
+        }
+        List<GraphEvent> events = new ArrayList<>(held);
+        events.addAll(decision.events());
+        return new Decision(events, decision.instructions());
+    }
+
+    /** The journal has confirmed what {@link #withHeld} returned. */
+    public void committed() {
+        held.clear();
+    }
+}

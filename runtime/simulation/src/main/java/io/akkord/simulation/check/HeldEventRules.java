@@ -1,0 +1,88 @@
+package io.akkord.simulation.check;
+
+import java.util.List;
+import io.akkord.core.replay.Markers;
+import java.util.BitSet;
+import java.util.ArrayList;
+import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.worker.state.TaskRow;
+import java.util.Arrays;
+import static io.akkord.simulation.check.Checks.require;
+
+/** The events that a single process has acted on and not yet committed. It checks that only pure tasks see them. */
+public final class HeldEventRules {
+
+    private final Tasks tasks; private final Oracle oracle; private final JournalRules journal;
+    private final List<GraphEvent> events = new ArrayList<>();
+
+    /** The tasks whose completions are held. */
+    private final BitSet completed = new BitSet();
+
+    /** The tasks whose results could be different after a crash, as they are impure and held or have read such a result. */
+    private final BitSet speculative = new BitSet();
+
+    public HeldEventRules(Tasks tasks, Oracle oracle, JournalRules journal) { this.tasks = tasks; this.oracle = oracle; this.journal = journal;
+    }
+
+    public List<GraphEvent> events() {
+        return List.copyOf(events);
+    }
+
+    public boolean hasCompletion(int task) {
+        return completed.get(task);
+    }
+
+    public void add(GraphEvent event) {
+        events.add(event);
+        if (event instanceof GraphEvent.TasksCompleted batch) {
+            for (int row = 0; row < batch.completions().count(); row++) {
+                complete(batch.completions().tasks()[row], batch.completions().digests()[row]);
+            }
+        }
+    }
+
+    private void complete(int task, int digest) {
+        completed.set(task);
+        if (tasks.kind(task).isImpure()) {
+            speculative.set(task);
+            if (tasks.isPredictable()) {
+                oracle.impureRecorded(task, digest);
+            }
+        }
+    }
+
+    /** A body begins, or continues after a call, with these results. */
+    public void begins(TaskRow row, int[] read) {
+        if (events.isEmpty() || row.isGone()) {
+            return;
+        }
+        int task = row.task();
+        if (Arrays.stream(read).anyMatch(speculative::get)) {
+            speculative.set(task);
+        }
+        boolean isAnswered = row.waited != null && Arrays.stream(read).anyMatch(completed::get);
+        boolean seesHeld = isAnswered || speculative.get(task) || row.attempt() > journal.attempt(task);
+        boolean acts = row.waited != null && Arrays.stream(read).mapToObj(tasks::operation).anyMatch(Markers::isAction);
+        require(
+                Invariant.HELD_IS_UNSEEN,
+                !seesHeld || !(acts || tasks.kind(task).isImpure()),
+                () -> "task " + task + " is seen outside, and depends on events that are not committed");
+    }
+
+    public void answersClient() {
+        require(Invariant.HELD_IS_UNSEEN, events.isEmpty(), () -> "a client is answered while events are held");
+    }
+
+    public void committed() {
+        events.clear();
+        completed.clear();
+        speculative.clear();
+    }
+
+    /** The process has ended, with its supervisor. */
+    public void lost() {
+        
+        oracle.keepOnly(journal::isRecorded);
+        committed();
+    }
+}
