@@ -1,5 +1,6 @@
 package io.akkord.actors;
 
+import io.akkord.actors.entity.UncommittedEvents;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
@@ -86,7 +87,7 @@ public final class NodeRuntime implements AutoCloseable {
     private final @Nullable TransferServer ownTransferServer;
     private final LatestWorkers workers = new LatestWorkers();
     private final AbandonedGraphs leftovers;
-    private final ClusterVersions versions;
+    private final UncommittedEvents uncommitted; private final ClusterVersions versions;
     private final Optional<GraphIndex> index;
     private final GatewaySession session;
     private final ActorRef<CatalogueCommand> catalogue;
@@ -102,7 +103,7 @@ public final class NodeRuntime implements AutoCloseable {
             Optional<NodeRuntime> before) {
         this.system = system;
         this.settings = settings;
-        this.leftovers = leftovers;
+        this.leftovers = leftovers; this.uncommitted = before.map(earlier -> earlier.uncommitted).orElseGet(UncommittedEvents::new);
         this.roles = Set.copyOf(system.settings().config().getStringList("akka.cluster.roles"));
         this.index = roles.contains(NodeSettings.COORDINATOR) ? Optional.of(JournalIndex.of(system)) : Optional.empty();
         before.ifPresent(earlier -> ClusterVersions.get(system).follow(earlier.versions));
@@ -167,11 +168,10 @@ public final class NodeRuntime implements AutoCloseable {
                 transferPort(host),
                 new IdleSupervisorRetention(LINGER),
                 new UnreadableJournals(),
-                lives,
-                leftovers,
+                lives, uncommitted, leftovers,
                 settings.storage().coordinatorSpace(),
                 chores,
-                new GraphPruner(system, () -> JournalIndex.of(system), settings, chores, lives::pruned));
+                new GraphPruner(system, () -> JournalIndex.of(system), settings, chores, (graph, epoch) -> { lives.pruned(graph, epoch); uncommitted.remove(graph); }));
     }
 
     private static TransferServer serveCheckpoints(NodeSettings settings) {

@@ -1,5 +1,6 @@
 package io.akkord.actors.client;
 
+import io.akkord.api.Results;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphDamagedException;
@@ -105,9 +106,14 @@ final class ClusterGraphHandle<T> implements GraphHandle<T>, OutputNames {
 
     @Override
     public CompletionStage<T> result() {
-        CompletionStage<Map<String, Object>> all =
-                outputNames().thenCompose(names -> Outputs.fetch(names, this::output));
-        return UserFuture.of(all.thenApply(shape));
+        return UserFuture.of(fetch()); }
+
+/** Nothing can be attached here, so no thread is needed for callbacks. */
+@Override
+public T await() { return Results.await(fetch()); }
+
+private CompletionStage<T> fetch() {
+return outputNames().thenCompose(names -> Outputs.fetch(names, this::output)).thenApply(shape);
     }
 
     @Override

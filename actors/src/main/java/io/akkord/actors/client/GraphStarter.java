@@ -1,5 +1,6 @@
 package io.akkord.actors.client;
 
+import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.access.StreamOwnership;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
@@ -94,13 +95,20 @@ final class GraphStarter {
         return submit(graph, options, outputs -> outputs);
     }
 
-    /** A graph that is on its way. */
+    private enum Purpose {
+/** The caller waits for the result. */
+CALL,
+/** The caller waits until the journal has the graph. */
+SUBMISSION,
+/** A submission of the tasks that the last release built. */
+FORMER_TASKS }
+
+/** A graph that is on its way. */
     private record Submitted<T>(GraphHandle<T> graph, CompletionStage<?> accepted, boolean hasFormerTasks) {}
 
     /** A name may belong to the graph that the last release built for the same program, which then continues. */
     private <T> GraphHandle<T> submit(Graph graph, GraphOptions options, Function<Map<String, Object>, T> shape) {
-        Submitted<T> submitted = start(graph, options, shape, false);
-        try {
+        Submitted<T> submitted = start(graph, options, shape, Purpose.SUBMISSION); try {
             return accepted(submitted);
         } catch (GraphRejectedException refused) {
             if (!submitted.hasFormerTasks()) {
@@ -109,7 +117,7 @@ final class GraphStarter {
             try {
                 // This fails for a free name, under which the former tasks must not start.
                 Results.await(submitted.graph().status());
-                return accepted(start(graph, options, shape, true));
+                return accepted(start(graph, options, shape, Purpose.FORMER_TASKS));
             } catch (AkkordException otherWork) {
                 refused.addSuppressed(otherWork);
                 throw refused;
@@ -123,7 +131,7 @@ final class GraphStarter {
     }
 
     private <T> Submitted<T> startOne(Task<T> task, GraphOptions options) {
-        return start(Graph.of(task), options, GraphStarter::only, false);
+        return start(Graph.of(task), options, GraphStarter::only, Purpose.CALL);
     }
 
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // the task says what it returns
@@ -132,11 +140,11 @@ final class GraphStarter {
     }
 
     private <T> Submitted<T> start(
-            Graph graph, GraphOptions options, Function<Map<String, Object>, T> shape, boolean takesFormer) {
+            Graph graph, GraphOptions options, Function<Map<String, Object>, T> shape, Purpose purpose) { boolean takesFormer = purpose == Purpose.FORMER_TASKS;
         GraphId id = asked(names.of(options, prefixOf(graph)));
         if (options.id().isPresent()) {
             wake(id);
-        }
+        } else if (Addresses.isAlone(gateway.system())) { gateway.tell(id.value(), new GraphCommand.NewGraph(purpose == Purpose.CALL)); }
         ValueEncoder encoder = encoderOf(id);
         GraphCompiler compiler = new GraphCompiler(encoder, options, takesFormer);
         GraphSegment segment = compiler.extend(graph.outputs());

@@ -41,7 +41,7 @@ final class PendingCalls {
     <T> T result(GraphHandle<T> graph, CompletionStage<?> accepted) {
         return waitingFor(graph, () -> {
             Results.await(accepted);
-            return Results.await(graph.result());
+            return graph.await();
         });
     }
 

@@ -38,7 +38,8 @@ final class UserFuture<T> extends CompletableFuture<T> {
                 outcome.completeExceptionally(error);
             }
         });
-        outcome.whenCompleteAsync(this::follow, CALLBACKS);
+        // Nothing can be attached yet, so an answer that is already there needs no other thread.
+outcome.whenCompleteAsync(this::follow, outcome.isDone() ? Runnable::run : CALLBACKS);
     }
 
     static <T> CompletionStage<T> of(CompletionStage<T> answer) {

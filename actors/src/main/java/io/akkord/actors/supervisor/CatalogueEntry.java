@@ -1,5 +1,6 @@
 package io.akkord.actors.supervisor;
 
+import io.akkord.core.supervisor.event.GraphEvent;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.connection.DirectConnections;
@@ -166,8 +167,16 @@ final class CatalogueEntry {
         return Math.max(usedMillis, scheduler.endedMillis());
     }
 
-    /** The end is recorded: nobody needs to wake the graph, so who still waits for its entry has what it waits for. */
-    void leave() {
+    /** These events have ended the graph. If they have submitted it too, the catalogue must hear of it in order to prune it. */
+void ended(List<GraphEvent> events) {
+if (!entered && !id.isTransient() && events.stream().anyMatch(GraphEvent.GraphSubmitted.class::isInstance)) {
+catalogue.tell(new CatalogueCommand.EnterGraph(id.value(), nobody));
+}
+leave();
+}
+
+/** The end is recorded: nobody needs to wake the graph, so who still waits for its entry has what it waits for. */
+    private void leave() {
         acceptWaiting();
         if (!left && !space.isAtLeast(SpaceLevel.NO_WRITES)) {
             left = true;

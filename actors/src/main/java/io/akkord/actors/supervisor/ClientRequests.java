@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Takes what clients ask for. What changes the graph is answered once it is recorded, the rest at once. */
+/** Takes what clients ask for. No answer leaves before the state that it describes is committed. */
 final class ClientRequests {
 
     /** Characters of names in one page of outputs, so that it stays far below the size of a frame. */
@@ -36,7 +36,13 @@ final class ClientRequests {
     /** The refusals of the decisions about replays, by their requests. */
     private final Map<Long, Optional<String>> resolutions = new HashMap<>();
 
-    ClientRequests(
+    /** The acknowledgements that wait for a commit without asking for one. */
+private final List<Runnable> deferred = new ArrayList<>();
+
+private boolean isCall;
+private long recordedEvent;
+
+ClientRequests(
             GraphId id,
             GraphScheduler scheduler,
             ResultReplies results,
@@ -52,24 +58,24 @@ final class ClientRequests {
         this.entry = entry;
         this.space = space;
         this.explanations = explanations;
-        this.askDecide = askDecide;
+        this.askDecide = askDecide; this.recordedEvent = scheduler.lastEvent();
     }
 
     /** Takes a command of a client; false if it is none. */
     boolean take(GraphCommand command) {
         if (command instanceof GraphCommand.GetStatus get) {
             clients.asked(AwakeClock.nanoTime());
-            lines.send(get.replyTo(), status());
+            reply(get.replyTo(), status());
             return true;
         }
         if (command instanceof GraphCommand.GetOutputs get) {
             clients.asked(AwakeClock.nanoTime());
-            lines.send(get.replyTo(), page(scheduler.results().outputNames(), get.from()));
+            reply(get.replyTo(), page(scheduler.results().outputNames(), get.from()));
             return true;
         }
         if (command instanceof GraphCommand.GetExposed get) {
             clients.asked(AwakeClock.nanoTime());
-            lines.send(
+            reply(
                     get.replyTo(),
                     scheduler
                             .exposed(get.name())
@@ -79,7 +85,7 @@ final class ClientRequests {
         }
         if (command instanceof GraphCommand.GetTasks get) {
             clients.asked(AwakeClock.nanoTime());
-            lines.send(
+            reply(
                     get.replyTo(),
                     new ClientReply.TaskStates(scheduler.progress().page(get.from())));
             return true;
@@ -102,7 +108,18 @@ final class ClientRequests {
         return false;
     }
 
-    private ClientReply.Status status() {
+    private boolean isAhead() { return scheduler.lastEvent() != recordedEvent; }
+
+/** While the disk is too full for a commit, a graph that has not ended must still be able to say so. */
+private boolean mayTell() {
+return !isAhead() || (space.isAtLeast(SpaceLevel.NO_WRITES) && !scheduler.isEnded());
+}
+
+private void reply(ActorRef<ClientReply> client, ClientReply reply) {
+if (mayTell()) { lines.send(client, reply); } else { afterRecord(() -> lines.send(client, reply)); }
+}
+
+private ClientReply.Status status() {
         return new ClientReply.Status(scheduler.status(id));
     }
 
@@ -118,9 +135,9 @@ final class ClientRequests {
     private boolean question(GraphCommand command) {
         if (command instanceof GraphCommand.WatchGraph watch) {
             clients.watch(watch.replyTo(), AwakeClock.nanoTime());
-            lines.send(watch.replyTo(), status());
+            reply(watch.replyTo(), status());
         } else if (command instanceof GraphCommand.GetResult get) {
-            if (!results.answer(get.key(), get.replyTo())) {
+            if (isAhead() || !results.answer(get.key(), get.replyTo())) {
                 clients.await(get.key(), get.replyTo(), AwakeClock.nanoTime());
             }
         } else {
@@ -152,7 +169,7 @@ final class ClientRequests {
         if (hasNoRoom(command)) {
             return true;
         }
-        if (command instanceof GraphCommand.SubmitPart part) {
+        if (command instanceof GraphCommand.NewGraph announced) { isCall = announced.isCall(); } else if (command instanceof GraphCommand.SubmitPart part) {
             int next = scheduler.part(part.sequence(), part.index(), part.bytes());
             afterRecord(() -> lines.send(part.replyTo(), new ClientReply.PartTaken(next)));
         } else if (command instanceof GraphCommand.SubmitGraph submit) {
@@ -164,7 +181,9 @@ final class ClientRequests {
                     submit.open(),
                     System.currentTimeMillis(),
                     submit.life());
-            answer(reception, submit.replyTo(), () -> entry.accept(submit.replyTo()));
+            if (isCall && reception.equals(SubmissionReply.of(Optional.empty()))) {
+deferred.add(() -> entry.accept(submit.replyTo())); askDecide.run();
+} else { answer(reception, submit.replyTo(), () -> entry.accept(submit.replyTo())); }
         } else if (command instanceof GraphCommand.ExtendGraph extend) {
             scheduler.part(extend.sequence(), extend.parts() - 1, extend.lastPart());
             answer(
@@ -271,9 +290,9 @@ final class ClientRequests {
 
     private void answer(SubmissionReply reception, ActorRef<ClientReply> client, Runnable accept) {
         if (reception instanceof SubmissionReply.Refused refused) {
-            client.tell(new ClientReply.Refused(refused.why()));
+            reply(client, new ClientReply.Refused(refused.why()));
         } else if (reception instanceof SubmissionReply.Wanted wanted) {
-            client.tell(new ClientReply.PartTaken(wanted.part()));
+            reply(client, new ClientReply.PartTaken(wanted.part()));
         } else {
             afterRecord(accept);
         }
@@ -288,9 +307,11 @@ final class ClientRequests {
         askDecide.run();
     }
 
-    /** What was decided is recorded: answers who waited for that. */
+    boolean owesAnswer() { return !afterRecord.isEmpty(); }
+
+/** What was decided is recorded: answers who waited for that. */
     void recorded(boolean news) {
-        List<Runnable> replies = List.copyOf(afterRecord);
+        recordedEvent = scheduler.lastEvent(); afterRecord.addAll(deferred); deferred.clear(); List<Runnable> replies = List.copyOf(afterRecord);
         afterRecord.clear();
         replies.forEach(Runnable::run);
         if (news && clients.hasWaiting()) {
@@ -300,7 +321,7 @@ final class ClientRequests {
 
     /** Tells watchers what has changed. */
     void publish() {
-        clients.publish(scheduler.status(id), AwakeClock.nanoTime());
+        if (clients.hasWatchers() && mayTell()) { clients.publish(scheduler.status(id), AwakeClock.nanoTime()); }
     }
 
     long nanosSinceSeen() {

@@ -86,7 +86,9 @@ final class Clients {
         return true;
     }
 
-    boolean hasWaiting() {
+    boolean hasWatchers() { return !watchers.isEmpty(); }
+
+boolean hasWaiting() {
         return !waiting.isEmpty();
     }
 }

@@ -1,5 +1,6 @@
 package io.akkord.actors.supervisor;
 
+import io.akkord.actors.entity.UncommittedEvents;
 import akka.actor.typed.ActorRef;
 import io.akkord.actors.errand.CheckpointOperations;
 import io.akkord.actors.index.GraphPruner;
@@ -24,6 +25,7 @@ import java.util.concurrent.TimeUnit;
  * @param lingering how long supervisors stay that have nothing to do
  * @param unreadable journals that could not be read lately
  * @param lives epochs that began on this node
+ * @param uncommitted events that stopped supervisors have left to their successors
  * @param leftovers graphs of ended programs that may have to wait
  * @param space of the disks that supervisors write to
  * @param chores in the checkpoint store
@@ -38,7 +40,7 @@ public record Environment(
         int transferPort,
         IdleSupervisorRetention lingering,
         UnreadableJournals unreadable,
-        SupersededEpochs lives,
+        SupersededEpochs lives, UncommittedEvents uncommitted,
         AbandonedGraphs leftovers,
         SpaceGauge space,
         CheckpointOperations chores,

@@ -1,5 +1,6 @@
 package io.akkord.actors.supervisor;
 
+import java.util.Objects;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.PostStop;
@@ -22,6 +23,7 @@ import akka.persistence.typed.javadsl.Recovery;
 import akka.persistence.typed.javadsl.SignalHandler;
 import io.akkord.actors.entity.Backlog;
 import io.akkord.actors.entity.EntityJournals;
+import io.akkord.actors.entity.Snapshots;
 import io.akkord.actors.index.GraphPruner;
 import io.akkord.actors.index.IndexEntry;
 import io.akkord.actors.inline.InlineResults;
@@ -74,7 +76,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
     private final InlineResults inline;
     private final JournalMeter meter;
     private @Nullable SupervisorShell shell;
-    private Optional<Damage> damage = Optional.empty();
+    private @Nullable CommitGate gate; private Optional<Damage> damage = Optional.empty();
 
     /** The state includes events that the journal will never have, so no snapshot may be taken of it. */
     private boolean abandoned;
@@ -136,22 +138,20 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
             String graphId, Environment environment, EventSchema<GraphEvent> schema) {
         return Behaviors.setup(context -> {
             Backlog<GraphCommand> backlog = new Backlog<>(GraphCommand.class, context.getSelf(), new Next());
-            Behavior<GraphCommand> supervisor = Behaviors.withTimers(timers -> new GraphSupervisor(
-                    context,
-                    backlog,
-                    timers,
-                    environment,
-                    graphId,
-                    EntityJournals.open(
-                            environment.settings().storage(),
-                            persistenceId(graphId).id(),
-                            schema,
-                            environment.lives().ends())));
+            Behavior<GraphCommand> supervisor = Behaviors.withTimers(timers -> new GraphSupervisor(context, backlog, timers, environment, graphId,
+EntityJournals.open(environment.settings().storage(), persistenceId(graphId).id(), schema, environment.lives().ends()))
+.withoutPublishing());
             return Behaviors.intercept(() -> backlog, supervisor);
         });
     }
 
-    @Override
+    /** Akka would publish each event on its event stream, where nobody listens. */
+@SuppressWarnings("unchecked") // Scala declares it as a behavior in a way that Java does not see.
+private Behavior<GraphCommand> withoutPublishing() {
+return (Behavior<GraphCommand>) createEventSourcedBehavior().withEventPublishing(false);
+}
+
+@Override
     public GraphState emptyState() {
         return new GraphState();
     }
@@ -173,7 +173,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
                         new ClientReply.Damaged(damage.get().toString()));
                 return Effect().none();
             }
-            return shell == null ? Effect().stop() : onCommand(shell, state, command);
+            return shell == null || gate == null ? Effect().stop() : atGate(shell, gate, state, command);
         };
     }
 
@@ -253,13 +253,21 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
         meter.writes();
         return Effect().persist(events).thenRun(recorded -> {
             meter.committed();
-            journal.committed();
+            journal.committed(); Objects.requireNonNull(gate).committed(events);
             then.accept(recorded);
             backlog.end();
         });
     }
 
-    private Effect<GraphEvent, GraphState> onCommand(SupervisorShell live, GraphState state, GraphCommand command) {
+    private Effect<GraphEvent, GraphState> atGate(SupervisorShell live, CommitGate commits, GraphState state, GraphCommand command) {
+if (!commits.admits(command) && commits.mayCommit()) {
+backlog.putBack(List.of(command));
+return commit(live, commits.withHeld(live.decide()));
+}
+return command instanceof CommitGate.Due ? Effect().none() : onCommand(live, commits, state, command);
+}
+
+private Effect<GraphEvent, GraphState> onCommand(SupervisorShell live, CommitGate commits, GraphState state, GraphCommand command) {
         if (command instanceof GraphCommand.PruneGraph prune) {
             return onPrune(live, state, prune);
         }
@@ -281,15 +289,21 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
             return Effect().stop();
         }
         Decision decision = live.decide();
+if (!live.owesAnswer() && commits.holds(decision)) {
+live.instruct(decision);
+return Effect().none();
+}
+return commit(live, commits.withHeld(decision));
+}
+
+private Effect<GraphEvent, GraphState> commit(SupervisorShell live, Decision decision) {
         if (decision.events().isEmpty()) {
             live.carryOut(decision);
             return Effect().none();
         }
         return record(live, decision, recorded -> {
             environment.lives().lives(id.value(), recorded.epoch());
-            inline.recorded(
-                    decision.events(),
-                    journal.head().number() - decision.events().size() + 1);
+            
             erasure.undoRetirement(recorded.view());
             live.carryOut(decision);
             if (recorded.view().passivation().isPresent()) {
@@ -358,18 +372,20 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
         damage.ifPresent(found -> meter.damaged());
         damage.ifPresentOrElse(found -> context.getLog().error("graph {} is damaged: {}", id, found), () -> {
             erasure.continueEpochs(state);
-            shell = new SupervisorShell(context, timers, environment, id, state, inline);
-            tellLoss(shell, state.epoch(), latest);
-            environment.lives().lives(id.value(), state.epoch());
+            gate = new CommitGate(context, environment, id, state, journal, inline);
+environment.lives().lives(id.value(), state.epoch());
+boolean isWhole = gate.inherit();
+shell = new SupervisorShell(context, timers, environment, id, state, inline);
+tellLoss(shell, !isWhole || latest > state.epoch(), latest);
             shell.start();
         });
     }
 
     /** Whoever knows a later epoch than the journal, which has every epoch before anybody hears of it, knows of a loss. */
-    private void tellLoss(SupervisorShell live, long recorded, long latest) {
+    private void tellLoss(SupervisorShell live, boolean isKnownLost, long latest) {
         Optional<KnownEnds.Loss> loss = journal.loss();
         // A history of which nothing is left may have been pruned on another node.
-        if ((loss.isPresent() && journal.head().number() > 0) || latest > recorded) {
+        if ((loss.isPresent() && journal.head().number() > 0) || isKnownLost) {
             live.endLost(
                     latest,
                     new GraphEvent.EventsLost(
@@ -395,7 +411,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
         if (shell != null) {
             shell.stop();
         }
-        meter.stop();
+        if (gate != null) { gate.stop(); } meter.stop();
         journal.close();
     }
 

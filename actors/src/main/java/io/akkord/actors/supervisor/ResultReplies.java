@@ -1,5 +1,6 @@
 package io.akkord.actors.supervisor;
 
+import java.util.Optional;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.connection.DirectConnections;
@@ -95,7 +96,11 @@ final class ResultReplies {
     }
 
     private void read(int task, long event, ActorRef<ClientReply> client) {
-        context.pipeToSelf(
+        Optional<byte[]> recent = inline.recent(task, event);
+if (recent.isPresent()) {
+DirectConnections.get(context.getSystem()).send(client, new ClientReply.ResultInline(recent.get()));
+return; }
+context.pipeToSelf(
                 inline.read(new int[] {task}, new long[] {event}),
                 (values, error) -> values == null
                         ? new SupervisorMessage.ResultUnreadable(String.valueOf(error), isDamage(error), client)

@@ -1,5 +1,8 @@
 package io.akkord.actors.worker;
 
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import akka.actor.typed.ActorRef;
 import io.akkord.actors.connection.DirectConnections;
 import io.akkord.actors.connection.Route;
@@ -45,7 +48,11 @@ final class SupervisorLinks {
     private final DirectConnections lines;
     private final Consumer<Runnable> leaving;
     private final Receiver receiver;
-    private final TreeMap<String, Link> links = new TreeMap<>();
+    private final Map<String, Link> links = new LinkedHashMap<>();
+
+/** The graphs whose links have sent or received something since the last flush. */
+private final Set<String> active = new LinkedHashSet<>();
+
 
     /** Graphs without a valid link, with the time since when. */
     private final TreeMap<String, Long> unclaimed = new TreeMap<>();
@@ -90,7 +97,7 @@ final class SupervisorLinks {
             leases.linked(graph, frame.registration());
             unclaimed.remove(graph);
         }
-        if (link.registration() == frame.registration()) {
+        if (link.registration() == frame.registration()) { active.add(graph);
             link.end()
                     .receive(frame.number(), frame.payload(), frame.acknowledged(), System.nanoTime())
                     .forEach(message -> receiver.accept(graph, message));
@@ -166,7 +173,7 @@ final class SupervisorLinks {
     void send(String graph, ToSupervisor message) {
         Link link = links.get(graph);
         if (link != null) {
-            link.end().send(message);
+            link.end().send(message); active.add(graph);
         }
     }
 
@@ -176,7 +183,7 @@ final class SupervisorLinks {
     }
 
     void flush(long nowNanos) {
-        links.values().forEach(link -> link.end().flush(nowNanos));
+        for (String graph : active) { Link link = links.get(graph); if (link != null) { link.end().flush(nowNanos); } } active.clear();
     }
 
     void tick(long nowNanos) {

@@ -1,5 +1,6 @@
 package io.akkord.actors.node;
 
+import io.akkord.actors.entity.UncommittedEvents;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import io.akkord.actors.errand.CheckpointOperations;
@@ -45,7 +46,7 @@ public final class TestEnvironments {
                 1,
                 new IdleSupervisorRetention(linger),
                 new UnreadableJournals(),
-                new SupersededEpochs(),
+                new SupersededEpochs(), new UncommittedEvents(),
                 AbandonedGraphs.thatGoOn(),
                 SpaceGauge.unlimited(),
                 chores(system, settings),

@@ -1,5 +1,6 @@
 package io.akkord.actors.supervisor;
 
+import io.akkord.actors.entity.UncommittedEvents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -107,7 +108,7 @@ class SupervisorLifeTest {
                 1,
                 lingering,
                 new UnreadableJournals(),
-                new SupersededEpochs(),
+                new SupersededEpochs(), new UncommittedEvents(),
                 AbandonedGraphs.thatGoOn(),
                 new SpaceGauge(free::get, "the test", new SpaceLimits(256 << 20, 64 << 20)),
                 TestEnvironments.chores(kit.system(), settings),

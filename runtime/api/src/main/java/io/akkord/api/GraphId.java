@@ -24,7 +24,7 @@ public record GraphId(String value) implements Comparable<GraphId> {
 
     private static final Pattern HASH = Pattern.compile("#[0-9a-f]{" + 2 * HASH_BYTES + "}");
     private static final HexFormat PERCENT = HexFormat.of().withPrefix("%").withUpperCase();
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
+    private static final int LONGEST_PLAIN = 100;
     private static final String ESCAPED = "_";
     private static final String BASE64 = "_-";
     private static final int LONGEST_ESCAPED = 180;
@@ -140,7 +140,7 @@ public record GraphId(String value) implements Comparable<GraphId> {
 
     /** Escapes bytes as {@code _3A}, which stays readable. Base64 is used where that would be too long for a file's name. */
     private static String encode(String name) {
-        if (PLAIN.matcher(name).matches()) {
+        if (isPlain(name)) {
             return name;
         }
         byte[] bytes = name.getBytes(StandardCharsets.UTF_8);
@@ -158,7 +158,15 @@ public record GraphId(String value) implements Comparable<GraphId> {
                 : BASE64 + Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     }
 
-    private static String decode(String key) {
+    private static boolean isPlain(String name) {
+for (int i = 0; i < name.length(); i++) {
+char each = name.charAt(i);
+if (!(each < 0x80 && Character.isLetterOrDigit(each)) && (i == 0 || "._-".indexOf(each) < 0)) { return false; }
+}
+return name.length() <= LONGEST_PLAIN;
+}
+
+private static String decode(String key) {
         if (key.startsWith(BASE64)) {
             return new String(Base64.getUrlDecoder().decode(key.substring(BASE64.length())), StandardCharsets.UTF_8);
         }
