@@ -80,7 +80,7 @@
     <leveldbjni.version>1.8</leveldbjni.version>
     <leveldb.version>0.12</leveldb.version>
     <snappy.version>0.4</snappy.version>
-    <akka-persistence-jdbc.version>5.2.1</akka-persistence-jdbc.version>
+    <hikaricp.version>4.0.3</hikaricp.version>
     <akka-management.version>1.4.0</akka-management.version>
     <akka-http.version>10.5.3</akka-http.version>
     <postgresql.version>42.7.4</postgresql.version>
@@ -340,9 +340,9 @@
         <version>${snappy.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.lightbend.akka</groupId>
-        <artifactId>akka-persistence-jdbc_${scala.binary.version}</artifactId>
-        <version>${akka-persistence-jdbc.version}</version>
+        <groupId>com.zaxxer</groupId>
+        <artifactId>HikariCP</artifactId>
+        <version>${hikaricp.version}</version>
       </dependency>
       <dependency>
         <groupId>org.postgresql</groupId>

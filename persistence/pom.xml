@@ -60,8 +60,8 @@
       <artifactId>snappy</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.lightbend.akka</groupId>
-      <artifactId>akka-persistence-jdbc_${scala.binary.version}</artifactId>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
     </dependency>
     <dependency>
       <groupId>org.postgresql</groupId>

@@ -1,57 +1,65 @@
 package io.akkord.persistence.postgres;
 
-import akka.persistence.jdbc.journal.dao.JournalTables.JournalAkkaSerializationRow;
+import akka.persistence.AtomicWrite;
+import akka.persistence.PersistentRepr;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.JournalRecord;
 import io.akkord.persistence.index.IndexedStates;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.IndexedState;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import scala.jdk.javaapi.CollectionConverters;
 
 /**
- * Records of one id that are written together, in the order of their numbers; all of them or none.
+ * Records of one history that are written atomically.
  *
- * @param rows as the plugin made them; not empty
- * @param state the state that a graph enters with them; empty if none changes
+ * @param first the sequence number of the first record
+ * @param writer identifies the entity that writes, and is another one after each replay
+ * @param records in the order of their numbers; not empty
  */
-record ChainedWrite(List<JournalAkkaSerializationRow> rows, Optional<IndexedState> state) {
+public record ChainedWrite(String persistenceId, long first, String writer, List<JournalRecord> records) {
 
-    /** Rows of several ids, in any order between the ids. */
-    static List<ChainedWrite> of(List<JournalAkkaSerializationRow> rows) {
-        Map<String, List<JournalAkkaSerializationRow>> byId = new LinkedHashMap<>();
-        rows.forEach(row -> byId.computeIfAbsent(row.persistenceId(), id -> new ArrayList<>())
-                .add(row));
-        return byId.values().stream()
-                .map(ofOne -> new ChainedWrite(ofOne, stateAfter(ofOne)))
-                .toList();
+    /** @throws ClassCastException if an event is not a {@link JournalRecord} */
+    public static ChainedWrite of(AtomicWrite write) {
+        List<JournalRecord> records = new ArrayList<>(write.size());
+        for (PersistentRepr event : CollectionConverters.asJava(write.payload())) {
+            records.add((JournalRecord) event.payload());
+        }
+        return new ChainedWrite(write.persistenceId(), write.lowestSequenceNr(), write.payload().head().writerUuid(), records);
     }
 
-    private static Optional<IndexedState> stateAfter(List<JournalAkkaSerializationRow> rows) {
-        return rows.stream()
-                .filter(row -> GraphHistories.isGraph(row.persistenceId()))
-                .flatMap(row -> IndexedStates.enteredWith(new JournalRecord(row.eventPayload())).stream())
-                .reduce((earlier, later) -> later);
+    boolean beginsHistory() {
+        return first == 1;
     }
 
-    String persistenceId() {
-        return rows.get(0).persistenceId();
+    /** The key of the graph in the index; empty if this is the history of something else. */
+    String graph() {
+        return GraphHistories.isGraph(persistenceId) ? GraphHistories.keyOf(persistenceId) : "";
     }
 
-    long first() {
-        return rows.get(0).sequenceNumber();
+    /** The state that a graph enters with these records; empty if none changes. */
+    Optional<IndexedState> state() {
+        Optional<IndexedState> state = Optional.empty();
+        if (GraphHistories.isGraph(persistenceId)) {
+            for (int i = records.size() - 1; i >= 0 && state.isEmpty(); i--) {
+                state = IndexedStates.enteredWith(records.get(i));
+            }
+        }
+        return state;
     }
 
-    /** Who writes: another one after each replay. */
-    String writer() {
-        return rows.get(0).writer();
+    long bytes() {
+        long bytes = 0;
+        for (JournalRecord record : records) {
+            bytes += record.bytes().length;
+        }
+        return bytes;
     }
 
     /** The record that the first one follows. */
     ChainPosition before() {
-        return new JournalRecord(rows.get(0).eventPayload()).before();
+        return records.get(0).before();
     }
 }

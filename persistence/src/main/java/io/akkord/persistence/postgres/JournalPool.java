@@ -1,60 +1,157 @@
 package io.akkord.persistence.postgres;
 
+import com.typesafe.config.Config;
+import com.zaxxer.hikari.HikariDataSource;
 import io.akkord.api.internal.Redaction;
 import io.akkord.persistence.store.JournalUnavailableException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
-import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import slick.jdbc.hikaricp.HikariCPJdbcDataSource;
 
 /**
- * The connections of a coordinator to its journal. Those that lead nowhere, or to a server that has become a standby, are
- * given up together, so that a failover costs one wait and not one for each. Safe for use by several threads.
+ * The connections of a coordinator to its journal, and the threads that use them. Connections that lead nowhere, or to
+ * a server that has become a standby, are given up together, so that a failover costs one wait and not one for each.
+ *
+ * <p>No more tasks run than there are connections, so a wait for a connection means that the server is away. Safe for use
+ * by several threads.
  */
-final class JournalPool extends HikariCPJdbcDataSource {
+public final class JournalPool implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(JournalPool.class);
+    private static final int MAX_WAITING = 10_000;
 
-    /** Idle connections are tried so often; what lies between forgets silent ones after minutes at the soonest. */
-    private static final Duration KEEP_ALIVE = Duration.ofSeconds(30);
-
-    /** @param pool which no connection was asked of yet; Slick has no setting for what is set here */
-    JournalPool(HikariCPJdbcDataSource pool) {
-        super(pool.ds(), pool.hconf());
-        ds().setKeepaliveTime(KEEP_ALIVE.toMillis());
+    /** Something to do with a connection. */
+    interface Work<T> {
+        T with(Connection connection) throws SQLException;
     }
 
-    /** Each dead connection takes a part of the time that there is; the second try finds none. */
-    @Override
-    public Connection createConnection() {
+    private final HikariDataSource source;
+
+    /**
+     * A cached pool reuses the thread that became idle last, and HikariCP gives a thread the connection that it had last.
+     * So consecutive commits use one warm server process, whose connection needs no validation.
+     */
+    private final ThreadPoolExecutor threads =
+            new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.MINUTES, new SynchronousQueue<>(), task -> {
+                Thread thread = new Thread(task, "akkord-journal");
+                thread.setDaemon(true);
+                return thread;
+            });
+
+    private final Queue<Runnable> waiting = new ArrayDeque<>();
+    private int running;
+
+    /** @param config all settings of a coordinator */
+    public JournalPool(Config config) {
+        this.source = new HikariDataSource(PoolSettings.of(config));
+    }
+
+    int size() {
+        return source.getMaximumPoolSize();
+    }
+
+    /** Does the work on a thread of the pool. The stage fails with the exception of the work itself. */
+    <T> CompletionStage<T> submit(Work<T> work) {
+        if (isFull()) {
+            return CompletableFuture.failedFuture(
+                    new RejectedExecutionException(MAX_WAITING + " statements are waiting for the database"));
+        }
+        CompletableFuture<T> result = new CompletableFuture<>();
+        execute(() -> {
+            try {
+                result.complete(call(work));
+            } catch (Throwable e) {
+                result.completeExceptionally(e);
+            }
+        });
+        return result;
+    }
+
+    private synchronized boolean isFull() {
+        return waiting.size() >= MAX_WAITING;
+    }
+
+    /** Runs a task that may use {@link #call}. The task must not throw. */
+    void execute(Runnable task) {
+        synchronized (this) {
+            if (running == size()) {
+                waiting.add(task);
+                return;
+            }
+            running++;
+        }
+        threads.execute(() -> {
+            for (Runnable next = task; next != null; next = nextTask()) {
+                next.run();
+            }
+        });
+    }
+
+    private synchronized @Nullable Runnable nextTask() {
+        if (waiting.isEmpty()) {
+            running--;
+        }
+        return waiting.poll();
+    }
+
+    /** Does the work on the calling thread. */
+    <T> T call(Work<T> work) throws SQLException {
+        try (Connection connection = connection()) {
+            try {
+                return work.with(connection);
+            } catch (SQLException e) {
+                if (PostgresProblems.isReadOnly(e)) {
+                    source.evictConnection(connection);
+                    dropAll();
+                }
+                throw e;
+            }
+        }
+    }
+
+    /** Borrows a connection, which the caller must close. */
+    public Connection connection() {
+        if (source.isClosed()) {
+            throw new RejectedExecutionException("the journal is closed, because its actor system has stopped");
+        }
         try {
-            return connection();
+            return borrow();
         } catch (SQLException e) {
             SQLException cause = PostgresProblems.redacted(e, Redaction::message);
             throw new JournalUnavailableException("the database gives no connection: " + cause.getMessage(), cause);
         }
     }
 
-    private Connection connection() throws SQLException {
+    /** Each dead connection takes a part of the time that there is; the second try finds none. */
+    private Connection borrow() throws SQLException {
         try {
-            return ds().getConnection();
+            return source.getConnection();
         } catch (SQLTransientConnectionException e) {
             LOG.debug("all idle connections to the database are given up", Redaction.exception(e, Redaction::message));
             dropAll();
-            return ds().getConnection();
+            return source.getConnection();
         }
     }
 
-    /** The server behind this connection takes no writes: it has become a standby, and so it is behind the others. */
-    void drop(Connection connection) {
-        ds().evictConnection(connection);
-        dropAll();
+    private void dropAll() {
+        source.getHikariPoolMXBean().softEvictConnections();
     }
 
-    private void dropAll() {
-        ds().getHikariPoolMXBean().softEvictConnections();
+    /** Idle threads end. Waiting and later tasks still run and find no connection, so every stage completes. */
+    @Override
+    public void close() {
+        threads.setKeepAliveTime(0, TimeUnit.SECONDS);
+        source.close();
     }
 }

@@ -1,11 +1,9 @@
 package io.akkord.persistence.postgres;
 
 import akka.actor.typed.ActorSystem;
-import akka.persistence.jdbc.db.SlickExtension;
-import akka.persistence.jdbc.db.SlickExtensionImpl;
-import com.typesafe.config.Config;
 import io.akkord.api.GraphId;
 import io.akkord.api.internal.Redaction;
+import io.akkord.persistence.postgres.JournalPool.Work;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.GraphIndex;
 import io.akkord.persistence.store.HistoryChangedException;
@@ -17,33 +15,18 @@ import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.JournalUnavailableException;
 import io.akkord.persistence.store.StoredName;
 import io.akkord.persistence.store.Tombstone;
-import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import scala.concurrent.Future;
-import scala.jdk.javaapi.FutureConverters;
-import slick.dbio.DBIOAction;
-import slick.jdbc.JdbcBackend;
-import slick.jdbc.SimpleJdbcAction;
 
 /** The index of graphs in a database, by the connections of the journal. Each change is one statement. */
 public final class PostgresIndex implements GraphIndex {
-
-    private static final String PLUGIN = "akka.persistence.journal.postgresql";
-
-    /** Begins a change: {@code head.is_current} says whether the history ends where its supervisor believes. */
-    private static final String HEAD =
-            """
-            WITH head AS (SELECT coalesce(max(sequence_number), 0) = ? AS is_current
-                          FROM %1$s.event_journal WHERE persistence_id = ?),
-            """;
 
     private static final String FREE_NAME = "DELETE FROM %s.graph_name WHERE graph = ? AND ended_millis <= ?";
 
@@ -58,16 +41,14 @@ public final class PostgresIndex implements GraphIndex {
               AND octet_length(event_payload) <= ?
             ORDER BY sequence_number LIMIT ?""";
 
-    private static final String REST =
-            """
-            INSERT INTO %1$s.graph_index AS old SELECT ?, ?, ? FROM head WHERE is_current
-            ON CONFLICT (graph) DO UPDATE SET sequence_number = excluded.sequence_number, entry = excluded.entry
-            WHERE (old.sequence_number, old.entry) <> (excluded.sequence_number, excluded.entry)""";
-
+    /** The result says whether the history ends where its supervisor believes. */
     private static final String ERASE =
             """
-            DELETE FROM %1$s.graph_state USING head WHERE is_current AND graph = ? AND state = 'DELETED'),
-            entry AS (DELETE FROM %1$s.graph_index USING head WHERE is_current AND graph = ?""";
+            WITH head AS (SELECT coalesce(max(sequence_number), 0) = ? AS is_current
+                          FROM %1$s.event_journal WHERE persistence_id = ?),
+            state AS (DELETE FROM %1$s.graph_state USING head WHERE is_current AND graph = ? AND state = 'DELETED'),
+            entry AS (DELETE FROM %1$s.graph_index USING head WHERE is_current AND graph = ?)
+            SELECT is_current FROM head""";
 
     /** The second condition spares a record that was replaced meanwhile. */
     private static final String EXPIRE =
@@ -83,23 +64,21 @@ public final class PostgresIndex implements GraphIndex {
             WHERE kept.sequence_number =
               (SELECT max(sequence_number) FROM %1$s.event_journal WHERE persistence_id = wanted.history)""";
 
-    private interface Work<T> {
-        T with(Connection connection) throws SQLException;
-    }
-
-    private final JdbcBackend.DatabaseDef database;
+    private final PostgresDatabase database;
     private final IndexTables tables;
     private volatile HistoryEnds ends;
     private volatile boolean hasTables;
 
     /** Of the journal that this actor system writes. */
     public PostgresIndex(ActorSystem<?> system) {
-        Config plugin = system.settings().config().getConfig(PLUGIN);
-        this.database = ((SlickExtensionImpl) SlickExtension.get(system))
-                .database(plugin)
-                .database();
-        this.tables = new IndexTables(plugin.getString("tables.event_journal.schemaName"));
+        this.database = PostgresDatabase.of(system);
+        this.tables = database.tables();
         this.ends = new HistoryEnds(tables);
+    }
+
+    @Override
+    public void expectNew(GraphId graph) {
+        database.expectNew(GraphHistories.idOf(graph));
     }
 
     @Override
@@ -200,7 +179,11 @@ public final class PostgresIndex implements GraphIndex {
 
     @Override
     public CompletionStage<Void> rest(GraphId graph, long lastEvent, byte[] entry) {
-        return runIfIndexed(change(graph, lastEvent, REST, graph.key(), lastEvent, entry));
+        CompletionStage<Boolean> isIndexed =
+                hasTables ? CompletableFuture.completedFuture(true) : run(connection -> true, () -> false);
+        return isIndexed.thenCompose(indexed -> indexed
+                ? explained(database.entries().store(GraphHistories.idOf(graph), lastEvent, entry))
+                : CompletableFuture.allOf());
     }
 
     @Override
@@ -217,20 +200,14 @@ public final class PostgresIndex implements GraphIndex {
 
     @Override
     public CompletionStage<Void> erased(GraphId graph, long lastEvent, boolean wholly) {
-        return runIfIndexed(change(graph, lastEvent, ERASE, graph.key(), graph.key()));
-    }
-
-    private Work<Boolean> change(GraphId graph, long lastEvent, String change, Object... values) {
         String history = GraphHistories.idOf(graph);
-        String sql = HEAD + "changed AS (" + change + ") SELECT is_current FROM head";
-        Object[] all =
-                Stream.concat(Stream.of(lastEvent, history), Stream.of(values)).toArray();
-        return connection -> {
-            if (!tables.query(connection, sql, row -> row.getBoolean(1), all).get(0)) {
+        Object[] values = {lastEvent, history, graph.key(), graph.key()};
+        return runIfIndexed(connection -> {
+            if (!tables.query(connection, ERASE, row -> row.getBoolean(1), values).get(0)) {
                 throw new HistoryChangedException(history, lastEvent);
             }
             return true;
-        };
+        });
     }
 
     private CompletionStage<Void> runIfIndexed(Work<Boolean> change) {
@@ -238,31 +215,34 @@ public final class PostgresIndex implements GraphIndex {
     }
 
     /** @param withoutTables the answer of a schema that has no index yet */
-    @SuppressWarnings({"rawtypes", "unchecked"}) // Scala's type for no effect at all cannot be written in Java.
     private <T> CompletionStage<T> run(Work<T> work, Supplier<T> withoutTables) {
-        DBIOAction action = new SimpleJdbcAction<T>(context -> result(context.connection(), work, withoutTables));
-        Future<T> result = database.run(action);
-        return FutureConverters.asJava(result).toCompletableFuture();
-    }
-
-    private <T> T result(Connection connection, Work<T> work, Supplier<T> withoutTables) {
-        try {
+        return explained(database.pool().submit(connection -> {
             if (!hasTables && !tables.exist(connection)) {
                 return withoutTables.get();
             }
             hasTables = true;
             return work.with(connection);
-        } catch (SQLException e) {
-            if (PostgresProblems.isReadOnly(e) && database.source() instanceof JournalPool pool) {
-                pool.drop(connection);
+        }));
+    }
+
+    private <T> CompletionStage<T> explained(CompletionStage<T> stage) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        stage.whenComplete((value, error) -> {
+            if (error == null) {
+                result.complete(value);
+            } else {
+                result.completeExceptionally(error instanceof SQLException sql ? explain(sql) : error);
             }
-            SQLException cause = PostgresProblems.redacted(e, Redaction::message);
-            String message =
-                    "the index of graphs in schema " + tables.schema() + " cannot be used: " + cause.getMessage();
-            // Class 42 has missing tables and missing rights.
-            throw String.valueOf(e.getSQLState()).startsWith("42")
-                    ? new IndexUnusableException(message, cause)
-                    : new JournalUnavailableException(message, cause);
-        }
+        });
+        return result;
+    }
+
+    private RuntimeException explain(SQLException error) {
+        SQLException cause = PostgresProblems.redacted(error, Redaction::message);
+        String message = "the index of graphs in schema " + tables.schema() + " cannot be used: " + cause.getMessage();
+        // Class 42 has missing tables and missing rights.
+        return String.valueOf(error.getSQLState()).startsWith("42")
+                ? new IndexUnusableException(message, cause)
+                : new JournalUnavailableException(message, cause);
     }
 }

@@ -15,6 +15,8 @@ public final class PostgresProblems {
     /** A write in a transaction that only reads, as all are on a standby. */
     private static final String READ_ONLY = "25006";
 
+    private static final String DUPLICATE = "23505";
+
     static final String NO_RIGHT = "42501";
 
     private PostgresProblems() {}
@@ -52,7 +54,7 @@ public final class PostgresProblems {
                     + "); its owner can grant that: " + grants(access);
             case READ_ONLY -> "the server takes no writes (" + said + "); name the primary";
             case "42P01", "3F000" -> missingSchema(access);
-            case "23505" -> "somebody wrote to it at the same moment (" + said + "); try again";
+            case DUPLICATE -> "somebody wrote to it at the same moment (" + said + "); try again";
             case "53300" -> "the server has no connection left (" + said + "); raise its max_connections, or lower "
                     + SETTINGS + "connections";
             default -> isOutage(cause)
@@ -102,6 +104,10 @@ public final class PostgresProblems {
                         || state.startsWith("53")
                         || state.startsWith("57P")
                         || state.equals(READ_ONLY));
+    }
+
+    static boolean isDuplicate(Throwable error) {
+        return error instanceof SQLException sql && DUPLICATE.equals(sql.getSQLState());
     }
 
     /** Whether the server refused to write at all: it is a standby, or an administrator has closed it. */

@@ -41,6 +41,13 @@ public interface GraphIndex {
     /** Has a graph that has ended count as ended at this later time. A crash may lose that. */
     CompletionStage<Void> used(GraphId graph, long millis);
 
+    /**
+     * Lets the next recovery of a graph find no history without reading, provided that it looks for no snapshot. A journal
+     * that takes this hint rejects the first write with a {@link HistoryChangedException} if the graph has a history or
+     * its name has a record. So the supervisor must reveal nothing before that write is committed.
+     */
+    default void expectNew(GraphId graph) {}
+
     /** The record of a name, whether or not it has expired. */
     CompletionStage<Optional<StoredName>> name(GraphId graph);
 

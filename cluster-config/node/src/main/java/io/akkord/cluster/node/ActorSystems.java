@@ -29,9 +29,6 @@ import org.slf4j.LoggerFactory;
 /** Makes, joins and ends actor systems. Blocking; call from a thread that may wait. */
 final class ActorSystems {
 
-    private static final String CONNECT_TIMEOUT =
-            "akka-persistence-jdbc.shared-databases.akkord.db.properties.connectTimeout";
-
     private static final Logger LOG = LoggerFactory.getLogger(ActorSystems.class);
     private static final String FLUSH_TIMEOUT = "akka.remote.artery.advanced.shutdown-flush-timeout";
     private static final int LOOK_MILLIS = 100;
@@ -51,7 +48,7 @@ final class ActorSystems {
 
     /** As above, with settings of Akka's that win over the plan's. */
     static ActorSystem<Void> create(NodePlan plan, Config above) {
-        Config config = above.isEmpty() ? config(plan) : above.withFallback(config(plan));
+        Config config = above.isEmpty() ? plan.config() : above.withFallback(plan.config());
         Endpoint endpoint = Endpoint.of(config);
         boolean isOpen = !plan.isAlone()
                 && endpoint.known().port() == 0
@@ -92,16 +89,6 @@ final class ActorSystems {
         }
         LOG.info("the settings are:\n{}", WrittenSettings.listing(config));
         return config.withValue(key, ConfigValueFactory.fromAnyRef(false));
-    }
-
-    /** The driver wants seconds, as a text without a unit. */
-    private static Config config(NodePlan plan) {
-        return plan.database()
-                .map(database -> plan.config()
-                        .withValue(
-                                CONNECT_TIMEOUT,
-                                ConfigValueFactory.fromAnyRef(Integer.toString(database.connectSeconds()))))
-                .orElse(plan.config());
     }
 
     /** Joins the coordinators of the plan, or starts a cluster, unless {@link Founding} does. */

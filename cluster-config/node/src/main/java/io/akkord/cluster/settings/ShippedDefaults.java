@@ -17,10 +17,9 @@ final class ShippedDefaults {
             "akka.cluster",
             "akka.persistence",
             "akka.actor.serializers.akkord-cbor",
-            "akka.actor.serializers.akkord-journal",
-            "jdbc-journal");
+            "akka.actor.serializers.akkord-journal");
 
-    private static final List<String> OF_NODES = List.of("akka.cluster", "akka.persistence", "jdbc-journal");
+    private static final List<String> OF_NODES = List.of("akka.cluster", "akka.persistence");
 
     private ShippedDefaults() {}
 

@@ -226,9 +226,8 @@ class SettingsReaderTest {
     @Test
     void thePoolHasAsManyConnectionsAsTheSettingSays() {
         NodePlan plan = plan("akkord { profile = [coordinator, postgresql], journal.postgresql.connections = 11 }");
-        Config pool = plan.config().getConfig("akka-persistence-jdbc.shared-databases.akkord.db");
+        Config pool = plan.config().getConfig("akka.persistence.journal.postgresql.pool");
         assertThat(pool.getInt("maxConnections")).isEqualTo(11);
-        assertThat(pool.getInt("numThreads")).isEqualTo(11);
     }
 
     @Test

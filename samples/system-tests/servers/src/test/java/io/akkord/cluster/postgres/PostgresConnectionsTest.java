@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.cluster.settings.ConfigLayers;
-import io.akkord.persistence.postgres.JournalPools;
+import io.akkord.persistence.postgres.JournalPool;
 import io.akkord.persistence.postgres.PostgresAccess;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -17,7 +17,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import slick.jdbc.JdbcDataSource;
 
 /** What becomes of connections whose other end is gone. */
 @Timeout(60)
@@ -30,14 +29,13 @@ class PostgresConnectionsTest {
 
     private final PostgresAccess journal = SharedServer.journal();
 
-    private JdbcDataSource pool(String url) {
+    private JournalPool pool(String url) {
         String settings =
                 SharedServer.settings(new PostgresAccess(url, journal.user(), journal.password(), journal.schema()))
                         + "akkord.journal.postgresql { connections = " + CONNECTIONS + ", connection-timeout = 2 s }";
         Config config = ConfigLayers.forProfile(ConfigFactory.parseString(settings), "coordinator")
-                .resolve()
-                .getConfig("akka-persistence-jdbc.shared-databases.akkord.db");
-        return JournalPools.MODULE$.forConfig(config, null, "test", getClass().getClassLoader());
+                .resolve();
+        return new JournalPool(config);
     }
 
     private static String ask(Connection connection, String question) throws SQLException {
@@ -53,10 +51,10 @@ class PostgresConnectionsTest {
     void deadConnectionsDoNotUseUpTheTimeThatThereIs() throws Exception {
         int port = Integer.parseInt(journal.url().replaceAll(".*:(\\d+)/.*", "$1"));
         try (SilentRelay relay = new SilentRelay(port);
-                JdbcDataSource pool = pool(journal.url().replace(":" + port, ":" + relay.port()))) {
+                JournalPool pool = pool(journal.url().replace(":" + port, ":" + relay.port()))) {
             List<Connection> all = new ArrayList<>();
             for (int i = 0; i < CONNECTIONS; i++) {
-                all.add(pool.createConnection());
+                all.add(pool.connection());
             }
             for (Connection each : all) {
                 each.close();
@@ -65,7 +63,7 @@ class PostgresConnectionsTest {
             new CompletableFuture<Void>()
                     .completeOnTimeout(null, 2 * TRUSTED_MILLIS, TimeUnit.MILLISECONDS)
                     .join();
-            try (Connection connection = pool.createConnection()) {
+            try (Connection connection = pool.connection()) {
                 assertThat(ask(connection, "SELECT 7")).isEqualTo("7");
             }
         }
@@ -74,8 +72,8 @@ class PostgresConnectionsTest {
     /** The successor of a process that stands still in the middle of a change waits for its rows. */
     @Test
     void theServerGivesUpWhoeverStandsStillInATransaction() throws Exception {
-        try (JdbcDataSource pool = pool(journal.url());
-                Connection pooled = pool.createConnection();
+        try (JournalPool pool = pool(journal.url());
+                Connection pooled = pool.connection();
                 Connection single = journal.connect("a test")) {
             for (Connection connection : List.of(pooled, single)) {
                 assertThat(ask(connection, "SHOW idle_in_transaction_session_timeout"))

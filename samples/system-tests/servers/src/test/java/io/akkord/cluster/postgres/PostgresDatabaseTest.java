@@ -4,15 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
-import akka.persistence.jdbc.config.JournalConfig;
-import akka.persistence.jdbc.db.SlickDatabase;
-import akka.persistence.jdbc.db.SlickExtension;
-import akka.persistence.jdbc.db.SlickExtensionImpl;
-import akka.persistence.jdbc.journal.dao.JournalTables.JournalAkkaSerializationRow;
-import akka.serialization.SerializationExtension;
-import akka.stream.SystemMaterializer;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.api.GraphId;
@@ -24,10 +16,10 @@ import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.Chain;
 import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.chain.JournalRecord;
-import io.akkord.persistence.chain.JournalRecordSerializer;
-import io.akkord.persistence.postgres.JournalDao;
+import io.akkord.persistence.postgres.ChainedWrite;
 import io.akkord.persistence.postgres.LostEndException;
 import io.akkord.persistence.postgres.PostgresAccess;
+import io.akkord.persistence.postgres.PostgresDatabase;
 import io.akkord.persistence.postgres.PostgresIndex;
 import io.akkord.persistence.postgres.PostgresSchema;
 import io.akkord.persistence.schema.GraphEventSchema;
@@ -55,15 +47,9 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import scala.Option;
-import scala.Tuple2;
-import scala.collection.immutable.Set;
-import scala.jdk.javaapi.CollectionConverters;
-import scala.jdk.javaapi.FutureConverters;
-import scala.runtime.BoxedUnit;
 
-/** What Akka's plugin writes to a database that may have lost its end, or that others have written to. */
-class JournalDaoTest {
+/** What the plugin writes to a database that may have lost its end, or that others have written to. */
+class PostgresDatabaseTest {
 
     private static final int GRAPHS = 40;
     private static final int CONNECTIONS = 8;
@@ -73,17 +59,17 @@ class JournalDaoTest {
 
     private final PostgresAccess journal = SharedServer.journal();
     private ActorSystem<Void> system;
-    private JournalDao dao;
+    private PostgresDatabase database;
 
     /** The writer of one history, as an entity is in one of its lives. */
-    private record Life(JournalDao dao, String id, String writer, Chain chain) {
+    private record Life(PostgresDatabase database, String id, String writer, Chain chain) {
 
         /** The next life, which has replayed all. */
         Life next() {
-            return new Life(dao, id, writer + "'", following(id, chain.head()));
+            return new Life(database, id, writer + "'", following(id, chain.head()));
         }
 
-        CompletableFuture<BoxedUnit> write(long what) {
+        CompletableFuture<Void> write(long what) {
             return write(new GraphEvent.GraphSealed(what));
         }
 
@@ -100,28 +86,9 @@ class JournalDaoTest {
                     false);
         }
 
-        CompletableFuture<BoxedUnit> write(GraphEvent event) {
-            byte[] bytes = chain.append(GraphEventSchema.INSTANCE.encode(event)).bytes();
-            JournalAkkaSerializationRow row = new JournalAkkaSerializationRow(
-                    0,
-                    false,
-                    id,
-                    chain.head().number(),
-                    writer,
-                    1,
-                    "",
-                    bytes,
-                    JournalRecordSerializer.IDENTIFIER,
-                    JournalRecordSerializer.EVENT,
-                    Option.empty(),
-                    Option.empty(),
-                    Option.empty());
-            Set<String> noTags =
-                    CollectionConverters.asScala(java.util.Set.<String>of()).toSet();
-            return FutureConverters.asJava(
-                            dao.queueWriteJournalRows(CollectionConverters.asScala(List.of(new Tuple2<>(row, noTags)))
-                                    .toSeq()))
-                    .toCompletableFuture();
+        CompletableFuture<Void> write(GraphEvent event) {
+            JournalRecord record = chain.append(GraphEventSchema.INSTANCE.encode(event));
+            return database.append(new ChainedWrite(id, chain.head().number(), writer, List.of(record))).toCompletableFuture();
         }
     }
 
@@ -133,27 +100,17 @@ class JournalDaoTest {
     }
 
     private Life begin(String id) {
-        return new Life(dao, id, "first", following(id, ChainPosition.origin(id)));
+        return new Life(database, id, "first", following(id, ChainPosition.origin(id)));
     }
 
-    /** One statement at a time, so that what comes meanwhile is gathered. */
     @BeforeEach
     void start() {
         Config config = ConfigFactory.parseString("akka.actor.provider = local")
                 .withFallback(ConfigLayers.forProfile(
                         ConfigFactory.parseString(SharedServer.settings(journal)), "coordinator"))
                 .resolve();
-        system = ActorSystem.create(Behaviors.empty(), "dao", config);
-        Config plugin = ConfigFactory.parseString("parallelism = 1")
-                .withFallback(config.getConfig("akka.persistence.journal.postgresql"));
-        SlickDatabase database = ((SlickExtensionImpl) SlickExtension.get(Adapter.toClassic(system))).database(plugin);
-        dao = new JournalDao(
-                database.database(),
-                database.profile(),
-                new JournalConfig(plugin),
-                SerializationExtension.get(system),
-                system.executionContext(),
-                SystemMaterializer.get(system).materializer());
+        system = ActorSystem.create(Behaviors.empty(), "database", config);
+        database = PostgresDatabase.of(system);
     }
 
     @AfterEach
@@ -168,7 +125,7 @@ class JournalDaoTest {
         lives.forEach(life -> life.write(1).join());
         lives.get(7).next().write(2).join();
 
-        List<CompletableFuture<BoxedUnit>> writes =
+        List<CompletableFuture<Void>> writes =
                 lives.stream().map(life -> life.write(3)).toList();
 
         CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new))
@@ -223,7 +180,7 @@ class JournalDaoTest {
         Life life = begin("graph|one");
         List<Connection> all = new ArrayList<>();
         for (int i = 0; i < CONNECTIONS; i++) {
-            all.add(dao.db().source().createConnection());
+            all.add(database.pool().connection());
         }
         for (Connection each : all) {
             try (each;
@@ -382,7 +339,7 @@ class JournalDaoTest {
         Results.await(index.giveUp(List.of(tombstone)));
         Results.await(index.deleteEvents(List.of(tombstone)));
         Life next = new Life(
-                dao,
+                database,
                 "graph|again",
                 "next",
                 following("graph|again", tombstone.event().record().place()));
@@ -392,7 +349,7 @@ class JournalDaoTest {
             // The writer stops at the state, when it has appended its event and not committed it.
             blocker.setAutoCommit(false);
             statement.execute("SELECT FROM " + journal.schema() + ".graph_state FOR UPDATE");
-            CompletableFuture<BoxedUnit> written = next.write(SUBMITTED);
+            CompletableFuture<Void> written = next.write(SUBMITTED);
             awaitBlocked(statement, 1);
             CompletionStage<Void> forgotten = index.forget(List.of(tombstone));
             awaitBlocked(statement, 2);

@@ -1,0 +1,100 @@
+package io.akkord.persistence.postgres;
+
+import akka.actor.AbstractExtensionId;
+import akka.actor.ClassicActorSystemProvider;
+import akka.actor.ExtendedActorSystem;
+import akka.actor.Extension;
+import akka.serialization.SerializationExtension;
+import com.typesafe.config.Config;
+import io.akkord.persistence.store.HistoryChangedException;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
+
+/**
+ * The access of an actor system to its journal in PostgreSQL, which the plugins and the index share. No method blocks.
+ * Stages complete on the pool's threads, so what depends on them must not block either. Safe for use by several threads.
+ */
+public final class PostgresDatabase implements Extension {
+
+    static final String PLUGIN = "akka.persistence.journal.postgresql";
+
+    private static final AbstractExtensionId<PostgresDatabase> ID = new AbstractExtensionId<>() {
+        @Override
+        public PostgresDatabase createExtension(ExtendedActorSystem system) {
+            return new PostgresDatabase(system);
+        }
+    };
+
+    private final JournalPool pool;
+    private final IndexTables tables;
+    private final EventTable events;
+    private final GroupCommit commits;
+    private final RestingEntries entries;
+    private final Set<String> expectedNew = ConcurrentHashMap.newKeySet();
+
+    private PostgresDatabase(ExtendedActorSystem system) {
+        Config config = system.settings().config();
+        this.pool = new JournalPool(config);
+        this.tables = new IndexTables(config.getString(PLUGIN + ".schema"));
+        this.events = new EventTable(pool, tables, SerializationExtension.get(system));
+        this.commits = new GroupCommit(pool, new ChainedInsert(tables));
+        this.entries = new RestingEntries(pool, tables);
+        try {
+            system.registerOnTermination((Runnable) pool::close);
+        } catch (RejectedExecutionException terminated) {
+            pool.close();
+        }
+    }
+
+    public static PostgresDatabase of(ClassicActorSystemProvider system) {
+        return ID.get(system);
+    }
+
+    /**
+     * Commits a write, after the earlier writes of its history have ended.
+     *
+     * <p>The cause of a failure is a {@link HistoryChangedException} if the write begins a history of which any row
+     * exists, or whose name has a record. It is a {@link LostEndException} if the record that the write follows is missing
+     * or is another one. After an outage it is unknown whether the write was committed.
+     */
+    public CompletionStage<Void> append(ChainedWrite write) {
+        forgetExpectation(write.persistenceId());
+        entries.discard(write.persistenceId());
+        return commits.append(write);
+    }
+
+    /** Includes deleted events, and waits for the writes in progress, which an entity that has stopped may have left. */
+    public CompletionStage<Long> highestSequenceNumber(String persistenceId) {
+        if (expectedNew.remove(persistenceId)) {
+            return CompletableFuture.completedFuture(0L);
+        }
+        return commits.settled(persistenceId).thenCompose(settled -> events.highest(persistenceId));
+    }
+
+    void expectNew(String persistenceId) {
+        expectedNew.add(persistenceId);
+    }
+
+    void forgetExpectation(String persistenceId) {
+        expectedNew.remove(persistenceId);
+    }
+
+    public JournalPool pool() {
+        return pool;
+    }
+
+    IndexTables tables() {
+        return tables;
+    }
+
+    EventTable events() {
+        return events;
+    }
+
+    RestingEntries entries() {
+        return entries;
+    }
+}
