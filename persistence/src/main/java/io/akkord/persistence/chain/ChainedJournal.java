@@ -5,8 +5,6 @@ import io.akkord.persistence.schema.EventSchema;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -31,14 +29,16 @@ public final class ChainedJournal<E> implements AutoCloseable {
     private final KnownEnds ends;
     private Optional<KnownEnds.Loss> loss = Optional.empty();
     private LongSupplier incarnation = () -> 0;
-    private CompletableFuture<Void> markMade = CompletableFuture.completedFuture(null);
 
     /** Whether replay has found no history, and no event has been given to the journal since. */
     private boolean isUnused;
 
+    /** Whether the next event is the first one that needs a mark. */
+    private boolean isNew;
+
     private ChainedJournal(String persistenceId, EventSchema<E> schema, @Nullable HighWaterMark mark, KnownEnds ends) {
         this.chain = new Chain(persistenceId, mark == null ? null : mark.read().orElse(null));
-        this.events = new ChainedEventAdapter<>(schema, chain, this::awaitMark);
+        this.events = new ChainedEventAdapter<>(schema, chain, this::beginMark);
         this.mark = mark;
         this.ends = ends;
     }
@@ -97,11 +97,9 @@ public final class ChainedJournal<E> implements AutoCloseable {
      * Recovery has completed: compares where it ended with the mark and with the store's own counter.
      *
      * @param lastSequenceNumber Akka's, by {@code EventSourcedBehavior.lastSequenceNumber}
-     * @param disk makes the mark of an entity that begins, which takes two fsyncs, while the entity goes on; its first event
-     *     waits for that, and fails with an {@link java.io.UncheckedIOException} if the mark cannot be made
      * @return why the entity must not go on
      */
-    public Optional<Damage> replayed(long lastSequenceNumber, Executor disk) {
+    public Optional<Damage> replayed(long lastSequenceNumber) {
         Optional<Damage> damage = chain.endReplay(lastSequenceNumber);
         HighWaterMark file = mark;
         if (file == null) {
@@ -114,29 +112,33 @@ public final class ChainedJournal<E> implements AutoCloseable {
             // Without a mark no snapshot was looked for, and the events behind it seem to have no beginning.
             return file.objection(lastSequenceNumber).or(() -> damage);
         }
-        compareOrMake(file, disk);
+        compareWith(file);
         isUnused = lastSequenceNumber == 0 && chain.damage().isEmpty();
         return chain.damage();
     }
 
-    private void compareOrMake(HighWaterMark file, Executor disk) {
-        ChainPosition head = chain.head();
-        Optional<Damage> objection = file.objection(chain.lastOfUse());
-        if (objection.isPresent()) {
-            chain.fail(objection.get());
-        } else if (file.read().isEmpty()) {
-            markMade = CompletableFuture.runAsync(() -> file.reset(head), disk);
-        } else if (!file.read().get().equals(head)) {
-            file.write(head);
+    /** As {@link #replayed(long)}; the executor is not used. */
+    public Optional<Damage> replayed(long lastSequenceNumber, Executor unused) {
+        return replayed(lastSequenceNumber);
+    }
+
+    private void compareWith(HighWaterMark file) {
+        file.objection(chain.lastOfUse()).ifPresentOrElse(chain::fail, () -> advance(file));
+        isNew = chain.lastOfUse() == 0 && chain.damage().isEmpty();
+    }
+
+    private void advance(HighWaterMark file) {
+        if (file.read().isPresent() && !file.read().get().equals(chain.head())) {
+            file.write(chain.head());
         }
     }
 
-    private void awaitMark() {
+    /** A mark that already exists is written again, because the process that created it may not have synced it. */
+    private void beginMark() {
         isUnused = false;
-        try {
-            markMade.join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof UncheckedIOException cause ? cause : e;
+        if (isNew && mark != null) {
+            mark.begin(chain.head());
+            isNew = false;
         }
     }
 
@@ -150,7 +152,7 @@ public final class ChainedJournal<E> implements AutoCloseable {
         if (file == null) {
             ends.committed(chain.persistenceId(), chain.head().number(), incarnation.getAsLong());
         } else {
-            file.write(chain.head());
+            advance(file);
         }
     }
 
@@ -168,7 +170,7 @@ public final class ChainedJournal<E> implements AutoCloseable {
     public void forgetMark() {
         HighWaterMark file = mark;
         if (file != null) {
-            awaitMark();
+            isNew = true;
             file.delete();
         }
     }
@@ -182,12 +184,11 @@ public final class ChainedJournal<E> implements AutoCloseable {
         return chain.damage();
     }
 
-    /** Deletes the mark of an entity that has recorded nothing, or each question for a pruned or unknown id would leave one. */
+    /** Deletes the mark of an entity without events, which remains if a first commit has failed. */
     @Override
     public void close() {
         if (mark != null) {
             try (HighWaterMark file = mark) {
-                markMade.handle((made, failure) -> null).join();
                 if (isUnused) {
                     isUnused = false;
                     file.delete();

@@ -3,11 +3,8 @@ package io.akkord.persistence.chain;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.net.URLDecoder;
-import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -18,7 +15,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>It stands in a {@link HighWaterMarkFile}. Earlier versions gave each mark a small file of its own; where there is one, it counts.
  *
- * <p>Two slots 512 bytes apart are written in turn, so that a torn write leaves the other. They are synced once, when the mark
- * is made. Later writes are not: the journal's own fsync has come before, so the mark can only
+ * <p>Two slots 512 bytes apart are written in turn, so that a torn write leaves the other. They are synced once, soon after the mark
+ * is made (see {@link HighWaterMarkFiles#deferSyncs}). Later writes are not: the journal's own fsync has come before, so the mark can only
  * be behind it, never ahead, and a mark that is behind after a power failure merely guards a little less. What it is for,
  * a journal that lost its end to rot, happens long after the pages are on disk.
  *
@@ -37,11 +33,9 @@ import org.jspecify.annotations.Nullable;
 public final class HighWaterMark implements AutoCloseable {
 
     static final int SLOT_DISTANCE = 512;
-    private static final String SUFFIX = ".mark";
     private static final int LENGTH = SLOT_DISTANCE + HighWaterMarkSlot.LENGTH;
 
     private final String persistenceId;
-    private final Path ownPath;
     private final HighWaterMarkFiles books;
     private HighWaterMarkFiles.@Nullable Place place;
     private @Nullable FileChannel channel;
@@ -50,11 +44,10 @@ public final class HighWaterMark implements AutoCloseable {
     private boolean damaged;
     private boolean closed;
 
-    private HighWaterMark(String persistenceId, Path ownPath, HighWaterMarkFiles books) {
+    private HighWaterMark(String persistenceId, HighWaterMarkFiles books) {
         this.persistenceId = persistenceId;
-        this.ownPath = ownPath;
         this.books = books;
-        this.place = Files.exists(ownPath) ? null : books.find(persistenceId).orElse(null);
+        this.place = books.hasOwnFile(persistenceId) ? null : books.find(persistenceId).orElse(null);
     }
 
     /**
@@ -71,7 +64,7 @@ public final class HighWaterMark implements AutoCloseable {
 
     /** As {@link #open(Path, String)}, in books that are already loaded. Its cost does not depend on the number of marks. */
     public static HighWaterMark open(HighWaterMarkFiles books, String persistenceId) {
-        HighWaterMark file = new HighWaterMark(persistenceId, pathOf(books.directory(), persistenceId), books.retain());
+        HighWaterMark file = new HighWaterMark(persistenceId, books.retain());
         try {
             file.load();
         } catch (IOException e) {
@@ -105,18 +98,8 @@ public final class HighWaterMark implements AutoCloseable {
 
     /** As {@link #ids}, in no particular order, which is much quicker for many. */
     public static Set<String> unsortedIds(Path directory) {
-        try (HighWaterMarkFiles books = HighWaterMarkFiles.use(directory);
-                Stream<Path> files = Files.list(directory)) {
-            Set<String> ids = books.ids();
-            files.map(file -> file.getFileName().toString())
-                    .filter(name -> name.endsWith(SUFFIX))
-                    .map(name -> name.substring(0, name.length() - SUFFIX.length()))
-                    .forEach(name -> ids.add(URLDecoder.decode(name, StandardCharsets.UTF_8)));
-            return ids;
-        } catch (NoSuchFileException e) {
-            return Set.of();
-        } catch (IOException e) {
-            throw new UncheckedIOException("the marks in " + directory + " cannot be listed", e);
+        try (HighWaterMarkFiles books = HighWaterMarkFiles.use(directory)) {
+            return books.ids();
         }
     }
 
@@ -130,9 +113,19 @@ public final class HighWaterMark implements AutoCloseable {
     /** As {@link #delete(Path, String)}, for many ids at once in books that are already loaded. */
     public static void delete(HighWaterMarkFiles books, Collection<String> persistenceIds) throws IOException {
         books.remove(persistenceIds);
+    }
+
+    /**
+     * Makes marks durable that a crash may have left unsynced. A lost one is created again at the origin of its history, and
+     * the next replay advances it.
+     */
+    public static void restore(HighWaterMarkFiles books, Collection<String> persistenceIds) throws IOException {
         for (String id : persistenceIds) {
-            Files.deleteIfExists(pathOf(books.directory(), id));
+            try (HighWaterMark mark = open(books, id)) {
+                mark.create(mark.read().orElseGet(() -> ChainPosition.origin(id)), false);
+            }
         }
+        books.sync(persistenceIds);
     }
 
     /** Removes this mark. */
@@ -148,11 +141,10 @@ public final class HighWaterMark implements AutoCloseable {
         newestSlot = 1;
     }
 
-    private static Path pathOf(Path directory, String persistenceId) {
-        return directory.resolve(URLEncoder.encode(persistenceId, StandardCharsets.UTF_8) + SUFFIX);
-    }
-
     private void load() throws IOException {
+        if (place == null && !books.hasOwnFile(persistenceId)) {
+            return;
+        }
         byte[] content = content();
         for (int slot = 0; slot < 2; slot++) {
             Optional<ChainPosition> mark = HighWaterMarkSlot.read(content, slot * SLOT_DISTANCE, persistenceId);
@@ -169,7 +161,7 @@ public final class HighWaterMark implements AutoCloseable {
         if (page != null) {
             return page.book().read(page.page());
         }
-        try (InputStream in = Files.newInputStream(ownPath)) {
+        try (InputStream in = Files.newInputStream(books.ownFile(persistenceId))) {
             return Arrays.copyOf(in.readNBytes(LENGTH), LENGTH);
         } catch (NoSuchFileException e) {
             return new byte[LENGTH];
@@ -197,7 +189,7 @@ public final class HighWaterMark implements AutoCloseable {
     /** The file that it stands in. */
     public Path path() {
         HighWaterMarkFiles.Place page = place;
-        return page == null ? ownPath : page.book().path();
+        return page == null ? books.ownFile(persistenceId) : page.book().path();
     }
 
     /**
@@ -206,12 +198,24 @@ public final class HighWaterMark implements AutoCloseable {
      * @throws UncheckedIOException if that fails
      */
     public void reset(ChainPosition mark) {
+        create(mark, true);
+    }
+
+    /** As {@link #reset}, before the first event of a history. A running journal syncs the mark later. */
+    void begin(ChainPosition mark) {
+        create(mark, !books.defer(persistenceId));
+    }
+
+    private void create(ChainPosition mark, boolean syncsNow) {
         closeChannel();
         try {
             HighWaterMarkFiles.Place page = books.take(persistenceId);
             page.book().begin(page.page(), persistenceId, mark);
+            if (syncsNow || books.hasOwnFile(persistenceId)) {
+                page.book().sync();
+            }
             place = page;
-            Files.deleteIfExists(ownPath);
+            books.deleteOwnFile(persistenceId);
         } catch (IOException e) {
             throw new UncheckedIOException("the mark " + path() + " cannot be made", e);
         }
@@ -249,7 +253,7 @@ public final class HighWaterMark implements AutoCloseable {
         }
         FileChannel open = channel;
         if (open == null) {
-            open = FileChannel.open(ownPath, StandardOpenOption.WRITE);
+            open = FileChannel.open(books.ownFile(persistenceId), StandardOpenOption.WRITE);
             channel = open;
         }
         for (long at = (long) slot * SLOT_DISTANCE; bytes.hasRemaining(); ) {

@@ -80,15 +80,20 @@ final class HighWaterMarkFile implements AutoCloseable {
         }
     }
 
-    byte[] read(long page) throws IOException {
-        try (FileChannel file = FileChannel.open(path)) {
-            ByteBuffer bytes = ByteBuffer.allocate(PAGE);
-            file.read(bytes, page * PAGE);
-            return bytes.array();
+    /** Leaves no file open that was not open for writing before. */
+    synchronized byte[] read(long page) throws IOException {
+        ByteBuffer bytes = ByteBuffer.allocate(PAGE);
+        if (channel != null) {
+            channel.read(bytes, page * PAGE);
+        } else {
+            try (FileChannel file = FileChannel.open(path)) {
+                file.read(bytes, page * PAGE);
+            }
         }
+        return bytes.array();
     }
 
-    /** Gives a page to an id, with both slots at this place. */
+    /** Gives a page to an id, with both slots at this place; that is durable after the next {@link #sync}. */
     void begin(long page, String persistenceId, ChainPosition mark) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(PAGE).put(HighWaterMarkSlot.bytes(mark, persistenceId));
         byte[] id = persistenceId.getBytes(StandardCharsets.UTF_8);
@@ -96,7 +101,6 @@ final class HighWaterMarkFile implements AutoCloseable {
         bytes.putInt(crc(bytes.array(), bytes.position()));
         bytes.position(HighWaterMark.SLOT_DISTANCE).put(HighWaterMarkSlot.bytes(mark, persistenceId));
         write(bytes.rewind(), page * PAGE);
-        sync();
     }
 
     void writeSlot(long page, int slot, ByteBuffer bytes) throws IOException {
@@ -119,7 +123,7 @@ final class HighWaterMarkFile implements AutoCloseable {
     private synchronized FileChannel open() throws IOException {
         FileChannel open = channel;
         if (open == null) {
-            open = FileChannel.open(path, StandardOpenOption.WRITE);
+            open = FileChannel.open(path, StandardOpenOption.READ, StandardOpenOption.WRITE);
             channel = open;
         }
         return open;

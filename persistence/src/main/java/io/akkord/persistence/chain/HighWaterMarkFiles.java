@@ -2,6 +2,9 @@ package io.akkord.persistence.chain;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -17,6 +20,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
@@ -28,6 +32,7 @@ import java.util.stream.Stream;
 public final class HighWaterMarkFiles implements AutoCloseable {
 
     private static final String SUFFIX = ".marks";
+    private static final String OWN_SUFFIX = ".mark";
 
     /** Those in use. */
     private static final Map<Path, HighWaterMarkFiles> OPEN = new HashMap<>();
@@ -42,6 +47,14 @@ public final class HighWaterMarkFiles implements AutoCloseable {
     private final List<HighWaterMarkFile> books = new ArrayList<>();
     private final Map<String, Place> places = new HashMap<>();
     private final Deque<Place> free = new ArrayDeque<>();
+
+    /** The ids whose marks an earlier version stored in files of their own. No such file is created any more. */
+    private final Set<String> withOwnFile = ConcurrentHashMap.newKeySet();
+
+    /** The ids whose new marks are neither synced nor claimed. */
+    private final Set<String> unclaimed = ConcurrentHashMap.newKeySet();
+
+    private volatile boolean defersSyncs;
     private int users;
 
     private HighWaterMarkFiles(Path directory) {
@@ -88,19 +101,64 @@ public final class HighWaterMarkFiles implements AutoCloseable {
         }
     }
 
-    Path directory() {
-        return directory;
+    boolean hasOwnFile(String persistenceId) {
+        return withOwnFile.contains(persistenceId);
+    }
+
+    Path ownFile(String persistenceId) {
+        return directory.resolve(URLEncoder.encode(persistenceId, StandardCharsets.UTF_8) + OWN_SUFFIX);
+    }
+
+    void deleteOwnFile(String persistenceId) throws IOException {
+        if (hasOwnFile(persistenceId)) {
+            Files.deleteIfExists(ownFile(persistenceId));
+            withOwnFile.remove(persistenceId);
+        }
+    }
+
+    /** While this is on, the marks of new histories are not synced. The journal must {@link #claim} and sync them. */
+    public void deferSyncs(boolean on) {
+        defersSyncs = on;
+    }
+
+    /** Leaves the sync of a new mark to the journal; false if no journal takes care of that. */
+    boolean defer(String persistenceId) {
+        if (!defersSyncs) {
+            return false;
+        }
+        unclaimed.add(persistenceId);
+        return true;
+    }
+
+    /** Whether the id has a new mark, which the caller now has to {@link #sync}. It is true once for each such mark. */
+    public boolean claim(String persistenceId) {
+        return unclaimed.remove(persistenceId);
+    }
+
+    /** Makes the marks of these ids durable, with one sync for each file. */
+    public void sync(Collection<String> persistenceIds) throws IOException {
+        syncFiles(persistenceIds.stream().flatMap(id -> find(id).stream()).toList());
+    }
+
+    private static void syncFiles(List<Place> pages) throws IOException {
+        for (HighWaterMarkFile book : pages.stream().map(Place::book).distinct().toList()) {
+            book.sync();
+        }
     }
 
     private void load() {
         LOADS.increment();
         try (Stream<Path> files = Files.list(directory)) {
-            for (Path file : files.filter(each -> each.toString().endsWith(SUFFIX))
-                    .sorted()
-                    .toList()) {
-                HighWaterMarkFile book = new HighWaterMarkFile(file);
-                books.add(book);
-                index(book, book.read());
+            for (Path file : files.sorted().toList()) {
+                String name = file.getFileName().toString();
+                if (name.endsWith(SUFFIX)) {
+                    HighWaterMarkFile book = new HighWaterMarkFile(file);
+                    books.add(book);
+                    index(book, book.read());
+                } else if (name.endsWith(OWN_SUFFIX)) {
+                    String id = name.substring(0, name.length() - OWN_SUFFIX.length());
+                    withOwnFile.add(URLDecoder.decode(id, StandardCharsets.UTF_8));
+                }
             }
         } catch (NoSuchFileException e) {
             return;
@@ -128,7 +186,9 @@ public final class HighWaterMarkFiles implements AutoCloseable {
     }
 
     synchronized Set<String> ids() {
-        return new HashSet<>(places.keySet());
+        Set<String> ids = new HashSet<>(places.keySet());
+        ids.addAll(withOwnFile);
+        return ids;
     }
 
     /** The page of an id, which gets one if it has none. */
@@ -168,11 +228,13 @@ public final class HighWaterMarkFiles implements AutoCloseable {
         for (Place place : removed) {
             place.book().blank(place.page());
         }
-        for (Place place : removed) {
-            place.book().sync();
-        }
+        syncFiles(removed);
         synchronized (this) {
             free.addAll(removed);
+        }
+        for (String id : persistenceIds) {
+            unclaimed.remove(id);
+            deleteOwnFile(id);
         }
     }
 

@@ -133,7 +133,7 @@ public final class Ledger extends EventSourcedBehavior<Ledger.Command, GraphEven
     public SignalHandler<State> signalHandler() {
         return newSignalHandlerBuilder()
                 .onSignal(RecoveryCompleted.class, (state, signal) -> {
-                    Optional<Damage> damage = journal.replayed(lastSequenceNumber(context), Runnable::run);
+                    Optional<Damage> damage = journal.replayed(lastSequenceNumber(context));
                     recovered.complete(new Recovered(state.events, state.digest, damage));
                 })
                 .onSignal(RecoveryFailed.class, (state, signal) -> recovered.completeExceptionally(signal.getFailure()))

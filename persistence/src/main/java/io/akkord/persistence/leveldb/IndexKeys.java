@@ -7,7 +7,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -31,6 +33,9 @@ record IndexKeys(DB db) {
 
     /** The time at which the graph ended, then the name of its {@link IndexedState}. */
     private static final int STATES = 5;
+
+    /** The persistence id of a history whose mark may not be on disk, under a serial number and without a graph's key. */
+    private static final int UNSYNCED_MARKS = 6;
 
     /** The entry of a graph that rests, as of an event. */
     record Entry(long lastEvent, byte[] bytes) {}
@@ -115,6 +120,24 @@ record IndexKeys(DB db) {
 
     static void deleteState(WriteBatch batch, String key) {
         batch.delete(key(STATES, 0, key));
+    }
+
+    /** The notes of {@link UnsyncedMarks}: persistence ids by their serial numbers. */
+    NavigableMap<Long, String> unsyncedMarks() {
+        NavigableMap<Long, String> ids = new TreeMap<>();
+        scan(UNSYNCED_MARKS, key(UNSYNCED_MARKS, 0, ""), (key, value) -> {
+            ids.put(LevelDbKey.of(key).sequenceNumber(), new String(value, StandardCharsets.UTF_8));
+            return true;
+        });
+        return ids;
+    }
+
+    static void putUnsyncedMark(BiConsumer<byte[], byte[]> batch, long serial, String persistenceId) {
+        batch.accept(key(UNSYNCED_MARKS, serial, ""), persistenceId.getBytes(StandardCharsets.UTF_8));
+    }
+
+    static void deleteUnsyncedMark(WriteBatch batch, long serial) {
+        batch.delete(key(UNSYNCED_MARKS, serial, ""));
     }
 
     private void scan(int section, byte[] first, BiPredicate<byte[], byte[]> step) {

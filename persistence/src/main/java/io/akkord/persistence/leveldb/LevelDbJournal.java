@@ -64,6 +64,7 @@ public final class LevelDbJournal extends LeveldbJournal {
     private final ChangedGraphs changed = new ChangedGraphs();
     private volatile boolean closing;
     private @Nullable HistoryNumbers numbers;
+    private @Nullable UnsyncedMarks marks;
 
     /** For Akka; see {@link #start}. */
     public LevelDbJournal(Config settings) {
@@ -89,6 +90,7 @@ public final class LevelDbJournal extends LeveldbJournal {
         numbers = new HistoryNumbers(
                 leveldb(), CollectionConverters.asJava(akka$persistence$journal$leveldb$LeveldbIdMapping$$idMap()));
         akka$persistence$journal$leveldb$LeveldbIdMapping$$idMap_$eq(scala.collection.immutable.Map$.MODULE$.empty());
+        marks = new UnsyncedMarks(leveldb(), leveldbDir().toPath(), context().system());
     }
 
     ChangedGraphs changed() {
@@ -190,6 +192,7 @@ public final class LevelDbJournal extends LeveldbJournal {
             return super.asyncWriteMessages(seq(all)).value().get();
         } finally {
             writing = List.of();
+            Objects.requireNonNull(marks).batchEnded();
         }
     }
 
@@ -209,6 +212,7 @@ public final class LevelDbJournal extends LeveldbJournal {
     }
 
     private void index(AtomicWrite write, WriteBatch batch) {
+        Objects.requireNonNull(marks).note(batch, write.persistenceId());
         if (!GraphHistories.isGraph(write.persistenceId())) {
             return;
         }
@@ -292,9 +296,13 @@ public final class LevelDbJournal extends LeveldbJournal {
         closing = true;
         open.writeLock().lock();
         try {
-            super.postStop();
+            if (marks != null) {
+                marks.close();
+            }
         } finally {
+            // No reader is left, and later ones see that the journal is closing.
             open.writeLock().unlock();
+            super.postStop();
         }
     }
 }

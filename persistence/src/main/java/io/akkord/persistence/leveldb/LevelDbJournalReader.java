@@ -161,6 +161,11 @@ public final class LevelDbJournalReader implements JournalStore {
         return Optional.of(all);
     }
 
+    /** The ids that began so shortly before a crash that their marks may be missing without any damage. */
+    public Set<String> idsWithUnsyncedMarks() {
+        return Set.copyOf(UnsyncedMarks.read(db).values());
+    }
+
     IndexKeys index() {
         return new IndexKeys(db);
     }

@@ -3,11 +3,13 @@ package io.akkord.persistence.leveldb;
 import io.akkord.persistence.chain.HighWaterMark;
 import io.akkord.persistence.store.JournalUnavailableException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Set;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.Options;
 
@@ -17,7 +19,8 @@ import org.iq80.leveldb.Options;
  *
  * <p>Checks in this order: the directory and the one of its marks can be made; enough space is free; files can
  * be written and synced; no process
- * has it open; its files belong together; the native library loads; LevelDB opens it. Takes a fraction of a second. Call
+ * has it open; its files belong together; the native library loads; LevelDB opens it. It then restores the
+ * marks that a crash has left unsynced. Takes a fraction of a second. Call
  * it while nothing in this process has the directory open.
  */
 public final class LevelDbPreflight {
@@ -130,9 +133,22 @@ public final class LevelDbPreflight {
     /** Opens it as Akka does, and reads what Akka reads at once: the ids. Damage among the events is found per id. */
     private static void open(Path directory) {
         try (DB db = LevelDbFiles.open(directory, new Options().createIfMissing(false))) {
-            LevelDbScan.ids(db);
+            recoverMarks(db, directory, LevelDbScan.ids(db).keySet());
+        } catch (JournalUnavailableException e) {
+            throw e;
         } catch (IOException | RuntimeException e) {
             throw LevelDbFiles.unopenable(directory, e);
+        }
+    }
+
+    private static void recoverMarks(DB db, Path directory, Set<String> histories) {
+        try {
+            UnsyncedMarks.recover(db, directory, histories);
+        } catch (IOException | UncheckedIOException e) {
+            throw new JournalUnavailableException(
+                    "the marks in " + HighWaterMark.directoryBeside(directory) + " cannot be written: " + e
+                            + "; check space and rights",
+                    e);
         }
     }
 }

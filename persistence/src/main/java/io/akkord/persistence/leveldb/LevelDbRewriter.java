@@ -113,6 +113,7 @@ public final class LevelDbRewriter {
     private static void copyIndex(
             LevelDbJournalReader reader, DB db, Predicate<String> isChanged, Map<String, Optional<StoredName>> names) {
         try (Batch batch = new Batch(db)) {
+            UnsyncedMarks.read(reader.index().db()).forEach((n, id) -> IndexKeys.putUnsyncedMark(batch::put, n, id));
             reader.forEachName(name -> {
                 if (!names.containsKey(name.key())) {
                     IndexKeys.put(batch::put, name);

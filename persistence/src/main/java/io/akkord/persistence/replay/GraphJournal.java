@@ -37,13 +37,15 @@ public final class GraphJournal implements AutoCloseable {
 
     private final JournalStore store;
     private final @Nullable Path marks;
+    private final Set<String> mayLackMark;
 
     /** Loaded with the first history, and kept for all others. */
     private @Nullable HighWaterMarkFiles books;
 
-    private GraphJournal(JournalStore store, @Nullable Path marks) {
+    private GraphJournal(JournalStore store, @Nullable Path marks, Set<String> mayLackMark) {
         this.store = store;
         this.marks = marks;
+        this.mayLackMark = mayLackMark;
     }
 
     /**
@@ -57,12 +59,12 @@ public final class GraphJournal implements AutoCloseable {
 
     /** The histories in a directory of which a tool has a copy open, which closing this closes. */
     public static GraphJournal of(LevelDbJournalReader copy, Path journal) {
-        return new GraphJournal(copy, HighWaterMark.directoryBeside(journal));
+        return new GraphJournal(copy, HighWaterMark.directoryBeside(journal), copy.idsWithUnsyncedMarks());
     }
 
     /** The histories of a store without marks, which closing this closes. */
     public static GraphJournal of(JournalStore store) {
-        return new GraphJournal(store, null);
+        return new GraphJournal(store, null, Set.of());
     }
 
     /**
@@ -152,7 +154,8 @@ public final class GraphJournal implements AutoCloseable {
         try (HighWaterMark mark = HighWaterMark.open(books, persistenceId)) {
             HistoryVerifier<E> verifier =
                     new HistoryVerifier<>(persistenceId, schema, mark.read().orElse(null));
-            return verify(verifier, persistenceId, consumer).or(() -> mark.objection(verifier.lastOfUse()));
+            Optional<Damage> damage = verify(verifier, persistenceId, consumer);
+            return mayLackMark.contains(persistenceId) ? damage : damage.or(() -> mark.objection(verifier.lastOfUse()));
         }
     }
 

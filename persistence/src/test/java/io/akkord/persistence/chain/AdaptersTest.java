@@ -34,7 +34,7 @@ class AdaptersTest {
 
     private static ChainedJournal<CatalogueEvent> written() {
         ChainedJournal<CatalogueEvent> journal = journal();
-        journal.replayed(0, Runnable::run);
+        journal.replayed(0);
         journal.eventAdapter().toJournal(OPENED);
         journal.eventAdapter().toJournal(CLOSED);
         return journal;
@@ -43,7 +43,7 @@ class AdaptersTest {
     @Test
     void eventsPassThroughTheStoreAsBytes() throws NotSerializableException {
         ChainedJournal<CatalogueEvent> writer = journal();
-        writer.replayed(0, Runnable::run);
+        writer.replayed(0);
         JournalRecord record = writer.eventAdapter().toJournal(OPENED);
         Object back = serializer.fromBinary(serializer.toBinary(record), serializer.manifest(record));
         ChainedJournal<CatalogueEvent> reader = journal();
@@ -76,7 +76,7 @@ class AdaptersTest {
     @Test
     void aSingleRecordCanBeReadAgain() {
         ChainedJournal<CatalogueEvent> writer = journal();
-        writer.replayed(0, Runnable::run);
+        writer.replayed(0);
         byte[] bytes = writer.eventAdapter().toJournal(OPENED).bytes();
         assertThat(RecordDecoder.decode(new JournalRecord(bytes), CatalogueEventSchema.INSTANCE))
                 .isEqualTo(OPENED);
@@ -96,7 +96,7 @@ class AdaptersTest {
 
         assertThat(snapshots(reader).fromJournal(snapshot)).isEqualTo("state");
         assertThat(reader.eventAdapter().fromJournal(third, "").nonEmpty()).isTrue();
-        assertThat(reader.replayed(3, Runnable::run)).isEmpty();
+        assertThat(reader.replayed(3)).isEmpty();
     }
 
     @Test
@@ -141,7 +141,7 @@ class AdaptersTest {
     @Test
     void aDamagedEntityStoresNoSnapshot() {
         ChainedJournal<CatalogueEvent> journal = journal();
-        journal.replayed(4, Runnable::run);
+        journal.replayed(4);
         Object snapshot = snapshots(journal).toJournal("state");
 
         assertThatThrownBy(() -> serializer.toBinary(snapshot)).hasMessageContaining("only 0 bytes");

@@ -118,8 +118,8 @@ class ChainedJournalTest {
     @Test
     void anEntityThatRecordsNothingLeavesNoMark() {
         try (ChainedJournal<GraphEvent> journal = ChainedJournal.open(ID, GraphEventSchema.INSTANCE, marks())) {
-            assertThat(journal.replayed(0, Runnable::run)).isEmpty();
-            assertThat(HighWaterMark.ids(marks())).containsExactly(ID);
+            assertThat(journal.replayed(0)).isEmpty();
+            assertThat(HighWaterMark.ids(marks())).isEmpty();
         }
         assertThat(HighWaterMark.ids(marks())).isEmpty();
     }
@@ -127,7 +127,7 @@ class ChainedJournalTest {
     @Test
     void theMarkStaysOnceAnEventWasGivenToTheJournalEvenIfItsCommitIsUnknown() {
         try (ChainedJournal<GraphEvent> journal = ChainedJournal.open(ID, GraphEventSchema.INSTANCE, marks())) {
-            assertThat(journal.replayed(0, Runnable::run)).isEmpty();
+            assertThat(journal.replayed(0)).isEmpty();
             journal.eventAdapter().toJournal(new GraphEvent.GraphPruned(1, 1, 1));
         }
         assertThat(HighWaterMark.ids(marks())).containsExactly(ID);
@@ -137,7 +137,7 @@ class ChainedJournalTest {
     void aMissingMarkIsNamedBeforeWhatElseSeemsToBeMissingWithoutIt() {
         try (ChainedJournal<GraphEvent> journal = ChainedJournal.open(ID, GraphEventSchema.INSTANCE, marks())) {
             assertThat(journal.mayHaveSnapshot()).isFalse();
-            assertThat(journal.replayed(7, Runnable::run).orElseThrow().toString())
+            assertThat(journal.replayed(7).orElseThrow().toString())
                     .contains("ends at 7", "mark", "is missing");
         }
     }
