@@ -27,7 +27,7 @@ public final class FoundingLock implements AutoCloseable {
     private static final long NANOS_BETWEEN_WARNINGS = 60_000_000_000L;
 
     private final PostgresAccess access;
-    private final String node;
+    private final String application;
     private @Nullable Connection connection;
     private boolean held;
     private boolean silent;
@@ -38,7 +38,7 @@ public final class FoundingLock implements AutoCloseable {
      */
     public FoundingLock(PostgresAccess access, String node) {
         this.access = access;
-        this.node = node;
+        this.application = "akkord coordinator " + node;
     }
 
     /** Tries to get the right to found: true if no coordinator of this journal is a member of a cluster now. */
@@ -55,6 +55,20 @@ public final class FoundingLock implements AutoCloseable {
         if (held) {
             ask("SELECT pg_advisory_unlock(" + KEY + ")");
         }
+    }
+
+    /**
+     * Keeps the lock exclusively, for a node that is in no cluster, and takes it again after a lost connection. Call it
+     * repeatedly after {@link #tryFound} has succeeded.
+     *
+     * @return false if another node has taken the lock. A database that does not answer, or that still attributes the
+     *     lock to a broken connection of this node, is no evidence of that.
+     */
+    public synchronized boolean holdExclusively() {
+        if (!held || !isConnected()) {
+            held = tryFound();
+        }
+        return held || holders().filter(names -> !names.equals(application)).isEmpty();
     }
 
     /** The coordinators that hold the right, as far as the server says; for messages. */
@@ -100,7 +114,7 @@ public final class FoundingLock implements AutoCloseable {
     private Connection connected() throws SQLException {
         Connection now = connection;
         if (now == null) {
-            now = access.connect("akkord coordinator " + node);
+            now = access.connect(application);
             connection = now;
         }
         return now;

@@ -107,7 +107,7 @@ final class ActorSystems {
     /** Joins the coordinators of the plan, or starts a cluster, unless {@link Founding} does. */
     static MembershipWatch join(ActorSystem<?> system, NodePlan plan) {
         if (plan.isAlone()) {
-            return MembershipWatch.alone();
+            return MembershipWatch.alone(Founding.isFor(plan));
         }
         MembershipWatch watch = MembershipWatch.start(system);
         requestMembership(system, plan);

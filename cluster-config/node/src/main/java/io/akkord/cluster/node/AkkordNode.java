@@ -88,8 +88,8 @@ public final class AkkordNode implements AutoCloseable {
 
     /**
      * Starts a node that is the whole cluster, for the program that starts it. What ended programs left unfinished waits, as
-     * {@code akkord.local.resume} says. Only if its settings give it a port, worker processes or a
-     * shared journal is it the first member of a cluster that others can join.
+     * {@code akkord.local.resume} says. Only if its settings give it a port, worker processes or
+     * coordinators to join is it a member of a cluster that others can join.
      */
     public static AkkordNode startLocal(Config config) {
         LocalPlan local = new LocalPlan(config);

@@ -7,6 +7,7 @@ import io.akkord.cluster.settings.Role;
 import io.akkord.persistence.postgres.FoundingLock;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
@@ -17,6 +18,8 @@ import org.slf4j.LoggerFactory;
  * if the database says that nobody else is in one. As long as it is a member it keeps others from founding. Akka's own
  * rule, by which the first of the seed nodes founds when none answers, would give a second cluster whenever that node is
  * cut off. Everything that waits for the database runs on a thread of its own.
+ *
+ * <p>A node that is in no cluster holds the same lock exclusively for as long as its actors run.
  */
 final class Founding implements AutoCloseable {
 
@@ -27,17 +30,19 @@ final class Founding implements AutoCloseable {
     private static final int LOOKS_UNTIL_REFUSED = 10;
 
     private final NodePlan plan;
-    private final Cluster cluster;
+    private final Runnable found;
+    private final Runnable displaced;
     private final FoundingLock right;
     private final CompletableFuture<Void> refused = new CompletableFuture<>();
     private final CompletableFuture<Void> closing = new CompletableFuture<>();
     private volatile boolean member;
     private int looks;
 
-    private Founding(NodePlan plan, Cluster cluster, FoundingLock right) {
+    private Founding(NodePlan plan, String self, Runnable found, Runnable displaced) {
         this.plan = plan;
-        this.cluster = cluster;
-        this.right = right;
+        this.found = found;
+        this.displaced = displaced;
+        this.right = new FoundingLock(plan.database().orElseThrow(), self);
     }
 
     /** Whether this node needs it. */
@@ -46,22 +51,39 @@ final class Founding implements AutoCloseable {
     }
 
     /** Begins to look for the cluster, beside Akka's own attempts to join; {@link #member} ends that. */
-    static Founding begin(ActorSystem<?> system, NodePlan plan) {
-        String self = ActorSystems.address(system).toString();
-        FoundingLock right = new FoundingLock(plan.database().orElseThrow(), self);
-        Founding founding = new Founding(plan, ActorSystems.cluster(system), right);
+    static Founding begin(ActorSystem<?> system, NodePlan plan, MembershipWatch membership) {
+        Founding founding = plan.isAlone() ? standalone(plan, membership) : inCluster(system, plan);
         Thread thread = new Thread(founding::run, "akkord-founding");
         thread.setDaemon(true);
         thread.start();
         return founding;
     }
 
+    /** The random part tells apart processes with the same id, as in containers. */
+    private static Founding standalone(NodePlan plan, MembershipWatch membership) {
+        String self = "in process " + ProcessHandle.current().pid() + " (local session "
+                + Integer.toHexString(ThreadLocalRandom.current().nextInt()) + ")";
+        return new Founding(
+                plan, self, () -> membership.up().complete(null), () -> membership.cutOff().complete(null));
+    }
+
+    private static Founding inCluster(ActorSystem<?> system, NodePlan plan) {
+        Cluster cluster = ActorSystems.cluster(system);
+        Runnable found = () -> {
+            LOG.info("no other coordinator is there: this one founds the cluster");
+            cluster.join(cluster.selfAddress());
+        };
+        return new Founding(plan, ActorSystems.address(system).toString(), found, () -> {});
+    }
+
     private void run() {
         do {
-            if (member) {
-                right.hold();
-            } else {
+            if (!member) {
                 look();
+            } else if (!plan.isAlone()) {
+                right.hold();
+            } else if (!right.holdExclusively()) {
+                displaced.run();
             }
         } while (!isClosedWithin(LOOK_MILLIS));
         right.close();
@@ -80,9 +102,8 @@ final class Founding implements AutoCloseable {
 
     private void look() {
         if (right.tryFound()) {
-            LOG.info("no other coordinator is there: this one founds the cluster");
             member = true;
-            cluster.join(cluster.selfAddress());
+            found.run();
         } else if (looks++ % LOOKS_BETWEEN_MESSAGES == 0) {
             Object whom = plan.discovers() ? "the others" : plan.join();
             LOG.info("waiting to join {}; in the cluster over this journal: {}", whom, others());
@@ -90,7 +111,8 @@ final class Founding implements AutoCloseable {
             refused.completeExceptionally(new NodeStartException(
                     "the journal " + plan.database().orElseThrow() + " belongs to a running cluster: " + others()
                             + ". Name its coordinators in akkord.join, the same list on each, or another"
-                            + " akkord.journal.postgresql.schema for a cluster of its own",
+                            + " akkord.journal.postgresql.schema for a cluster of its own. A local session can be joined"
+                            + " only if it sets akkord.port",
                     null));
         }
     }

@@ -32,9 +32,11 @@ record MembershipWatch(CompletableFuture<Void> up, CompletableFuture<Void> cutOf
 
     private static final Duration LOOK_EVERY = Duration.ofMillis(100);
 
-    /** Of a node that is in no cluster. */
-    static MembershipWatch alone() {
-        return new MembershipWatch(CompletableFuture.completedFuture(null), new CompletableFuture<>());
+    /** Of a node that is in no cluster. With a shared journal, {@link Founding} reports when it gains and loses the lock. */
+    static MembershipWatch alone(boolean needsLock) {
+        return new MembershipWatch(
+                needsLock ? new CompletableFuture<>() : CompletableFuture.completedFuture(null),
+                new CompletableFuture<>());
     }
 
     static MembershipWatch start(ActorSystem<?> system) {

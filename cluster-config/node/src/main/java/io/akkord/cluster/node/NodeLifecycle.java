@@ -194,12 +194,16 @@ final class NodeLifecycle {
             throw new AkkordException("the worker is unwell: " + why
                     + ". Its process ends; start it again, and give such tasks code that ends when it is interrupted");
         } else {
-            LOG.warn("{}", lost());
+            LOG.warn("{}", lost(now));
             renew();
         }
     }
 
-    private String lost() {
+    private String lost(Incarnation now) {
+        if (plan.isAlone() && now.cutOff().isDone()) {
+            return "another node took the journal's lock while this program had no connection to the database; the"
+                    + " session stops its graphs and continues when the journal is free again";
+        }
         return plan.is(Role.COORDINATOR) && plan.joinsOthers()
                 ? "this coordinator cannot reach most of the others, or they gave it up: its graphs are theirs now. It"
                         + " stops, starts a new actor system, and joins them again as soon as they answer"
@@ -239,7 +243,7 @@ final class NodeLifecycle {
             joining.introduce(system);
             MembershipWatch membership = ActorSystems.join(system, plan);
             if (Founding.isFor(plan)) {
-                founding = Optional.of(Founding.begin(system, plan));
+                founding = Optional.of(Founding.begin(system, plan, membership));
             }
             CompletableFuture<Void> up = membership.up();
             CompletableFuture<?> shutOut = joining.watch(system, up);

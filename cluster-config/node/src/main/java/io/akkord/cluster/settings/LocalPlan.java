@@ -32,7 +32,13 @@ public final class LocalPlan {
                             .withFallback(local));
         }
         NodePlan plan = SettingsReader.read(local);
-        return plan.canBeFound() ? plan : plan.alone();
+        return needsCluster(plan) ? plan : plan.alone();
+    }
+
+    private static boolean needsCluster(NodePlan plan) {
+        boolean expectsOthers =
+                plan.joinsOthers() || plan.settings().transfer().range().first() != 0;
+        return plan.port() != 0 || (plan.database().isPresent() && expectsOthers);
     }
 
     /** What a worker process lays over its profile: the program's settings, but for its ports. */

@@ -3,8 +3,12 @@ package io.akkord.cluster.postgres;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.api.Graph;
 import io.akkord.api.GraphHandle;
@@ -17,6 +21,7 @@ import io.akkord.cluster.node.AkkordNode;
 import io.akkord.cluster.node.NodeStartException;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.Damage;
+import io.akkord.persistence.postgres.FoundingLock;
 import io.akkord.persistence.postgres.PostgresAccess;
 import io.akkord.persistence.replay.GraphJournal;
 import io.akkord.persistence.replay.History;
@@ -31,10 +36,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** A graph's journal in a real database: written by a node, read again by the next one and by the tools. */
 class PostgresJournalTest {
@@ -130,10 +137,56 @@ class PostgresJournalTest {
         }
     }
 
+    @Test
+    void aLocalSessionFormsNoClusterAndKeepsOthersOut() {
+        try (AkkordNode session = AkkordNode.startLocal(settings())) {
+            assertThat(session.address().port()).isZero();
+            assertThat(session.akkord().compute(Task.call(String::length, "abc"))).isEqualTo(3);
+            assertThatThrownBy(() -> AkkordNode.startLocal(settings()))
+                    .isInstanceOf(NodeStartException.class)
+                    .hasMessageContaining("in process " + ProcessHandle.current().pid())
+                    .hasMessageContaining("akkord.port");
+        }
+    }
+
+    @Test
+    void aLocalSessionWhoseLockWasTakenStopsUntilTheJournalIsFree() throws Exception {
+        CompletableFuture<String> warning = new CompletableFuture<>();
+        AppenderBase<ILoggingEvent> listener = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent event) {
+                warning.complete(event.getFormattedMessage());
+            }
+        };
+        listener.start();
+        Logger log = (Logger) LoggerFactory.getLogger("io.akkord.cluster.node.NodeLifecycle");
+        log.addAppender(listener);
+        try (AkkordNode session = AkkordNode.startLocal(settings())) {
+            GraphHandle<Integer> waiting =
+                    session.akkord().submit(Task.awaiting("go", Integer.class), GraphOptions.DEFAULT);
+            try (Connection rival = journal.connect("rival");
+                    Statement statement = rival.createStatement();
+                    FoundingLock observer = new FoundingLock(journal, "observer")) {
+                String holder = observer.holders().orElseThrow();
+                statement.execute("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = '" + holder + "';"
+                        + " SELECT pg_advisory_lock(hashtextextended('akkord " + journal.schema() + "', 0))");
+                assertThat(warning.get(60, TimeUnit.SECONDS)).contains("another node took the journal's lock");
+            }
+            session.akkord().signal(waiting.id(), "go", 7);
+            assertThat(waiting.result().toCompletableFuture().get(60, TimeUnit.SECONDS)).isEqualTo(7);
+        } finally {
+            log.detachAppender(listener);
+        }
+    }
+
     private AkkordNode node() {
+        return AkkordNode.start(settings(), "local");
+    }
+
+    private Config settings() {
         String settings = SharedServer.settings(journal) + "akkord.directory = \"" + directory + "\"\n"
                 + "akkord.coordinator.snapshot-every = 10";
-        return AkkordNode.start(ConfigFactory.parseString(settings).withFallback(ConfigFactory.load()), "local");
+        return ConfigFactory.parseString(settings).withFallback(ConfigFactory.load());
     }
 
     private static Graph graph() {
