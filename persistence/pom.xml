@@ -137,21 +137,15 @@
                 <exclude>io/akkord/persistence/schema/*V1*</exclude>
                 <exclude>io/akkord/persistence/schema/Graph*</exclude>
                 <exclude>io/akkord/persistence/schema/Catalogue*</exclude>
-                <exclude>io/akkord/persistence/postgres/Chained*</exclude>
-                <exclude>io/akkord/persistence/postgres/FoundingLock*</exclude>
-                <exclude>io/akkord/persistence/postgres/*Journal*</exclude>
-                <exclude>io/akkord/persistence/postgres/PostgresS*</exclude>
+                <exclude>%regex[io/akkord/persistence/postgres/(?!PostgresAccess|PostgresProblems).*]</exclude>
                 <exclude>io/akkord/persistence/schema/Coordination*</exclude>
                 <exclude>io/akkord/persistence/schema/Columns*</exclude>
                 <exclude>io/akkord/persistence/schema/PackedArrays*</exclude>
                 <exclude>io/akkord/persistence/schema/SchemaTable*</exclude>
                 <exclude>io/akkord/persistence/index/**</exclude>
-                <exclude>io/akkord/persistence/postgres/*Index*</exclude>
                 <exclude>io/akkord/persistence/chain/HighWaterMark*</exclude>
                 <exclude>io/akkord/persistence/chain/Chained*</exclude>
                 <exclude>io/akkord/persistence/chain/KnownEnds*</exclude>
-                <exclude>io/akkord/persistence/postgres/StateTable*</exclude>
-                <exclude>io/akkord/persistence/postgres/Tombstones*</exclude>
                 <exclude>io/akkord/persistence/chain/Chain.class</exclude>
                 <exclude>io/akkord/persistence/chain/RecordDecoder*</exclude>
                 <exclude>io/akkord/persistence/schema/CborBodies*</exclude>
@@ -159,7 +153,6 @@
                 <exclude>io/akkord/persistence/store/Series*</exclude>
                 <exclude>io/akkord/persistence/store/Tombstone*</exclude>
                 <exclude>io/akkord/persistence/store/GraphIndex*</exclude>
-                <exclude>io/akkord/persistence/postgres/LostEndException*</exclude>
                 <exclude>io/akkord/persistence/schema/EventSchema*</exclude>
                 <exclude>io/akkord/persistence/schema/OpeningTypes*</exclude>
                 <exclude>io/akkord/persistence/schema/SchemaException*</exclude>
@@ -168,7 +161,6 @@
                 <exclude>io/akkord/persistence/store/IndexUnusableException*</exclude>
                 <exclude>io/akkord/persistence/store/StoredSnapshot*</exclude>
                 <exclude>**/package-info.class</exclude>
-                <exclude>io/akkord/persistence/postgres/HistoryEnds*</exclude>
                 <exclude>io/akkord/persistence/store/IndexChanges*</exclude>
               </excludes>
             </configuration>

@@ -1,7 +1,7 @@
 The libraries that come with Akkord, each under its own licence, as its POM names it. The folders beside this file have the
 licences and notices that their jars hold.
 
-Akka 2.8.5, Akka HTTP 10.5.3, Akka Management 1.4.0 and akka-persistence-jdbc 5.2.1 name the Business Source License,
+Akka 2.8.5, Akka HTTP 10.5.3 and Akka Management 1.4.0 name the Business Source License,
 by whose terms they have become Apache-2.0.
 
 Some jars hold native builds of other projects:

@@ -141,7 +141,9 @@ final class ChainedInsert {
         }
 
         private Array column(Connection connection, int index) throws SQLException {
-            return connection.createArrayOf(InsertShape.COLUMNS.get(index), rows.stream().map(row -> row[index]).toArray());
+            return connection.createArrayOf(
+                    InsertShape.COLUMNS.get(index),
+                    rows.stream().map(row -> row[index]).toArray());
         }
     }
 }

@@ -27,7 +27,11 @@ public record ChainedWrite(String persistenceId, long first, String writer, List
         for (PersistentRepr event : CollectionConverters.asJava(write.payload())) {
             records.add((JournalRecord) event.payload());
         }
-        return new ChainedWrite(write.persistenceId(), write.lowestSequenceNr(), write.payload().head().writerUuid(), records);
+        return new ChainedWrite(
+                write.persistenceId(),
+                write.lowestSequenceNr(),
+                write.payload().head().writerUuid(),
+                records);
     }
 
     boolean beginsHistory() {

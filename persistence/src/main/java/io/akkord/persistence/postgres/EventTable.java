@@ -48,7 +48,13 @@ record EventTable(JournalPool pool, IndexTables tables, Serialization serializat
     /** The first events from one number to another, both included: at most {@code max}, and at most a page. */
     CompletionStage<List<PersistentRepr>> page(String id, long from, long to, long max) {
         IndexTables.Row<PersistentRepr> reader = row -> PersistentRepr.apply(
-                        payload(row), row.getLong(4), id, row.getString(5), false, ActorRef.noSender(), row.getString(6))
+                        payload(row),
+                        row.getLong(4),
+                        id,
+                        row.getString(5),
+                        false,
+                        ActorRef.noSender(),
+                        row.getString(6))
                 .withTimestamp(row.getLong(7));
         return query(EVENTS, reader, id, from, to, Math.min(max, PAGE));
     }
@@ -62,7 +68,9 @@ record EventTable(JournalPool pool, IndexTables tables, Serialization serializat
 
     /** Deserializes a row that begins with the bytes, the serializer and the manifest. */
     Object payload(ResultSet row) throws SQLException {
-        return serialization.deserialize(row.getBytes(1), row.getInt(2), row.getString(3)).get();
+        return serialization
+                .deserialize(row.getBytes(1), row.getInt(2), row.getString(3))
+                .get();
     }
 
     /** The next persistence ids in the server's order. The empty id is before all. */

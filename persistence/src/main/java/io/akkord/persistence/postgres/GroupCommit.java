@@ -144,7 +144,8 @@ final class GroupCommit {
     private void writeAlone(Pending pending) {
         ChainedWrite write = pending.write();
         pool.submit(connection -> insert.alone(connection, write)).whenComplete((accepted, error) -> {
-            boolean isRefused = error == null ? !accepted : write.beginsHistory() && PostgresProblems.isDuplicate(error);
+            boolean isRefused =
+                    error == null ? !accepted : write.beginsHistory() && PostgresProblems.isDuplicate(error);
             finish(pending, isRefused ? refusal(write) : error);
         });
     }

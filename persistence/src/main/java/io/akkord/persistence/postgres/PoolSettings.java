@@ -46,10 +46,14 @@ final class PoolSettings {
         hikari.setInitializationFailTimeout(-1);
         hikari.setConnectionInitSql(
                 String.join("; ", PostgresAccess.NOTICE_THE_DEAD, USE_INDEXES, pool.getString("connectionInitSql")));
-        for (Map.Entry<String, ConfigValue> property : pool.getConfig("properties").entrySet()) {
-            hikari.addDataSourceProperty(property.getKey(), property.getValue().unwrapped().toString());
+        for (Map.Entry<String, ConfigValue> property :
+                pool.getConfig("properties").entrySet()) {
+            hikari.addDataSourceProperty(
+                    property.getKey(), property.getValue().unwrapped().toString());
         }
-        hikari.addDataSourceProperty("connectTimeout", Long.toString(pool.getDuration("connectTimeout").toSeconds()));
+        hikari.addDataSourceProperty(
+                "connectTimeout",
+                Long.toString(pool.getDuration("connectTimeout").toSeconds()));
         return hikari;
     }
 

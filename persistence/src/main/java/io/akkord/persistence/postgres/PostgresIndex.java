@@ -203,7 +203,8 @@ public final class PostgresIndex implements GraphIndex {
         String history = GraphHistories.idOf(graph);
         Object[] values = {lastEvent, history, graph.key(), graph.key()};
         return runIfIndexed(connection -> {
-            if (!tables.query(connection, ERASE, row -> row.getBoolean(1), values).get(0)) {
+            if (!tables.query(connection, ERASE, row -> row.getBoolean(1), values)
+                    .get(0)) {
                 throw new HistoryChangedException(history, lastEvent);
             }
             return true;

@@ -1,6 +1,5 @@
 package io.akkord.persistence.postgres;
 
-import scala.concurrent.ExecutionContext;
 import akka.persistence.AtomicWrite;
 import akka.persistence.PersistentRepr;
 import akka.persistence.journal.japi.AsyncWriteJournal;
@@ -14,6 +13,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
 import scala.concurrent.Promise;
 
@@ -52,7 +52,8 @@ public final class PostgresJournal extends AsyncWriteJournal {
     }
 
     @Override
-    public Future<Void> doAsyncReplayMessages(String id, long from, long to, long max, Consumer<PersistentRepr> entity) {
+    public Future<Void> doAsyncReplayMessages(
+            String id, long from, long to, long max, Consumer<PersistentRepr> entity) {
         return toScala(database.events().page(id, from, to, max))
                 .flatMap(
                         page -> {

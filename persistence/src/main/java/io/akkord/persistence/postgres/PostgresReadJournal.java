@@ -30,7 +30,11 @@ public final class PostgresReadJournal
     public Source<EventEnvelope, NotUsed> currentEventsByPersistenceId(String id, long from, long to) {
         return paged(from, next -> events.page(id, next, to, EventTable.PAGE), page -> EventTable.next(page, to))
                 .map(event -> new EventEnvelope(
-                        Offset.sequence(event.sequenceNr()), id, event.sequenceNr(), event.payload(), event.timestamp()));
+                        Offset.sequence(event.sequenceNr()),
+                        id,
+                        event.sequenceNr(),
+                        event.payload(),
+                        event.timestamp()));
     }
 
     @Override
@@ -45,7 +49,8 @@ public final class PostgresReadJournal
                         Optional.of(first),
                         key -> key.isEmpty()
                                 ? CompletableFuture.completedFuture(Optional.empty())
-                                : read.apply(key.get()).thenApply(page -> Optional.of(Pair.create(next.apply(page), page))))
+                                : read.apply(key.get())
+                                        .thenApply(page -> Optional.of(Pair.create(next.apply(page), page))))
                 .mapConcat(page -> page);
     }
 

@@ -38,7 +38,8 @@ public final class PostgresSnapshotStore extends SnapshotStore {
      */
     @Override
     public void aroundReceive(PartialFunction<Object, BoxedUnit> receive, Object message) {
-        if (message instanceof SnapshotProtocol.LoadSnapshot load && load.criteria().maxSequenceNr() > 0) {
+        if (message instanceof SnapshotProtocol.LoadSnapshot load
+                && load.criteria().maxSequenceNr() > 0) {
             database.forgetExpectation(load.persistenceId());
         }
         super.aroundReceive(receive, message);
@@ -50,9 +51,11 @@ public final class PostgresSnapshotStore extends SnapshotStore {
             return Future.successful(Optional.empty());
         }
         IndexTables.Row<SelectedSnapshot> reader = row -> new SelectedSnapshot(
-                new SnapshotMetadata(id, row.getLong(4), row.getLong(5)), database.events().payload(row));
+                new SnapshotMetadata(id, row.getLong(4), row.getLong(5)),
+                database.events().payload(row));
         return PostgresJournal.toScala(
-                database.events().query(LOAD, reader, values(id, criteria)).thenApply(found -> found.stream().findFirst()));
+                database.events().query(LOAD, reader, values(id, criteria)).thenApply(found -> found.stream()
+                        .findFirst()));
     }
 
     @Override
@@ -70,7 +73,8 @@ public final class PostgresSnapshotStore extends SnapshotStore {
     @Override
     public Future<Void> doDeleteAsync(SnapshotMetadata metadata) {
         long number = metadata.sequenceNr();
-        return doDeleteAsync(metadata.persistenceId(), new SnapshotSelectionCriteria(number, Long.MAX_VALUE, number, 0));
+        return doDeleteAsync(
+                metadata.persistenceId(), new SnapshotSelectionCriteria(number, Long.MAX_VALUE, number, 0));
     }
 
     @Override

@@ -110,7 +110,12 @@ final class RestingEntries {
 
     /** The order prevents deadlocks between coordinators. */
     private void take(List<Entry> batch) {
-        waiting.keySet().stream().limit(MAX_BATCH).sorted().map(waiting::remove).filter(Objects::nonNull).forEach(batch::add);
+        waiting.keySet().stream()
+                .limit(MAX_BATCH)
+                .sorted()
+                .map(waiting::remove)
+                .filter(Objects::nonNull)
+                .forEach(batch::add);
     }
 
     private Set<String> write(Connection connection, List<Entry> batch) throws SQLException {

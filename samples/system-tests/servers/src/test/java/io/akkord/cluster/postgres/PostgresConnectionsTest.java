@@ -69,6 +69,25 @@ class PostgresConnectionsTest {
         }
     }
 
+    @Test
+    void poolSettingsOfEarlierReleasesStillApply() throws Exception {
+        String legacy =
+                """
+                akka-persistence-jdbc.shared-databases.akkord.db {
+                  properties { ApplicationName = orders, socketTimeout = 45 }
+                  connectionInitSql = "SET lock_timeout = '7s'"
+                }
+                """;
+        Config given = ConfigFactory.parseString(SharedServer.settings(journal) + legacy);
+        try (JournalPool pool = new JournalPool(ConfigLayers.forProfile(given, "coordinator"));
+                Connection connection = pool.connection()) {
+            assertThat(ask(connection, "SHOW application_name")).isEqualTo("orders");
+            assertThat(connection.getNetworkTimeout()).isEqualTo(45_000);
+            assertThat(ask(connection, "SHOW lock_timeout")).isEqualTo("7s");
+            assertThat(ask(connection, "SHOW enable_seqscan")).isEqualTo("off");
+        }
+    }
+
     /** The successor of a process that stands still in the middle of a change waits for its rows. */
     @Test
     void theServerGivesUpWhoeverStandsStillInATransaction() throws Exception {

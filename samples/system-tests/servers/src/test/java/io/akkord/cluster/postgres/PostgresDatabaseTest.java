@@ -88,7 +88,8 @@ class PostgresDatabaseTest {
 
         CompletableFuture<Void> write(GraphEvent event) {
             JournalRecord record = chain.append(GraphEventSchema.INSTANCE.encode(event));
-            return database.append(new ChainedWrite(id, chain.head().number(), writer, List.of(record))).toCompletableFuture();
+            return database.append(new ChainedWrite(id, chain.head().number(), writer, List.of(record)))
+                    .toCompletableFuture();
         }
     }
 
@@ -385,6 +386,8 @@ class PostgresDatabaseTest {
         failed("deleted").write(new GraphEvent.GraphPruned(3, 1, 9)).join();
         change(
                 "UPDATE %s.event_journal SET deleted = TRUE WHERE persistence_id = 'graph|deleted' AND sequence_number < 3");
+        change("DELETE FROM %s.event_journal WHERE persistence_id = 'graph|deleted' AND sequence_number = 1");
+        assertThatThrownBy(() -> failed("deleted")).hasCauseInstanceOf(HistoryChangedException.class);
         assertThat(Results.await(index.build())).isFalse();
 
         new PostgresSchema(journal).create();

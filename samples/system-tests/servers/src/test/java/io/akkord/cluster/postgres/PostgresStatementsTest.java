@@ -1,0 +1,64 @@
+package io.akkord.cluster.postgres;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.typesafe.config.ConfigFactory;
+import io.akkord.api.Task;
+import io.akkord.cluster.node.AkkordNode;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Limits the round trips to the database, which decide the latency of small graphs. */
+class PostgresStatementsTest {
+
+    private static final int STATEMENTS_PER_GRAPH = 5;
+    private static final int STATEMENTS_PER_STEP = 2;
+    private static final int STEPS = 20;
+
+    private static AkkordNode node;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) {
+        String settings = SharedServer.settings(SharedServer.journal()) + CountingDriver.SETTING
+                + "akkord.directory = \"" + directory + "\"";
+        node = AkkordNode.start(ConfigFactory.parseString(settings).withFallback(ConfigFactory.load()), "local");
+        node.akkord().compute("warm-up", sequence(1));
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+    }
+
+    @Test
+    void aNamedGraphWithOneEffectTakesFewStatements() {
+        assertThat(node.akkord().compute("one-effect", step(1))).isZero();
+        assertThat(statements("one-effect")).hasSizeBetween(2, STATEMENTS_PER_GRAPH);
+    }
+
+    @Test
+    void aSequentialStepTakesFewStatements() {
+        assertThat(node.akkord().compute("many-effects", sequence(STEPS))).isZero();
+        assertThat(statements("many-effects"))
+                .hasSizeBetween(STEPS, STATEMENTS_PER_GRAPH + STEPS * STATEMENTS_PER_STEP);
+    }
+
+    /** The entry of a resting graph is written later, in a statement that graphs share. */
+    private static List<String> statements(String graph) {
+        return CountingDriver.statementsWith(graph).stream()
+                .filter(sql -> !sql.contains("graph_index AS old SELECT"))
+                .toList();
+    }
+
+    private static Task<Integer> step(int left) {
+        return Task.call(Math::decrementExact, left).effect();
+    }
+
+    static Task<Integer> sequence(int left) {
+        return left == 0 ? Task.literal(0) : step(left).flatMap(PostgresStatementsTest::sequence);
+    }
+}
