@@ -1,6 +1,5 @@
 package io.akkord.persistence.leveldb;
 
-import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -11,8 +10,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.LongAdder;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.WriteBatch;
+import org.iq80.leveldb.WriteOptions;
 
 /**
  * The numbers under which an open database keeps the events of persistence ids. Unlike Akka's own map, it forgets an id
@@ -23,9 +24,16 @@ final class HistoryNumbers {
 
     private static final String FREE = LevelDbScan.TAG_PREFIX + "free-";
 
+    /** How many synced writes the running journals of this process have made. Tests use it to count work. */
+    static final LongAdder SYNCS = new LongAdder();
+
     private final DB db;
     private final Map<String, Integer> numbers = new HashMap<>();
     private final Deque<Integer> free = new ArrayDeque<>();
+
+    /** The numbers that were assigned, and whose entries no successful commit has stored yet. */
+    private final Map<Integer, String> unstored = new HashMap<>();
+
     private int next = LevelDbKey.FIRST_ID;
     private final AtomicLong drops = new AtomicLong();
 
@@ -61,26 +69,44 @@ final class HistoryNumbers {
         return numbers.keySet();
     }
 
-    /** Gives a number to an id that has none. Its first event makes that durable. */
+    /** Gives a number to an id that has none. The next {@link #commit} stores it. */
     int assign(String persistenceId) {
         int number = free.isEmpty() ? next++ : free.remove();
-        db.put(LevelDbKey.id(number).toBytes(), persistenceId.getBytes(StandardCharsets.UTF_8));
+        unstored.put(number, persistenceId);
         numbers.put(persistenceId, number);
         return number;
     }
 
-    /** Deletes a history that consists of one event, and frees its number. A crash may undo that. */
-    void drop(String persistenceId, long onlyEvent) throws IOException {
-        int number = Objects.requireNonNull(numbers.get(persistenceId));
-        try (WriteBatch batch = db.createWriteBatch()) {
-            batch.delete(LevelDbKey.event(number, onlyEvent).toBytes());
-            batch.delete(LevelDbKey.counter(number).toBytes());
-            batch.put(LevelDbKey.id(number).toBytes(), (FREE + number).getBytes(StandardCharsets.UTF_8));
-            db.write(batch);
+    /** Writes a batch together with the entries of new ids, so that no event is ever stored without the entry of its id. */
+    void commit(WriteBatch batch, WriteOptions options) {
+        unstored.forEach((number, id) -> enter(batch, number, id));
+        db.write(batch, options);
+        unstored.clear();
+        if (options.sync()) {
+            SYNCS.increment();
         }
-        drops.incrementAndGet();
-        numbers.remove(persistenceId);
-        free.add(number);
+    }
+
+    private static void enter(WriteBatch batch, int number, String name) {
+        batch.put(LevelDbKey.id(number).toBytes(), name.getBytes(StandardCharsets.UTF_8));
+    }
+
+    /**
+     * Commits a batch that also deletes histories of one event each, and frees their numbers. It should be synced: LevelDB
+     * does not sync a log when it begins the next one, so a power failure could undo this and keep a number's next use.
+     *
+     * @param onlyEvents the sequence number of that event, by persistence id
+     */
+    void drop(Map<String, Long> onlyEvents, WriteBatch batch, WriteOptions options) {
+        onlyEvents.forEach((id, event) -> {
+            int number = Objects.requireNonNull(numbers.get(id));
+            batch.delete(LevelDbKey.event(number, event).toBytes());
+            batch.delete(LevelDbKey.counter(number).toBytes());
+            enter(batch, number, FREE + number);
+        });
+        commit(batch, options);
+        drops.addAndGet(onlyEvents.size());
+        onlyEvents.keySet().forEach(id -> free.add(Objects.requireNonNull(numbers.remove(id))));
     }
 
     /** How many histories were dropped so far; for any thread. */

@@ -3,6 +3,7 @@ package io.akkord.persistence.leveldb;
 import akka.actor.ActorRef;
 import akka.actor.NoSerializationVerificationNeeded;
 import io.akkord.api.GraphId;
+import io.akkord.persistence.leveldb.StoredHistories.Remnant;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.GraphIndex;
 import io.akkord.persistence.store.HistoryChangedException;
@@ -31,7 +32,7 @@ import org.iq80.leveldb.WriteOptions;
 
 /**
  * The index of graphs in a running LevelDB journal. The journal's actor does the work, so everything happens in the order
- * in which it was asked for, also in relation to the events.
+ * in which it was asked for, also in relation to the events of the same graph.
  */
 final class LevelDbIndex implements GraphIndex {
 
@@ -86,7 +87,7 @@ final class LevelDbIndex implements GraphIndex {
             throws IOException {
         try (WriteBatch batch = journal.leveldb().createWriteBatch()) {
             T result = changes.apply(batch);
-            journal.leveldb().write(batch, isDurable ? journal.leveldbWriteOptions() : new WriteOptions());
+            journal.numbers().commit(batch, isDurable ? journal.leveldbWriteOptions() : new WriteOptions());
             return result;
         }
     }
@@ -152,7 +153,11 @@ final class LevelDbIndex implements GraphIndex {
 
     @Override
     public CompletionStage<HistoryPage> events(GraphId graph, long from, int most, int mostBytes) {
-        return run((journal, keys) -> histories(journal).page(GraphHistories.idOf(graph), from, most, mostBytes));
+        String history = GraphHistories.idOf(graph);
+        return run((journal, keys) -> {
+            journal.writeWaitingOf(history);
+            return new StoredHistories(journal.leveldb(), journal.numbers()).page(history, from, most, mostBytes);
+        });
     }
 
     private static StoredHistories histories(LevelDbJournal journal) {
@@ -195,30 +200,23 @@ final class LevelDbIndex implements GraphIndex {
     @Override
     public CompletionStage<Void> forget(List<Tombstone> graphs) {
         return run((journal, keys) -> {
-                    for (Tombstone each :
-                            graphs.stream().filter(histories(journal)::endsWith).toList()) {
-                        forget(journal, each.graph(), each.event().sequenceNumber(), !each.stays());
-                    }
-                    return graphs;
+                    List<Remnant> remnants = graphs.stream()
+                            .filter(histories(journal)::endsWith)
+                            .map(each -> new Remnant(each.graph(), each.event().sequenceNumber(), each.stays()))
+                            .toList();
+                    return forget(journal, remnants);
                 })
                 .thenRun(() -> {});
     }
 
     @Override
     public CompletionStage<Void> erased(GraphId graph, long lastEvent, boolean wholly) {
-        return change(graph, lastEvent, (journal, keys) -> forget(journal, graph, lastEvent, wholly));
+        return change(graph, lastEvent, (journal, keys) -> forget(journal, List.of(new Remnant(graph, lastEvent, !wholly))));
     }
 
-    private static GraphId forget(LevelDbJournal journal, GraphId graph, long lastEvent, boolean wholly)
-            throws IOException {
-        if (wholly) {
-            journal.numbers().drop(GraphHistories.idOf(graph), lastEvent);
-        }
-        return write(journal, false, batch -> {
-            IndexKeys.deleteEntry(batch, graph.key());
-            IndexKeys.deleteState(batch, graph.key());
-            return graph;
-        });
+    private static int forget(LevelDbJournal journal, List<Remnant> remnants) throws IOException {
+        histories(journal).forget(remnants, journal.leveldbWriteOptions());
+        return remnants.size();
     }
 
     /** A release without the index may have deleted graphs that still have a state, so those are derived too. */

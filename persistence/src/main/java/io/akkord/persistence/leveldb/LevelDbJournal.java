@@ -12,6 +12,8 @@ import io.akkord.persistence.chain.JournalRecord;
 import io.akkord.persistence.index.IndexedStates;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.GraphIndex;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -90,7 +92,7 @@ public final class LevelDbJournal extends LeveldbJournal {
         numbers = new HistoryNumbers(
                 leveldb(), CollectionConverters.asJava(akka$persistence$journal$leveldb$LeveldbIdMapping$$idMap()));
         akka$persistence$journal$leveldb$LeveldbIdMapping$$idMap_$eq(scala.collection.immutable.Map$.MODULE$.empty());
-        marks = new UnsyncedMarks(leveldb(), leveldbDir().toPath(), context().system());
+        marks = new UnsyncedMarks(leveldb(), leveldbDir().toPath(), UnsyncedMarks.timer(context().system()));
     }
 
     ChangedGraphs changed() {
@@ -122,8 +124,15 @@ public final class LevelDbJournal extends LeveldbJournal {
 
     /** The number of the last event of an id, after all that was given to be written; 0 if it has none. */
     long lastEvent(String persistenceId) {
-        writeWaiting();
-        return numbers().find(persistenceId).map(this::readHighestSequenceNr).orElse(0L);
+        writeWaitingOf(persistenceId);
+        return numbers().lastEvent(persistenceId);
+    }
+
+    /** A read of one history ends the group commit only if that history is part of it. */
+    void writeWaitingOf(String persistenceId) {
+        if (waiting.stream().anyMatch(each -> each.messages().exists(it -> it.persistenceId().equals(persistenceId)))) {
+            writeWaiting();
+        }
     }
 
     /** Akka reads on another thread, and meanwhile the history may be deleted and its number given to another one. */
@@ -199,7 +208,7 @@ public final class LevelDbJournal extends LeveldbJournal {
     /** Akka makes one batch of what it is given. The states of graphs go into the same batch as their events. */
     @Override
     public <R> R withBatch(Function1<WriteBatch, R> body) {
-        return super.withBatch(batch -> {
+        try (WriteBatch batch = leveldb().createWriteBatch()) {
             R result = body.apply(batch);
             if (!writing.isEmpty()) {
                 List<?> outcomes = CollectionConverters.asJava((Seq<?>) result);
@@ -207,8 +216,16 @@ public final class LevelDbJournal extends LeveldbJournal {
                         .filter(i -> outcomes.get(i) instanceof Success)
                         .forEach(i -> index(writing.get(i), batch));
             }
+            numbers().commit(batch, leveldbWriteOptions());
             return result;
-        });
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public byte[] persistentToBytes(PersistentRepr event) {
+        return StoredMessages.bytes(event).orElseGet(() -> super.persistentToBytes(event));
     }
 
     private void index(AtomicWrite write, WriteBatch batch) {
@@ -216,12 +233,13 @@ public final class LevelDbJournal extends LeveldbJournal {
         if (!GraphHistories.isGraph(write.persistenceId())) {
             return;
         }
-        changed.note(GraphHistories.keyOf(write.persistenceId()));
+        String key = GraphHistories.keyOf(write.persistenceId());
+        changed.note(key);
         for (PersistentRepr event : CollectionConverters.asJava(write.payload())) {
             if (event.payload() instanceof JournalRecord record) {
                 IndexedStates.enteredWith(record)
                         .ifPresent(
-                                state -> IndexKeys.put(batch::put, GraphHistories.keyOf(write.persistenceId()), state));
+                                state -> IndexKeys.put(batch::put, key, state));
             }
         }
     }

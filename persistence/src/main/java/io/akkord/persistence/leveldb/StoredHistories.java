@@ -1,28 +1,36 @@
 package io.akkord.persistence.leveldb;
 
 import akka.protobufv3.internal.InvalidProtocolBufferException;
+import io.akkord.api.GraphId;
 import io.akkord.persistence.index.IndexedStates;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.HistoryPage;
 import io.akkord.persistence.store.IndexedState;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.Tombstone;
+import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.WriteBatch;
+import org.iq80.leveldb.WriteOptions;
 
 /**
- * Reads and changes the events of graphs in a running journal, for its index. Nothing may be waiting to be written. For
- * the journal's thread.
+ * Reads and changes the events of graphs in a running journal, for its index. None of theirs may be waiting to be
+ * written. For the journal's thread.
  */
 record StoredHistories(DB db, HistoryNumbers numbers) {
 
     /** Keeps the memory of a page in bounds, because an event has up to a megabyte. */
     private static final int PAGE_BYTES = 4 << 20;
+
+    /** Up to this length, deleting every possible key costs less than an iterator that finds those that exist. */
+    private static final int SHORT_HISTORY = 64;
 
     HistoryPage page(String history, long from, int most, int mostBytes) {
         List<JournalEntry> events = new ArrayList<>();
@@ -97,9 +105,36 @@ record StoredHistories(DB db, HistoryNumbers numbers) {
                 .isPresent();
     }
 
+    /** What is left of a deleted graph: its tombstone, which may have to stay, and its place in the index. */
+    record Remnant(GraphId graph, long tombstone, boolean stays) {}
+
+    /** Deletes the remnants of many graphs in one write. */
+    void forget(List<Remnant> remnants, WriteOptions durably) throws IOException {
+        Map<String, Long> dropped = new LinkedHashMap<>();
+        try (WriteBatch batch = db.createWriteBatch()) {
+            for (Remnant each : remnants) {
+                String key = each.graph().key();
+                IndexKeys.deleteEntry(batch, key);
+                IndexKeys.deleteState(batch, key);
+                if (!each.stays()) {
+                    dropped.put(GraphHistories.idOfKey(key), each.tombstone());
+                }
+            }
+            numbers.drop(dropped, batch, dropped.isEmpty() ? new WriteOptions() : durably);
+        }
+    }
+
     void deleteBefore(WriteBatch batch, Tombstone tombstone) {
+        long end = tombstone.event().sequenceNumber();
+        if (end <= SHORT_HISTORY) {
+            int id = numbers.find(tombstone.history()).orElseThrow();
+            for (long number = 1; number < end; number++) {
+                batch.delete(LevelDbKey.event(id, number).toBytes());
+            }
+            return;
+        }
         scan(tombstone.history(), 1, (key, value) -> {
-            boolean isBefore = key.sequenceNumber() < tombstone.event().sequenceNumber();
+            boolean isBefore = key.sequenceNumber() < end;
             if (isBefore) {
                 batch.delete(key.toBytes());
             }

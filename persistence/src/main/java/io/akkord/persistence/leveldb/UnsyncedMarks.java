@@ -14,6 +14,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.iq80.leveldb.DB;
 import org.iq80.leveldb.DBException;
@@ -36,19 +37,25 @@ final class UnsyncedMarks implements AutoCloseable {
 
     private final DB db;
     private final HighWaterMarkFiles files;
-    private final ActorSystem system;
+    private final Executor later;
     private final Map<Long, String> inBatch = new TreeMap<>();
     private final NavigableMap<Long, String> written = new ConcurrentSkipListMap<>();
     private final AtomicBoolean isScheduled = new AtomicBoolean();
     private long serial;
 
-    UnsyncedMarks(DB db, Path journal, ActorSystem system) {
+    UnsyncedMarks(DB db, Path journal, Executor later) {
         NavigableMap<Long, String> left = read(db);
         this.db = db;
-        this.system = system;
+        this.later = later;
         this.serial = left.isEmpty() ? 0 : left.lastKey();
         this.files = HighWaterMarkFiles.use(HighWaterMark.directoryBeside(journal));
         files.deferSyncs(true);
+    }
+
+    /** Runs a sync after the delay, on a thread that may block. */
+    static Executor timer(ActorSystem system) {
+        return sync -> system.scheduler()
+                .scheduleOnce(DELAY, sync, system.dispatchers().lookup(Dispatchers.DefaultBlockingDispatcherId()));
     }
 
     /** The notes in a database. If they cannot be read, no missing mark is excused, and the other histories stay usable. */
@@ -101,9 +108,7 @@ final class UnsyncedMarks implements AutoCloseable {
         written.putAll(inBatch);
         inBatch.clear();
         if (isScheduled.compareAndSet(false, true)) {
-            system.scheduler()
-                    .scheduleOnce(
-                            DELAY, this::sync, system.dispatchers().lookup(Dispatchers.DefaultBlockingDispatcherId()));
+            later.execute(this::sync);
         }
     }
 

@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
+import akka.persistence.AtomicWrite;
+import akka.persistence.Persistence;
+import akka.persistence.PersistentRepr;
 import akka.persistence.journal.EventSeq;
 import akka.persistence.journal.ReadEventAdapter;
 import akka.persistence.typed.PersistenceId;
@@ -14,6 +17,7 @@ import akka.persistence.typed.javadsl.CommandHandler;
 import akka.persistence.typed.javadsl.EventHandler;
 import akka.persistence.typed.javadsl.EventSourcedBehavior;
 import akka.persistence.typed.javadsl.SignalHandler;
+import akka.serialization.SerializationExtension;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.akkord.api.GraphId;
@@ -32,6 +36,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import scala.jdk.javaapi.CollectionConverters;
 
 class LevelDbJournalTest {
 
@@ -124,6 +129,46 @@ class LevelDbJournalTest {
     private static void end(ActorSystem<?> system) throws Exception {
         system.terminate();
         system.getWhenTerminated().toCompletableFuture().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+    }
+
+    @Test
+    void aRecordIsStoredAsTheSameBytesThatAkkaWouldStore() throws Exception {
+        ActorSystem<String> system = start(Behaviors.empty(), "");
+        try {
+            PersistentRepr event = PersistentRepr.apply(
+                            new JournalRecord(new byte[] {1, 2}), 300, "graph|one", "", false, null, "writer")
+                    .withTimestamp(17);
+
+            assertThat(StoredMessages.bytes(event).orElseThrow())
+                    .isEqualTo(SerializationExtension.get(system).serialize(event).get());
+            assertThat(StoredMessages.bytes(event.withManifest("other"))).isEmpty();
+        } finally {
+            end(system);
+        }
+    }
+
+    @Test
+    void graphsThatBeginTogetherShareOneSyncAndEachReadsItsOwnWrite() throws Exception {
+        ActorSystem<String> system = start(Behaviors.empty(), "");
+        try {
+            LevelDbJournal.start(system);
+            LevelDbIndex.Work<Long> beginThree = (journal, keys) -> {
+                for (String id : List.of("graph|a", "graph|b", "graph|c")) {
+                    PersistentRepr event = PersistentRepr.apply("note", journal.lastEvent(id) + 1, id, "", false, null, "writer");
+                    journal.asyncWriteMessages(CollectionConverters.asScala(List.of(AtomicWrite.apply(event))).toList());
+                }
+                return journal.lastEvent("graph|b");
+            };
+            long before = HistoryNumbers.SYNCS.sum();
+            CompletableFuture<Long> last = new CompletableFuture<>();
+
+            Persistence.get(system).journalFor("", ConfigFactory.empty()).tell(new LevelDbIndex.Job<>(beginThree, last), null);
+
+            assertThat(last.get(PATIENCE_SECONDS, TimeUnit.SECONDS)).isEqualTo(1);
+            assertThat(HistoryNumbers.SYNCS.sum() - before).isEqualTo(1);
+        } finally {
+            end(system);
+        }
     }
 
     @Test
