@@ -143,7 +143,6 @@
                 <exclude>io/akkord/persistence/postgres/PostgresS*</exclude>
                 <exclude>io/akkord/persistence/schema/Coordination*</exclude>
                 <exclude>io/akkord/persistence/schema/Columns*</exclude>
-                <exclude>io/akkord/persistence/schema/PackedArrays*</exclude>
                 <exclude>io/akkord/persistence/schema/SchemaTable*</exclude>
                 <exclude>io/akkord/persistence/index/**</exclude>
                 <exclude>io/akkord/persistence/postgres/*Index*</exclude>
@@ -154,7 +153,7 @@
                 <exclude>io/akkord/persistence/postgres/Tombstones*</exclude>
                 <exclude>io/akkord/persistence/chain/Chain.class</exclude>
                 <exclude>io/akkord/persistence/chain/RecordDecoder*</exclude>
-                <exclude>io/akkord/persistence/schema/CborBodies*</exclude>
+                <exclude>io/akkord/persistence/schema/cbor/**</exclude>
                 <exclude>io/akkord/persistence/schema/RecordFields*</exclude>
                 <exclude>io/akkord/persistence/store/Series*</exclude>
                 <exclude>io/akkord/persistence/store/Tombstone*</exclude>

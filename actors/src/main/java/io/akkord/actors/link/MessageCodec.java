@@ -11,7 +11,7 @@ import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import com.fasterxml.jackson.module.paramnames.ParameterNamesModule;
-import io.akkord.persistence.schema.PackedArrays;
+import io.akkord.persistence.schema.cbor.PackedArrays;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
@@ -29,7 +29,10 @@ public final class MessageCodec<M> {
 
     private static final int DEEPEST = 64;
 
-    private static final ObjectMapper MAPPER = CBORMapper.builder(CBORFactory.builder()
+
+    /** Initialized by the first message that leaves the process, which a local session never sends. */
+    private static final class Mapper {
+ static final ObjectMapper CBOR = CBORMapper.builder(CBORFactory.builder()
                     .enable(CBORGenerator.Feature.LENIENT_UTF_ENCODING)
                     .streamReadConstraints(StreamReadConstraints.builder()
                             .maxNestingDepth(DEEPEST)
@@ -46,6 +49,7 @@ public final class MessageCodec<M> {
                     DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .defaultSetterInfo(JsonSetter.Value.forContentNulls(Nulls.FAIL))
             .build();
+}
 
     private final Class<?>[] types;
 
@@ -56,7 +60,7 @@ public final class MessageCodec<M> {
     public byte[] encode(M message) {
         int type = Arrays.asList(types).indexOf(message.getClass());
         try {
-            byte[] body = MAPPER.writeValueAsBytes(message);
+            byte[] body = Mapper.CBOR.writeValueAsBytes(message);
             byte[] all = new byte[body.length + 1];
             all[0] = (byte) type;
             System.arraycopy(body, 0, all, 1, body.length);
@@ -77,7 +81,7 @@ public final class MessageCodec<M> {
             throw new IllegalArgumentException("not a message of a link: " + bytes.length + " bytes");
         }
         try {
-            Object message = MAPPER.readValue(bytes, 1, bytes.length - 1, types[bytes[0]]);
+            Object message = Mapper.CBOR.readValue(bytes, 1, bytes.length - 1, types[bytes[0]]);
             if (message == null) {
                 throw new IllegalArgumentException("nothing where a " + types[bytes[0]].getSimpleName() + " should be");
             }

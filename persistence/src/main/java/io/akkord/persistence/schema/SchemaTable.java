@@ -1,5 +1,6 @@
 package io.akkord.persistence.schema;
 
+import io.akkord.persistence.schema.cbor.CborBodies;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.akkord.persistence.schema
+package io.akkord.persistence.schema.cbor
 
 import com.fasterxml.jackson.dataformat.cbor.databind.CBORMapper
 import org.scalatest.flatspec.AnyFlatSpec

@@ -1,4 +1,4 @@
-package io.akkord.persistence.schema;
+package io.akkord.persistence.schema.cbor;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
+import io.akkord.persistence.schema.cbor.FieldCodec.Plain;
 import java.io.IOException;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -22,46 +23,41 @@ public final class PackedArrays extends SimpleModule {
 
     public PackedArrays() {
         super("akkord-packed-arrays");
-        addSerializer(int[].class, new Packer<>(int[].class, PackedWriter::ints));
-        addDeserializer(int[].class, new Unpacker<>(int[].class, PackedReader::ints));
-        addSerializer(long[].class, new Packer<>(long[].class, PackedWriter::longs));
-        addDeserializer(long[].class, new Unpacker<>(long[].class, PackedReader::longs));
+        addSerializer(int[].class, new Packer<>(int[].class, Plain.INTS));
+        addDeserializer(int[].class, new Unpacker<>(int[].class, Plain.INTS));
+        addSerializer(long[].class, new Packer<>(long[].class, Plain.LONGS));
+        addDeserializer(long[].class, new Unpacker<>(long[].class, Plain.LONGS));
     }
 
     private static final class Packer<A> extends StdSerializer<A> {
         private static final long serialVersionUID = 1L;
-        private final transient BiConsumer<PackedWriter, A> write;
+        private final Plain codec;
 
-        Packer(Class<A> type, BiConsumer<PackedWriter, A> write) {
+        Packer(Class<A> type, Plain codec) {
             super(type);
-            this.write = write;
+            this.codec = codec;
         }
 
         @Override
         public void serialize(A column, JsonGenerator out, SerializerProvider provider) throws IOException {
-            PackedWriter packed = new PackedWriter();
-            write.accept(packed, column);
-            out.writeBinary(packed.toBytes());
+            codec.write(out, column);
         }
     }
 
     private static final class Unpacker<A> extends StdDeserializer<A> {
         private static final long serialVersionUID = 1L;
-        private final transient Function<PackedReader, A> read;
+        private final Plain codec;
+        private final Class<A> type;
 
-        Unpacker(Class<A> type, Function<PackedReader, A> read) {
+        Unpacker(Class<A> type, Plain codec) {
             super(type);
-            this.read = read;
+            this.type = type;
+            this.codec = codec;
         }
 
         @Override
         public A deserialize(JsonParser in, DeserializationContext context) throws IOException {
-            PackedReader packed = new PackedReader(in.getBinaryValue());
-            A column = read.apply(packed);
-            if (!packed.atEnd()) {
-                throw new IllegalArgumentException("a packed column is followed by further bytes");
-            }
-            return column;
+            return type.cast(codec.read(in));
         }
     }
 }

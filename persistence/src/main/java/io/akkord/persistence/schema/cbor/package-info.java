@@ -1,0 +1,2 @@
+/** The CBOR encoding of the journal's records. The schema and the codec of link messages import it. Safe for use by several threads. */
+package io.akkord.persistence.schema.cbor;
