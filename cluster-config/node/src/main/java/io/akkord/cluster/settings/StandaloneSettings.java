@@ -4,6 +4,8 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -16,6 +18,9 @@ final class StandaloneSettings {
 
     private static final String SERIALIZERS = "akka.actor.serializers";
     private static final String BINDINGS = "akka.actor.serialization-bindings";
+    private static final String EXTENSIONS = "akka.library-extensions";
+    private static final String TYPED_EXTENSIONS = "akka.actor.typed.library-extensions";
+    private static final String ORIGIN = "a node that is in no cluster";
     private static final Set<String> JOURNAL =
             Set.of("java", "bytes", "akkord-journal", "akka-persistence-message", "akka-persistence-snapshot");
 
@@ -37,10 +42,19 @@ final class StandaloneSettings {
         }
         return resolved.withValue("akka.actor.provider", text("local"))
                 .withValue(SERIALIZERS, serializers)
-                .withValue(BINDINGS, bindings);
+                .withValue(BINDINGS, bindings)
+                .withValue(EXTENSIONS, without(resolved, EXTENSIONS, "akka.stream.SystemMaterializer$"))
+                .withValue(TYPED_EXTENSIONS, without(resolved, TYPED_EXTENSIONS, "akka.actor.typed.receptionist.Receptionist$"));
+    }
+
+    /** An extension that is not listed still starts when it is first used. */
+    private static ConfigValue without(Config config, String path, String extension) {
+        List<String> extensions = new ArrayList<>(config.getStringList(path));
+        extensions.removeAll(List.of(extension));
+        return ConfigValueFactory.fromIterable(extensions, ORIGIN);
     }
 
     private static ConfigValue text(String value) {
-        return ConfigValueFactory.fromAnyRef(value, "a node that is in no cluster");
+        return ConfigValueFactory.fromAnyRef(value, ORIGIN);
     }
 }
