@@ -98,6 +98,7 @@
                 <exclude>io/akkord/cluster/node/ActorEntry*</exclude>
                 <exclude>io/akkord/cluster/monitor/NodeStatus*</exclude>
                 <exclude>io/akkord/cluster/node/FileTrees*</exclude>
+                <exclude>io/akkord/cluster/classpath/?reload*</exclude>
                 <exclude>io/akkord/cluster/monitor/HttpPort*</exclude>
                 <exclude>io/akkord/cluster/monitor/Measuring*</exclude>
                 <exclude>io/akkord/cluster/settings/LocalPlan*</exclude>

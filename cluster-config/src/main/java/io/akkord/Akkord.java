@@ -5,6 +5,7 @@ import io.akkord.api.CurrentSession;
 import io.akkord.api.Session;
 import io.akkord.cluster.classpath.ClientArtifact;
 import io.akkord.cluster.classpath.JacksonVersion;
+import io.akkord.cluster.classpath.Preloader;
 import io.akkord.cluster.node.AkkordExtension;
 import io.akkord.cluster.node.AkkordNode;
 import io.akkord.cluster.node.ClusterClient;
@@ -127,6 +128,7 @@ public final class Akkord {
     /** Keeps the classes that akkord-client lacks out of the outer class, on which reflection would otherwise fail. */
     private static final class Nodes {
         static Session local(LocalOptions options, Class<?> program) {
+            Preloader.start();
             return ProgramClasses.startWith(options.instances(), () -> AkkordNode.startLocal(options.load()))
                     .sessionOf(program);
         }

@@ -10,6 +10,7 @@ import akka.cluster.Cluster;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
+import io.akkord.api.internal.DaemonThreads;
 import io.akkord.cluster.check.LocalEndpointCheck;
 import io.akkord.cluster.settings.Endpoint;
 import io.akkord.cluster.settings.HostPort;
@@ -20,9 +21,12 @@ import io.akkord.execution.transfer.PortRange;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -36,6 +40,43 @@ final class ActorSystems {
     private static final int ABANDON_SECONDS = 10;
 
     private ActorSystems() {}
+
+    /**
+     * The first actor system of a node. That of a node in no cluster opens no port and no file, so it is created on
+     * another thread while the journal is checked. Closing this object ends a system that was not taken.
+     */
+    static final class First implements AutoCloseable {
+
+        private final NodePlan plan;
+        private @Nullable CompletableFuture<ActorSystem<Void>> early;
+
+        First(NodePlan plan) {
+            this.plan = plan;
+            this.early = plan.isAlone()
+                    ? CompletableFuture.supplyAsync(() -> create(plan), DaemonThreads.executor("akkord-start"))
+                    : null;
+        }
+
+        ActorSystem<Void> take() {
+            CompletableFuture<ActorSystem<Void>> taken = early;
+            early = null;
+            try {
+                return taken == null ? create(plan) : taken.join();
+            } catch (CompletionException e) {
+                if (e.getCause() instanceof Error error) {
+                    throw error;
+                }
+                throw e.getCause() instanceof RuntimeException cause ? cause : e;
+            }
+        }
+
+        @Override
+        public void close() {
+            if (early != null) {
+                abandon(take());
+            }
+        }
+    }
 
     /**
      * Starts an actor system for a node.

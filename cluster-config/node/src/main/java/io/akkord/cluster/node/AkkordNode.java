@@ -6,6 +6,7 @@ import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.api.Session;
 import io.akkord.cluster.check.IgnoredSettings;
+import io.akkord.cluster.classpath.Preloader;
 import io.akkord.cluster.monitor.HttpPort;
 import io.akkord.cluster.monitor.NodeStatus;
 import io.akkord.cluster.settings.ConfigLayers;
@@ -92,6 +93,7 @@ public final class AkkordNode implements AutoCloseable {
      * coordinators to join is it a member of a cluster that others can join.
      */
     public static AkkordNode startLocal(Config config) {
+        Preloader.start();
         LocalPlan local = new LocalPlan(config);
         NodePlan plan = local.node();
         IgnoredSettings.log(IgnoredSettings.of(plan, IgnoredSettings.Use.PROGRAM));
@@ -137,16 +139,22 @@ public final class AkkordNode implements AutoCloseable {
     private static AkkordNode start(
             NodePlan plan, ClassLoader userClasses, NodeActors actors, AbandonedGraphs leftovers) {
         Optional<HttpSettings> http = HttpSettings.read(plan.config());
-        Preflight.check(plan);
-        AkkordNode node = new AkkordNode(plan, userClasses, actors, leftovers);
+        try (ActorSystems.First system = new ActorSystems.First(plan)) {
+            Preflight.check(plan);
+            AkkordNode node = new AkkordNode(plan, userClasses, actors, leftovers);
+            node.begin(http, system);
+            return node;
+        }
+    }
+
+    private void begin(Optional<HttpSettings> httpSettings, ActorSystems.First system) {
         try {
-            http.ifPresent(settings -> node.http = openPort(settings, plan, node.vitals));
-            node.life.begin();
+            httpSettings.ifPresent(settings -> http = openPort(settings, plan, vitals));
+            life.begin(system.take());
         } catch (RuntimeException e) {
-            node.close();
+            close();
             throw e;
         }
-        return node;
     }
 
     static HttpPort openPort(HttpSettings settings, NodePlan plan, NodeStatus vitals) {

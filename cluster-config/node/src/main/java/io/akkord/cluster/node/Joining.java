@@ -61,6 +61,9 @@ final class Joining {
 
     /** Explains the wait until the node is up; fails if waiting cannot help, and never completes otherwise. */
     CompletableFuture<Void> watch(ActorSystem<?> system, CompletableFuture<Void> up) {
+        if (plan.isAlone()) {
+            return new CompletableFuture<>();
+        }
         CompletableFuture<Void> refused = JoinRefusal.watch(system, this::coordinators, actors);
         CompletableFuture<?> over =
                 CompletableFuture.anyOf(up, system.getWhenTerminated().toCompletableFuture());

@@ -94,8 +94,8 @@ final class NodeLifecycle {
     }
 
     /** Begins the first life and waits until it is a member of the cluster, and its worker is known there. */
-    void begin() {
-        Incarnation first = beginOnce(deadline());
+    void begin(ActorSystem<Void> system) {
+        Incarnation first = beginOnce(system, deadline());
         life = first;
         Thread thread = new Thread(this::watch, "akkord-node");
         thread.setDaemon(true);
@@ -225,7 +225,7 @@ final class NodeLifecycle {
     private Incarnation begin(long deadline) {
         while (true) {
             try {
-                return beginOnce(deadline);
+                return beginOnce(ActorSystems.create(plan), deadline);
             } catch (NodeStartException e) {
                 if (closing.isDone() || AwakeClock.nanoTime() - deadline > 0) {
                     throw e;
@@ -236,8 +236,7 @@ final class NodeLifecycle {
         }
     }
 
-    private Incarnation beginOnce(long deadline) {
-        ActorSystem<Void> system = ActorSystems.create(plan);
+    private Incarnation beginOnce(ActorSystem<Void> system, long deadline) {
         Optional<Founding> founding = Optional.empty();
         try {
             joining.introduce(system);

@@ -14,7 +14,8 @@ final class MisplacedKeys {
 
     /** Refuses {@code Akkord} and the like. */
     static void refuseOtherCase(Config config) {
-        for (Map.Entry<String, ConfigValue> entry : config.entrySet()) {
+        Config others = config.withoutPath("akka").withoutPath("akkord");
+        for (Map.Entry<String, ConfigValue> entry : others.entrySet()) {
             String path = entry.getKey();
             if (path.regionMatches(true, 0, PREFIX, 0, PREFIX.length()) && !path.startsWith(PREFIX)) {
                 throw new SettingsException(path + " (" + Origins.of(entry.getValue()) + ") is not a setting. Keys are"
