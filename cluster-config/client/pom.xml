@@ -129,12 +129,22 @@
     <dependency>
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-actor-typed_${scala.binary.version}</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>org.scala-lang.modules</groupId>
+          <artifactId>scala-java8-compat_${scala.binary.version}</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <!-- Akkord reads certificates and sets up TLS by the JDK. -->
     <dependency>
       <groupId>com.typesafe.akka</groupId>
       <artifactId>akka-remote_${scala.binary.version}</artifactId>
       <exclusions>
+        <exclusion>
+          <groupId>org.scala-lang.modules</groupId>
+          <artifactId>scala-java8-compat_${scala.binary.version}</artifactId>
+        </exclusion>
         <exclusion>
           <groupId>com.typesafe.akka</groupId>
           <artifactId>akka-pki_${scala.binary.version}</artifactId>
@@ -146,6 +156,37 @@
       </exclusions>
     </dependency>
   </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <!-- Akka uses a third of this library, so this jar holds that part, unchanged. UserProjectsTest checks that it is complete. -->
+          <execution>
+            <id>java8-compat</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>unpack</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>org.scala-lang.modules</groupId>
+                  <artifactId>scala-java8-compat_${scala.binary.version}</artifactId>
+                  <version>1.0.0</version>
+                  <overWrite>true</overWrite>
+                </artifactItem>
+              </artifactItems>
+              <includes>scala/concurrent/**,**/FutureConverters*,**/OptionConverters*,**/DurationConverters*,**/FunctionConverters/*,**/Priority?FunctionConverters*,**/AsJava*,**/FromJava*,**/RichPredicateAs*</includes>
+              <outputDirectory>${project.build.outputDirectory}</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+    </plugins>
+  </build>
 
   <profiles>
     <profile>
