@@ -140,7 +140,6 @@
                 <exclude>%regex[io/akkord/persistence/postgres/(?!PostgresAccess|PostgresProblems).*]</exclude>
                 <exclude>io/akkord/persistence/schema/Coordination*</exclude>
                 <exclude>io/akkord/persistence/schema/Columns*</exclude>
-                <exclude>io/akkord/persistence/schema/PackedArrays*</exclude>
                 <exclude>io/akkord/persistence/schema/SchemaTable*</exclude>
                 <exclude>io/akkord/persistence/index/**</exclude>
                 <exclude>io/akkord/persistence/chain/HighWaterMark*</exclude>
@@ -148,7 +147,7 @@
                 <exclude>io/akkord/persistence/chain/KnownEnds*</exclude>
                 <exclude>io/akkord/persistence/chain/Chain.class</exclude>
                 <exclude>io/akkord/persistence/chain/RecordDecoder*</exclude>
-                <exclude>io/akkord/persistence/schema/CborBodies*</exclude>
+                <exclude>io/akkord/persistence/schema/cbor/**</exclude>
                 <exclude>io/akkord/persistence/schema/RecordFields*</exclude>
                 <exclude>io/akkord/persistence/store/Series*</exclude>
                 <exclude>io/akkord/persistence/store/Tombstone*</exclude>
