@@ -1,5 +1,6 @@
 package io.akkord.core.supervisor;
 
+import io.akkord.core.graph.growth.CallTable;
 import java.util.concurrent.TimeUnit;
 import io.akkord.core.message.Completions;
 import io.akkord.core.supervisor.state.TaskTable;
@@ -107,7 +108,7 @@ public final class RunAhead {
             int task = completions.tasks()[row];
             if (TimeUnit.MICROSECONDS.toNanos(completions.runMicros()[row]) > LIMIT.toNanos()
                     || state.grows(task)
-                    || state.tasks().has(task, TaskTable.OUTPUT)
+                    || (state.tasks().has(task, TaskTable.OUTPUT) && state.calls().of(task) == CallTable.NONE)
                     || Markers.isAction(state.graph().operation(task))
                     || (state.graph().options(task).impure() && !includeReadersOf(task))) {
                 return false;

@@ -1,5 +1,6 @@
 package io.akkord.simulation.check;
 
+import java.util.Collections;
 import java.util.List;
 import io.akkord.core.replay.Markers;
 import java.util.BitSet;
@@ -73,7 +74,12 @@ public final class HeldEventRules {
         require(Invariant.HELD_IS_UNSEEN, events.isEmpty(), () -> "a client is answered while events are held");
     }
 
-    public void committed() {
+    /** The worker relies on the held events, so the next commit of its process must begin with them. */
+public void committed(List<GraphEvent> commit) {
+require(Invariant.RECORDED_ONCE, Collections.indexOfSubList(commit, events) == 0, () -> "a commit leaves out events that the worker has acted on");
+clear(); }
+
+private void clear() {
         events.clear();
         completed.clear();
         speculative.clear();
@@ -83,6 +89,5 @@ public final class HeldEventRules {
     public void lost() {
         
         oracle.keepOnly(journal::isRecorded);
-        committed();
-    }
+        clear(); }
 }

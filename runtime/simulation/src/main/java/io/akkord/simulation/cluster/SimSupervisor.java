@@ -205,7 +205,7 @@ return world.plan().isOneProcess() && !commitDue && (ahead.isHolding() || !decis
 
 private void hold(Decision decision) {
 if (!ahead.isHolding()) {
-home.after(RunAhead.LIMIT.toNanos(), () -> tell(() -> commitDue = true));
+home.after(RunAhead.LIMIT.toNanos(), () -> tell(() -> commitDue = true)); new SimFaults(world).whileEventsAreHeld(this);
 }
 decision.events().forEach(event -> SimTrace.log(world, () -> "holds " + SimTrace.show(event)));
 ahead.hold(decision.events());
@@ -238,7 +238,7 @@ private void compactIfDue() {
         if (over) {
             return;
         }
-        world.journal().commit(decision.events()); ahead.committed(); world.held().committed();
+        world.journal().commit(decision.events()); ahead.committed(); world.held().committed(decision.events());
         if (!world.plan().isExact()) {
             decision.events().forEach(world.blame()::accept);
         }

@@ -60,7 +60,7 @@ public final class SimWorker extends SimProcess {
     @Override
     public void die() {
         world.deaths().died(this, port.running(0));
-        super.die(); if (world.plan().isOneProcess()) { Optional.ofNullable(world.coordinator()).ifPresent(SimCoordinator::killSupervisor); world.held().lost(); }
+        super.die(); if (world.plan().isOneProcess()) { Optional.ofNullable(world.coordinator()).ifPresent(SimCoordinator::killSupervisor); world.held().lost(); Optional.ofNullable(world.workflow()).ifPresent(rules -> rules.signals().forgetGivenAhead()); }
     }
 
     /** Whether it runs the graph with the new code. */

@@ -43,7 +43,10 @@ public final class SignalLedger {
     /** The signals that a pure operation of a call has received. They stay with a call that gives no value. */
     private final BitSet received = new BitSet();
 
-    SignalLedger(Workflow tasks) {
+    /** The results that methods were given ahead of the commit. They are delivered when they are recorded. */
+private final BitSet givenAhead = new BitSet();
+
+SignalLedger(Workflow tasks) {
         this.tasks = tasks;
     }
 
@@ -70,9 +73,13 @@ public final class SignalLedger {
         } else if (tasks.does(task, Verb.HANDLE) || tasks.is(task, OperationSpec.Kind.GROW)) {
             tasks.vertices().inputs(task).forEach(this::delivered);
         } else if (tasks.does(task, Verb.PASS) && tasks.vertices().calls().of(task) != CallTable.NONE) {
-            waitsBehind(task).forEach(wait -> received.set(Objects.requireNonNull(results.get(wait))));
-        }
-    }
+            waitsBehind(task).forEach(wait -> received.set(Objects.requireNonNull(results.get(wait)))); }
+if (givenAhead.get(task)) { delivered(task); } }
+
+void givenAhead(int task) { givenAhead.set(task); }
+
+/** The methods that ran ahead of the commit have died with their process. */
+public void forgetGivenAhead() { givenAhead.clear(); }
 
     public void acknowledged(Signal signal) {
         require(
