@@ -21,6 +21,11 @@ public final class PostgresDatabase implements Extension {
 
     static final String PLUGIN = "akka.persistence.journal.postgresql";
 
+    private static final String SCHEMA = PLUGIN + ".schema";
+
+    /** Earlier releases wrote their events to this schema, if a user had set it. */
+    private static final String LEGACY_SCHEMA = PLUGIN + ".tables.event_journal.schemaName";
+
     private static final AbstractExtensionId<PostgresDatabase> ID = new AbstractExtensionId<>() {
         @Override
         public PostgresDatabase createExtension(ExtendedActorSystem system) {
@@ -38,7 +43,7 @@ public final class PostgresDatabase implements Extension {
     private PostgresDatabase(ExtendedActorSystem system) {
         Config config = system.settings().config();
         this.pool = new JournalPool(config);
-        this.tables = new IndexTables(config.getString(PLUGIN + ".schema"));
+        this.tables = new IndexTables(config.getString(config.hasPath(LEGACY_SCHEMA) ? LEGACY_SCHEMA : SCHEMA));
         this.events = new EventTable(pool, tables, SerializationExtension.get(system));
         this.commits = new GroupCommit(pool, new ChainedInsert(tables));
         this.entries = new RestingEntries(pool, tables);
