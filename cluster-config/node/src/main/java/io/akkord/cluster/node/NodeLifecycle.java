@@ -94,8 +94,8 @@ final class NodeLifecycle {
     }
 
     /** Begins the first life and waits until it is a member of the cluster, and its worker is known there. */
-    void begin() {
-        Incarnation first = beginOnce(deadline());
+    void begin(ActorSystem<Void> system) {
+        Incarnation first = beginOnce(system, deadline());
         life = first;
         Thread thread = new Thread(this::watch, "akkord-node");
         thread.setDaemon(true);
@@ -194,12 +194,16 @@ final class NodeLifecycle {
             throw new AkkordException("the worker is unwell: " + why
                     + ". Its process ends; start it again, and give such tasks code that ends when it is interrupted");
         } else {
-            LOG.warn("{}", lost());
+            LOG.warn("{}", lost(now));
             renew();
         }
     }
 
-    private String lost() {
+    private String lost(Incarnation now) {
+        if (plan.isAlone() && now.cutOff().isDone()) {
+            return "another node took the journal's lock while this program had no connection to the database; the"
+                    + " session stops its graphs and continues when the journal is free again";
+        }
         return plan.is(Role.COORDINATOR) && plan.joinsOthers()
                 ? "this coordinator cannot reach most of the others, or they gave it up: its graphs are theirs now. It"
                         + " stops, starts a new actor system, and joins them again as soon as they answer"
@@ -221,7 +225,7 @@ final class NodeLifecycle {
     private Incarnation begin(long deadline) {
         while (true) {
             try {
-                return beginOnce(deadline);
+                return beginOnce(ActorSystems.create(plan), deadline);
             } catch (NodeStartException e) {
                 if (closing.isDone() || AwakeClock.nanoTime() - deadline > 0) {
                     throw e;
@@ -232,14 +236,13 @@ final class NodeLifecycle {
         }
     }
 
-    private Incarnation beginOnce(long deadline) {
-        ActorSystem<Void> system = ActorSystems.create(plan);
+    private Incarnation beginOnce(ActorSystem<Void> system, long deadline) {
         Optional<Founding> founding = Optional.empty();
         try {
             joining.introduce(system);
             MembershipWatch membership = ActorSystems.join(system, plan);
             if (Founding.isFor(plan)) {
-                founding = Optional.of(Founding.begin(system, plan));
+                founding = Optional.of(Founding.begin(system, plan, membership));
             }
             CompletableFuture<Void> up = membership.up();
             CompletableFuture<?> shutOut = joining.watch(system, up);
