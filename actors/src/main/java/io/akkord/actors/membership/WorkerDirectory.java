@@ -1,5 +1,6 @@
 package io.akkord.actors.membership;
 
+import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * The workers that are registered with this coordinator. Not persistent, and apart from the supervisors, which are deaf
@@ -69,17 +71,20 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
     private final Set<ActorRef<Workers>> subscribers = new LinkedHashSet<>();
     private final Set<String> refused = new HashSet<>();
     private final LatestWorkers latest;
+    private final NonMembers nonMembers;
     private long version;
 
     private WorkerDirectory(
             ActorContext<DirectoryCommand> context,
             UniqueAddress coordinator,
             Duration lease,
+            Predicate<Address> isMember,
             DeathRegister deaths,
             LatestWorkers latest,
             LongSupplier nanoTime) {
         super(context);
         this.latest = latest;
+        this.nonMembers = new NonMembers(isMember);
         this.deaths = deaths;
         this.nanoTime = nanoTime;
         this.leaseNanos = lease.toNanos();
@@ -95,20 +100,27 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
      * @param latest is kept up to date
      */
     public static Behavior<DirectoryCommand> create(Duration lease, ExecutingFiles executing, LatestWorkers latest) {
-        return Behaviors.setup(context ->
-                create(Addresses.unique(context.getSystem()), lease, executing, latest, AwakeClock::nanoTime));
+        return Behaviors.setup(context -> create(
+                Addresses.unique(context.getSystem()),
+                lease,
+                Addresses.members(context.getSystem()),
+                executing,
+                latest,
+                AwakeClock::nanoTime));
     }
 
     /** The behavior for this coordinator. */
     static Behavior<DirectoryCommand> create(
             UniqueAddress coordinator,
             Duration lease,
+            Predicate<Address> isMember,
             ExecutingFiles executing,
             LatestWorkers latest,
             LongSupplier nanoTime) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(new Tick(), TICK);
-            return new WorkerDirectory(context, coordinator, lease, new DeathRegister(executing), latest, nanoTime);
+            return new WorkerDirectory(
+                    context, coordinator, lease, isMember, new DeathRegister(executing), latest, nanoTime);
         }));
     }
 
@@ -130,6 +142,9 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
     }
 
     private Behavior<DirectoryCommand> onHeartbeat(DirectoryCommand.Heartbeat beat) {
+        if (nonMembers.ignores(beat.replyTo(), nanoTime.getAsLong())) {
+            return this;
+        }
         boolean valid = leases.heartbeat(beat.workerId(), beat.registration(), nanoTime.getAsLong());
         beat.replyTo()
                 .tell(
@@ -147,7 +162,7 @@ public final class WorkerDirectory extends AbstractBehavior<DirectoryCommand> {
      * took it in before would give it up again if that takes longer than a lease.
      */
     private Behavior<DirectoryCommand> onRegister(DirectoryCommand.Register register) {
-        if (register.coordinatorUid() != uid) {
+        if (register.coordinatorUid() != uid || nonMembers.ignores(register.replyTo(), nanoTime.getAsLong())) {
             return this;
         }
         WorkerInfo worker = register.worker();

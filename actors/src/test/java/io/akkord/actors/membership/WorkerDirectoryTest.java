@@ -53,6 +53,7 @@ class WorkerDirectoryTest {
     private TestProbe<LeaseReply> worker;
     private TestProbe<WorkerDirectory.Workers> supervisor;
     private final LatestWorkers latest = new LatestWorkers();
+    private volatile boolean isMember = true;
 
     @BeforeAll
     static void startKit() {
@@ -74,6 +75,7 @@ class WorkerDirectoryTest {
         directory = kit.spawn(WorkerDirectory.create(
                 new UniqueAddress(AddressFromURIString.parse("akka://akkord@" + COORDINATOR), UID),
                 LEASE,
+                node -> isMember,
                 new ExecutingFiles(executing),
                 latest,
                 nanos::get));
@@ -161,6 +163,28 @@ class WorkerDirectoryTest {
         assertThat(everything().stuck()).hasSize(2);
         directory.tell(new DirectoryCommand.Leave("w-2"));
         assertThat(everything().stuck()).isEmpty();
+    }
+
+    @Test
+    void aWorkerThatDoesNotBecomeAMemberGetsNoAnswersUntilItIsOne() {
+        isMember = false;
+        long registration = register("w-1", 1);
+        nanos.addAndGet(NonMembers.GRACE.plus(TICK).toNanos());
+        directory.tell(new DirectoryCommand.Heartbeat("w-1", registration, 77, worker.ref()));
+        directory.tell(new DirectoryCommand.Register(info("w-1", 1), UID, worker.ref()));
+        assertThat(workers()).containsExactly("w-1");
+        worker.expectNoMessage(Duration.ZERO);
+        isMember = true;
+        assertThat(beat("w-1", register("w-1", 1))).isInstanceOf(LeaseReply.Alive.class);
+    }
+
+    @Test
+    void theNextActorSystemOfAWorkerHasItsOwnTimeToBecomeAMember() {
+        isMember = false;
+        register("w-1", 1);
+        nanos.addAndGet(NonMembers.GRACE.plus(TICK).toNanos());
+        worker = kit.createTestProbe();
+        assertThat(beat("w-1", register("w-1", 2))).isInstanceOf(LeaseReply.Alive.class);
     }
 
     @Test
