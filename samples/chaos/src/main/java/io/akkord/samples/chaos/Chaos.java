@@ -108,7 +108,9 @@ final class Chaos {
                         trials,
                         releases);
                 strike(stage, workflows);
-                settle(stage, workflows);
+                if (!settle(stage, workflows)) {
+                    diagnose(access, stage, workflows);
+                }
                 log.say("judging");
                 verdict.workflows(workflows.judge());
                 judge(stage);
@@ -199,7 +201,8 @@ final class Chaos {
         }
     }
 
-    private void settle(Stage stage, OrderStream workflows) throws InterruptedException {
+    /** Returns whether everything has ended and all nodes are up in time. */
+    private boolean settle(Stage stage, OrderStream workflows) throws InterruptedException {
         double from = log.seconds();
         boolean settled = false;
         while (!settled && log.seconds() - from < orders.settleSeconds()) {
@@ -215,6 +218,17 @@ final class Chaos {
                 .open()
                 .forEach(run -> verdict.hung(run.drawn().id() + " ("
                         + run.drawn().shape() + ", " + run.drawn().tasks() + " tasks): " + run.standstill()));
+        return settled;
+    }
+
+    private void diagnose(ClusterAccess access, Stage stage, OrderStream workflows) throws InterruptedException {
+        List<String> open = Stream.concat(
+                        workflows.openGraphs().stream(),
+                        stage.graphs().open().stream().map(run -> run.drawn().id()))
+                .toList();
+        Nodes nodes = stage.nodes();
+        Diagnosis.of(access, open, nodes.all().stream().map(nodes::process).toList())
+                .forEach(log::say);
     }
 
     /** A cluster of its own has a journal of its own. */

@@ -127,6 +127,15 @@ public final class OrderStream implements AutoCloseable {
         }
     }
 
+    /** The names of the orders that have not ended, each followed by that of its child, which may not exist. */
+    public List<String> openGraphs() {
+        return customers.entrySet().stream()
+                .filter(each -> !each.getValue().isDone())
+                .map(each -> each.getKey().order().name())
+                .flatMap(order -> Stream.of(order, order + ".shipment"))
+                .toList();
+    }
+
     /** Compares the results with the ledger. */
     public Findings judge() throws IOException, InterruptedException {
         List<String> lines = Files.exists(ledger) ? Files.readAllLines(ledger) : List.of();
