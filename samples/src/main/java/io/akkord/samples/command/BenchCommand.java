@@ -23,6 +23,7 @@ import io.akkord.samples.bench.guard.GuardCommand;
 import io.akkord.samples.bench.learn.LearnBenchCommand;
 import io.akkord.samples.bench.learn.StepBenchCommand;
 import io.akkord.samples.bench.state.StateBenchCommand;
+import io.akkord.samples.bench.steps.StepsCommand;
 import io.akkord.samples.bench.stream.StreamBenchCommand;
 import io.akkord.samples.bench.table.TableBenchCommand;
 import io.akkord.samples.bench.taskbench.TaskBenchCommand;
@@ -55,6 +56,7 @@ final class BenchCommand implements Runnable {
                 .add("submit", () -> new SubmitBenchCommand(terminal))
                 .add("latency", () -> new LatencyCommand(terminal))
                 .add("graphs", () -> new GraphsCommand(terminal))
+                .add("steps", () -> new StepsCommand(terminal))
                 .add("transfer", () -> new TransferCommand(terminal))
                 .add("spill", () -> new SpillCommand(terminal))
                 .add("memory", () -> new MemoryCommand(terminal))

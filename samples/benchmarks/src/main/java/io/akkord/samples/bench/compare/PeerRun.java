@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.OptionalDouble;
 
 /** Runs a peer's script and reads its answer: the last line of JSON that has the wanted field. */
-final class PeerRun {
+public final class PeerRun {
 
     private static final ObjectMapper MAPPER = new ObjectMapper();
 
@@ -73,7 +73,7 @@ final class PeerRun {
     }
 
     /** The value of a field in the last line that has it. */
-    static OptionalDouble lastWith(String field, String lines) {
+    public static OptionalDouble lastWith(String field, String lines) {
         OptionalDouble found = OptionalDouble.empty();
         for (JsonNode line : objects(lines)) {
             JsonNode value = line.path(field);

@@ -5,6 +5,7 @@ import io.akkord.api.SettingsException;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Json;
 import io.akkord.cluster.cli.output.Terminal;
+import io.akkord.cluster.process.Launcher;
 import io.akkord.samples.bench.Medians;
 import io.akkord.samples.support.Load;
 import io.akkord.samples.support.Options;
@@ -14,6 +15,7 @@ import io.akkord.samples.support.RunOptions;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,6 +35,7 @@ import picocli.CommandLine.Option;
         description = {
             "Measure a few graphs in this JVM, each in turn with a calibration loop, and compare the ratios with recorded"
                     + " ones: no time is compared with a time of another machine or another day.",
+            "With --against, run benchmarks of this build and of another one in pairs instead, which suits a noisy machine.",
             "Exit code 1 if the runtime has become slower than --allow says."
         })
 public final class GuardCommand implements Callable<Integer> {
@@ -40,14 +44,23 @@ public final class GuardCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--allow", description = "Least share of a recorded ratio, from 0 to 1. Default: ${DEFAULT-VALUE}.")
-    private double allow = 0.5;
+    @Option(names = "--allow", description = "Least share of a recorded ratio, or of the other build's speed, from 0 to 1. Default: 0.5; with --against 0.95.")
+    private @Nullable Double allow;
 
-    @Option(names = "--rounds", description = "How often each is measured. Default: ${DEFAULT-VALUE}.")
-    private int rounds = 15;
+    @Option(names = "--rounds", description = "How often each is measured. Default: 15; with --against 6.")
+    private @Nullable Integer rounds;
 
-    @Option(names = "--warm-seconds", description = "Unmeasured runs of each first. Default: ${DEFAULT-VALUE}.")
-    private int warmSeconds = 6;
+    @Option(names = "--warm-seconds", description = "Unmeasured runs of each first. Default: 6; with --against that of each benchmark.")
+    private @Nullable Integer warmSeconds;
+
+    @Option(names = "--against", paramLabel = "CHECKOUT", description = "A built checkout or an installation to compare with.")
+    private @Nullable Path against;
+
+    @Option(names = "--only", split = ",", paramLabel = "FIGURE", description = "With --against: some of merge, submit, metg and graphs. Default: all.")
+    private List<PairedFigure> only = new ArrayList<>();
+
+    @Option(names = "--with", paramLabel = "OPTION", description = "With --against: an option for the benchmarks of both builds, as in --with=--runs=3; repeatable.")
+    private List<String> with = new ArrayList<>();
 
     @Mixin
     private RunOptions run = new RunOptions();
@@ -58,23 +71,65 @@ public final class GuardCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        if (!(allow >= 0 && allow <= 1)) {
-            throw new SettingsException("--allow is " + allow + "; give a share from 0 to 1, such as 0.5");
+        if (!(allow() >= 0 && allow() <= 1)) {
+            throw new SettingsException("--allow is " + allow() + "; give a share from 0 to 1, such as 0.5");
         }
-        Options.requireAtLeast("--rounds", rounds, 1);
-        Options.requireAtLeast("--warm-seconds", warmSeconds, 0);
+        Options.requireAtLeast("--rounds", rounds(), against == null ? 1 : 2);
+        Options.requireAtLeast("--warm-seconds", warmSeconds(), 0);
+        if (against == null && !(only.isEmpty() && with.isEmpty())) {
+            throw new SettingsException("--only and --with need --against; name the build to compare with");
+        }
+        return against == null ? compareWithRecorded() : compareWith(Launcher.at(against));
+    }
+
+    private double allow() {
+        return Objects.requireNonNullElse(allow, against == null ? 0.5 : 0.95);
+    }
+
+    private int rounds() {
+        return Objects.requireNonNullElse(rounds, against == null ? 15 : 6);
+    }
+
+    private int warmSeconds() {
+        return Objects.requireNonNullElse(warmSeconds, 6);
+    }
+
+    private int compareWith(Launcher other) throws IOException {
+        String own = System.getenv("AKKORD_LAUNCHER");
+        if (own == null) {
+            throw new SettingsException("--against runs this build by its launcher; start it by the script akkord");
+        }
+        Path directory = run.directory("guard").path();
+        terminal.say("guard  " + rounds() + " pairs with " + other.script() + "   files: " + directory);
+        PairedGuard guard = new PairedGuard(
+                new Build(Launcher.at(Path.of(own)), directory.resolve("ours")), new Build(other, directory.resolve("theirs")), terminal, run);
+        List<String> options = new ArrayList<>(with);
+        if (warmSeconds != null) {
+            options.add("--warm-seconds=" + warmSeconds);
+        }
+        int code = ExitCode.OK;
+        for (PairedFigure figure : guard.figures(only)) {
+            if (guard.isSlower(figure, options, rounds(), allow())) {
+                terminal.error(figure.label() + " is below " + allow() + " of the other build's speed; find the change that did it");
+                code = ExitCode.FAILED;
+            }
+        }
+        return code;
+    }
+
+    private int compareWithRecorded() throws Exception {
         RunDirectory directory = run.directory("guard");
-        terminal.say("guard  " + rounds + " rounds in this JVM   files: " + directory.path());
+        terminal.say("guard  " + rounds() + " rounds in this JVM   files: " + directory.path());
         List<GuardVerdict> verdicts = verdicts(measure(directory));
         verdicts.forEach(this::tell);
         List<String> slower = verdicts.stream()
-                .filter(verdict -> verdict.isBelow(allow))
+                .filter(verdict -> verdict.isBelow(allow()))
                 .map(GuardVerdict::name)
                 .toList();
         if (slower.isEmpty()) {
             return ExitCode.OK;
         }
-        terminal.error("the runtime has become slower: " + String.join(", ", slower) + " below " + allow
+        terminal.error("the runtime has become slower: " + String.join(", ", slower) + " below " + allow()
                 + " of what was recorded. Run it again on a quiet machine; if it stays, find the change that did it");
         return ExitCode.FAILED;
     }
@@ -92,9 +147,9 @@ public final class GuardCommand implements Callable<Integer> {
                     Guarded.stencil("stencil-none", Durability.NONE),
                     Guarded.impureChain("impure-none", Durability.NONE));
             for (Guarded each : all) {
-                each.warm(place.session(), warmSeconds);
+                each.warm(place.session(), warmSeconds());
             }
-            for (int round = 0; round < rounds; round++) {
+            for (int round = 0; round < rounds(); round++) {
                 for (Guarded each : all) {
                     double before = Calibration.rate();
                     double rate = each.rate(place.session());
@@ -143,8 +198,8 @@ public final class GuardCommand implements Callable<Integer> {
                         .put("ratio", verdict.ratio())
                         .put("recorded", verdict.recorded())
                         .put("share", verdict.share())
-                        .put("allowed", allow)
-                        .put("slower", verdict.isBelow(allow))
+                        .put("allowed", allow())
+                        .put("slower", verdict.isBelow(allow()))
                         .put("load", Load.average()));
     }
 }

@@ -2,8 +2,7 @@ package io.akkord.samples.bench.stream;
 
 import io.akkord.api.AkkordException;
 import io.akkord.cluster.process.JvmFlags;
-import io.akkord.storage.testkit.Jars;
-import java.io.File;
+import io.akkord.samples.bench.JavaPeer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,10 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A program of one file of Java, in a JVM of its own. Its lines {@code //DEPS group:name:version} say what it needs; it ends with its input. */
+/** A {@link JavaPeer} in a JVM of its own, which ends with its input. */
 record PeerStreams(Path program, Path directory) implements Contender {
-
-    private static final String NEEDS = "//DEPS ";
 
     static List<Contender> in(Path peers, Path directory) throws IOException {
         try (Stream<Path> files = Files.list(peers)) {
@@ -32,16 +29,11 @@ record PeerStreams(Path program, Path directory) implements Contender {
 
     @Override
     public Running start(Job job, String servers, String from, String to) throws IOException {
-        String[] needs = Files.readAllLines(program).stream()
-                .filter(line -> line.startsWith(NEEDS))
-                .map(line -> line.substring(NEEDS.length()))
-                .toArray(String[]::new);
-        List<String> command = new ArrayList<>(
-                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        List<String> command = new ArrayList<>(List.of(JavaPeer.java()));
         command.addAll(JvmFlags.FULL.flags());
         command.addAll(List.of(
                 "-cp",
-                String.join(File.pathSeparator, Jars.of(needs)),
+                new JavaPeer(program).libraries(),
                 program.toString(),
                 job.name(),
                 servers,
