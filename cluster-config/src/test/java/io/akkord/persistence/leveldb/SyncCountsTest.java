@@ -57,15 +57,21 @@ public class SyncCountsTest {
         try (Session akkord = Akkord.local(directory)) {
             akkord.compute(effect(1));
 
-            assertSyncs("pure calls", SYNCS_PER_PURE_CALL, () -> IntStream.range(0, TIMES).forEach(i -> akkord.compute(Task.call(SyncCountsTest::down, i))));
-            assertSyncs("named effects", SYNCS_PER_EFFECT, () -> IntStream.range(0, TIMES).forEach(i -> akkord.compute("effect-" + i, effect(i))));
+            assertSyncs("pure calls", SYNCS_PER_PURE_CALL, () -> IntStream.range(0, TIMES)
+                    .forEach(i -> akkord.compute(Task.call(SyncCountsTest::down, i))));
+            assertSyncs("named effects", SYNCS_PER_EFFECT, () -> IntStream.range(0, TIMES)
+                    .forEach(i -> akkord.compute("effect-" + i, effect(i))));
             assertSyncs("steps by flatMap", SYNCS_PER_STEP, () -> akkord.compute("chain", chain(TIMES)));
-            assertSyncs("steps in a body", SYNCS_PER_STEP, () -> akkord.compute("body", Task.call(SyncCountsTest::body, TIMES)));
+            assertSyncs(
+                    "steps in a body",
+                    SYNCS_PER_STEP,
+                    () -> akkord.compute("body", Task.call(SyncCountsTest::body, TIMES)));
         }
 
         Path marks = HighWaterMark.directoryBeside(directory.resolve("journal"));
         int before = HighWaterMark.ids(marks).size();
-        LocalOptions keepingOne = LocalOptions.DEFAULT.withDirectory(directory).withSetting("akkord.journal.keep-graphs", 1);
+        LocalOptions keepingOne =
+                LocalOptions.DEFAULT.withDirectory(directory).withSetting("akkord.journal.keep-graphs", 1);
         long syncs = syncs(() -> Akkord.local(keepingOne).close());
         int pruned = before - HighWaterMark.ids(marks).size();
 
@@ -93,7 +99,8 @@ public class SyncCountsTest {
             recording.dump(events);
             return commits
                     + RecordingFile.readAllEvents(events).stream()
-                            .filter(event -> String.valueOf(event.getString("path")).startsWith(directory.toString()))
+                            .filter(event ->
+                                    String.valueOf(event.getString("path")).startsWith(directory.toString()))
                             .count();
         }
     }

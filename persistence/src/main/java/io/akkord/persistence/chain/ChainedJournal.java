@@ -2,7 +2,6 @@ package io.akkord.persistence.chain;
 
 import akka.persistence.typed.SnapshotAdapter;
 import io.akkord.persistence.schema.EventSchema;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Executor;

@@ -47,7 +47,9 @@ public final class HighWaterMark implements AutoCloseable {
     private HighWaterMark(String persistenceId, HighWaterMarkFiles books) {
         this.persistenceId = persistenceId;
         this.books = books;
-        this.place = books.hasOwnFile(persistenceId) ? null : books.find(persistenceId).orElse(null);
+        this.place = books.hasOwnFile(persistenceId)
+                ? null
+                : books.find(persistenceId).orElse(null);
     }
 
     /**

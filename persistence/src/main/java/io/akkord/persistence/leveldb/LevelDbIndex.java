@@ -211,7 +211,8 @@ final class LevelDbIndex implements GraphIndex {
 
     @Override
     public CompletionStage<Void> erased(GraphId graph, long lastEvent, boolean wholly) {
-        return change(graph, lastEvent, (journal, keys) -> forget(journal, List.of(new Remnant(graph, lastEvent, !wholly))));
+        return change(
+                graph, lastEvent, (journal, keys) -> forget(journal, List.of(new Remnant(graph, lastEvent, !wholly))));
     }
 
     private static int forget(LevelDbJournal journal, List<Remnant> remnants) throws IOException {

@@ -92,7 +92,8 @@ public final class LevelDbJournal extends LeveldbJournal {
         numbers = new HistoryNumbers(
                 leveldb(), CollectionConverters.asJava(akka$persistence$journal$leveldb$LeveldbIdMapping$$idMap()));
         akka$persistence$journal$leveldb$LeveldbIdMapping$$idMap_$eq(scala.collection.immutable.Map$.MODULE$.empty());
-        marks = new UnsyncedMarks(leveldb(), leveldbDir().toPath(), UnsyncedMarks.timer(context().system()));
+        marks = new UnsyncedMarks(
+                leveldb(), leveldbDir().toPath(), UnsyncedMarks.timer(context().system()));
     }
 
     ChangedGraphs changed() {
@@ -130,7 +131,8 @@ public final class LevelDbJournal extends LeveldbJournal {
 
     /** A read of one history ends the group commit only if that history is part of it. */
     void writeWaitingOf(String persistenceId) {
-        if (waiting.stream().anyMatch(each -> each.messages().exists(it -> it.persistenceId().equals(persistenceId)))) {
+        if (waiting.stream().anyMatch(each -> each.messages()
+                .exists(it -> it.persistenceId().equals(persistenceId)))) {
             writeWaiting();
         }
     }
@@ -237,9 +239,7 @@ public final class LevelDbJournal extends LeveldbJournal {
         changed.note(key);
         for (PersistentRepr event : CollectionConverters.asJava(write.payload())) {
             if (event.payload() instanceof JournalRecord record) {
-                IndexedStates.enteredWith(record)
-                        .ifPresent(
-                                state -> IndexKeys.put(batch::put, key, state));
+                IndexedStates.enteredWith(record).ifPresent(state -> IndexKeys.put(batch::put, key, state));
             }
         }
     }

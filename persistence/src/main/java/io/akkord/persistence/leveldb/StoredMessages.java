@@ -34,7 +34,11 @@ final class StoredMessages {
             return Optional.empty();
         }
         JournalEntry entry = new JournalEntry(
-                event.sequenceNr(), JournalRecordSerializer.IDENTIFIER, record.bytes(), event.writerUuid(), event.timestamp());
+                event.sequenceNr(),
+                JournalRecordSerializer.IDENTIFIER,
+                record.bytes(),
+                event.writerUuid(),
+                event.timestamp());
         return Optional.of(bytes(event.persistenceId(), entry));
     }
 

@@ -137,8 +137,7 @@ class ChainedJournalTest {
     void aMissingMarkIsNamedBeforeWhatElseSeemsToBeMissingWithoutIt() {
         try (ChainedJournal<GraphEvent> journal = ChainedJournal.open(ID, GraphEventSchema.INSTANCE, marks())) {
             assertThat(journal.mayHaveSnapshot()).isFalse();
-            assertThat(journal.replayed(7).orElseThrow().toString())
-                    .contains("ends at 7", "mark", "is missing");
+            assertThat(journal.replayed(7).orElseThrow().toString()).contains("ends at 7", "mark", "is missing");
         }
     }
 }

@@ -140,7 +140,8 @@ class LevelDbJournalTest {
                     .withTimestamp(17);
 
             assertThat(StoredMessages.bytes(event).orElseThrow())
-                    .isEqualTo(SerializationExtension.get(system).serialize(event).get());
+                    .isEqualTo(
+                            SerializationExtension.get(system).serialize(event).get());
             assertThat(StoredMessages.bytes(event.withManifest("other"))).isEmpty();
         } finally {
             end(system);
@@ -154,15 +155,19 @@ class LevelDbJournalTest {
             LevelDbJournal.start(system);
             LevelDbIndex.Work<Long> beginThree = (journal, keys) -> {
                 for (String id : List.of("graph|a", "graph|b", "graph|c")) {
-                    PersistentRepr event = PersistentRepr.apply("note", journal.lastEvent(id) + 1, id, "", false, null, "writer");
-                    journal.asyncWriteMessages(CollectionConverters.asScala(List.of(AtomicWrite.apply(event))).toList());
+                    PersistentRepr event =
+                            PersistentRepr.apply("note", journal.lastEvent(id) + 1, id, "", false, null, "writer");
+                    journal.asyncWriteMessages(CollectionConverters.asScala(List.of(AtomicWrite.apply(event)))
+                            .toList());
                 }
                 return journal.lastEvent("graph|b");
             };
             long before = HistoryNumbers.SYNCS.sum();
             CompletableFuture<Long> last = new CompletableFuture<>();
 
-            Persistence.get(system).journalFor("", ConfigFactory.empty()).tell(new LevelDbIndex.Job<>(beginThree, last), null);
+            Persistence.get(system)
+                    .journalFor("", ConfigFactory.empty())
+                    .tell(new LevelDbIndex.Job<>(beginThree, last), null);
 
             assertThat(last.get(PATIENCE_SECONDS, TimeUnit.SECONDS)).isEqualTo(1);
             assertThat(HistoryNumbers.SYNCS.sum() - before).isEqualTo(1);

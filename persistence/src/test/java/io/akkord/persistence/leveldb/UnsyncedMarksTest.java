@@ -77,7 +77,9 @@ class UnsyncedMarksTest {
             JournalRecord record = entity.eventAdapter().toJournal(new GraphEvent.GraphSealed(numbers.drops()));
             int number = numbers.assign(id);
             batch.put(LevelDbKey.event(number, 1).toBytes(), StoredMessages.bytes(id, JournalEntry.of(1, record, 1)));
-            batch.put(LevelDbKey.counter(number).toBytes(), ByteBuffer.allocate(8).putLong(1).array());
+            batch.put(
+                    LevelDbKey.counter(number).toBytes(),
+                    ByteBuffer.allocate(8).putLong(1).array());
             unsynced.note(batch, id);
             numbers.commit(batch, new WriteOptions());
             unsynced.batchEnded();

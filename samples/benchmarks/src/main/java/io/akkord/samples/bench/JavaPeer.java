@@ -39,7 +39,8 @@ public record JavaPeer(Path source) {
         }
         String libraries = libraries();
         ByteArrayOutputStream said = new ByteArrayOutputStream();
-        if (compiler.run(null, said, said, "-proc:none", "-cp", libraries, "-d", classes.toString(), source.toString()) != 0) {
+        if (compiler.run(null, said, said, "-proc:none", "-cp", libraries, "-d", classes.toString(), source.toString())
+                != 0) {
             throw new AkkordException(source + " does not compile:\n" + said.toString(StandardCharsets.UTF_8));
         }
         return classes + File.pathSeparator + libraries;

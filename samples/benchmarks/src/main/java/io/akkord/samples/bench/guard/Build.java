@@ -22,7 +22,8 @@ record Build(Launcher launcher, Path directory) {
     }
 
     double measure(PairedFigure figure, List<String> options) throws IOException {
-        double value = PeerRun.lastWith(figure.field, run(figure.arguments(options))).orElse(0);
+        double value =
+                PeerRun.lastWith(figure.field, run(figure.arguments(options))).orElse(0);
         if (value <= 0) {
             throw new AkkordException(launcher.script() + " gave no " + figure.field + "; see " + log());
         }
@@ -44,7 +45,8 @@ record Build(Launcher launcher, Path directory) {
         String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         int code = process.onExit().join().exitValue();
         if (code != 0) {
-            throw new AkkordException(String.join(" ", command.command()) + " ended with code " + code + "; see " + log());
+            throw new AkkordException(
+                    String.join(" ", command.command()) + " ended with code " + code + "; see " + log());
         }
         return output;
     }

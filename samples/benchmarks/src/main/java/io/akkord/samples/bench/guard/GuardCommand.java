@@ -44,22 +44,38 @@ public final class GuardCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--allow", description = "Least share of a recorded ratio, or of the other build's speed, from 0 to 1. Default: 0.5; with --against 0.95.")
+    @Option(
+            names = "--allow",
+            description =
+                    "Least share of a recorded ratio, or of the other build's speed, from 0 to 1. Default: 0.5; with --against 0.95.")
     private @Nullable Double allow;
 
     @Option(names = "--rounds", description = "How often each is measured. Default: 15; with --against 6.")
     private @Nullable Integer rounds;
 
-    @Option(names = "--warm-seconds", description = "Unmeasured runs of each first. Default: 6; with --against that of each benchmark.")
+    @Option(
+            names = "--warm-seconds",
+            description = "Unmeasured runs of each first. Default: 6; with --against that of each benchmark.")
     private @Nullable Integer warmSeconds;
 
-    @Option(names = "--against", paramLabel = "CHECKOUT", description = "A built checkout or an installation to compare with.")
+    @Option(
+            names = "--against",
+            paramLabel = "CHECKOUT",
+            description = "A built checkout or an installation to compare with.")
     private @Nullable Path against;
 
-    @Option(names = "--only", split = ",", paramLabel = "FIGURE", description = "With --against: some of merge, submit, metg and graphs. Default: all.")
+    @Option(
+            names = "--only",
+            split = ",",
+            paramLabel = "FIGURE",
+            description = "With --against: some of merge, submit, metg and graphs. Default: all.")
     private List<PairedFigure> only = new ArrayList<>();
 
-    @Option(names = "--with", paramLabel = "OPTION", description = "With --against: an option for the benchmarks of both builds, as in --with=--runs=3; repeatable.")
+    @Option(
+            names = "--with",
+            paramLabel = "OPTION",
+            description =
+                    "With --against: an option for the benchmarks of both builds, as in --with=--runs=3; repeatable.")
     private List<String> with = new ArrayList<>();
 
     @Mixin
@@ -102,7 +118,10 @@ public final class GuardCommand implements Callable<Integer> {
         Path directory = run.directory("guard").path();
         terminal.say("guard  " + rounds() + " pairs with " + other.script() + "   files: " + directory);
         PairedGuard guard = new PairedGuard(
-                new Build(Launcher.at(Path.of(own)), directory.resolve("ours")), new Build(other, directory.resolve("theirs")), terminal, run);
+                new Build(Launcher.at(Path.of(own)), directory.resolve("ours")),
+                new Build(other, directory.resolve("theirs")),
+                terminal,
+                run);
         List<String> options = new ArrayList<>(with);
         if (warmSeconds != null) {
             options.add("--warm-seconds=" + warmSeconds);
@@ -110,7 +129,8 @@ public final class GuardCommand implements Callable<Integer> {
         int code = ExitCode.OK;
         for (PairedFigure figure : guard.figures(only)) {
             if (guard.isSlower(figure, options, rounds(), allow())) {
-                terminal.error(figure.label() + " is below " + allow() + " of the other build's speed; find the change that did it");
+                terminal.error(figure.label() + " is below " + allow()
+                        + " of the other build's speed; find the change that did it");
                 code = ExitCode.FAILED;
             }
         }

@@ -43,12 +43,26 @@ record PairedGuard(Build ours, Build theirs, Terminal terminal, RunOptions run) 
                 own.add(ours.measure(figure, options));
             }
             ratios.add(figure.speedRatio(own.get(pair), other.get(pair)));
-            terminal.say(String.format(Locale.ROOT, "  %s, pair %d: %s %,.1f against %,.1f", figure.label(), pair + 1, figure.field, own.get(pair), other.get(pair)));
+            terminal.say(String.format(
+                    Locale.ROOT,
+                    "  %s, pair %d: %s %,.1f against %,.1f",
+                    figure.label(),
+                    pair + 1,
+                    figure.field,
+                    own.get(pair),
+                    other.get(pair)));
         }
         PairedVerdict verdict = new PairedVerdict(ratios);
         String word = verdict.word(allowed);
         boolean isSlower = word.equals(PairedVerdict.SLOWER);
-        terminal.say(String.format(Locale.ROOT, "%-7s %.2f times as fast (95 %% interval: %.2f to %.2f): %s", figure.label(), verdict.ratio(), verdict.low(), verdict.high(), word));
+        terminal.say(String.format(
+                Locale.ROOT,
+                "%-7s %.2f times as fast (95 %% interval: %.2f to %.2f): %s",
+                figure.label(),
+                verdict.ratio(),
+                verdict.low(),
+                verdict.high(),
+                word));
         run.print(
                 terminal,
                 Json.object()

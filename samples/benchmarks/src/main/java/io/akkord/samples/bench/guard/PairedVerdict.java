@@ -13,7 +13,9 @@ record PairedVerdict(List<Double> ratios) {
     static final String SLOWER = "slower";
 
     /** The 97.5 % quantiles of t from one degree of freedom on. The last one serves for all higher degrees. */
-    private static final double[] T = {12.71, 4.30, 3.18, 2.78, 2.57, 2.45, 2.36, 2.31, 2.26, 2.23, 2.20, 2.18, 2.16, 2.14};
+    private static final double[] T = {
+        12.71, 4.30, 3.18, 2.78, 2.57, 2.45, 2.36, 2.31, 2.26, 2.23, 2.20, 2.18, 2.16, 2.14
+    };
 
     double ratio() {
         return Math.exp(ratios.stream().mapToDouble(Math::log).average().orElseThrow());
@@ -30,7 +32,9 @@ record PairedVerdict(List<Double> ratios) {
     private double margin() {
         int degrees = ratios.size() - 1;
         double mean = ratio();
-        double squares = ratios.stream().mapToDouble(each -> Math.pow(Math.log(each / mean), 2)).sum();
+        double squares = ratios.stream()
+                .mapToDouble(each -> Math.pow(Math.log(each / mean), 2))
+                .sum();
         return Math.exp(T[Math.min(degrees, T.length) - 1] * Math.sqrt(squares / degrees / ratios.size()));
     }
 

@@ -28,8 +28,10 @@ public final class AkkordSteps {
     }
 
     public static void main(String[] arguments) throws IOException {
-        try (BufferedReader in = new BufferedReader(new InputStreamReader(new FileInputStream(FileDescriptor.in), StandardCharsets.UTF_8));
-                PrintStream out = new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
+        try (BufferedReader in = new BufferedReader(
+                        new InputStreamReader(new FileInputStream(FileDescriptor.in), StandardCharsets.UTF_8));
+                PrintStream out =
+                        new PrintStream(new FileOutputStream(FileDescriptor.out), true, StandardCharsets.UTF_8);
                 Session akkord = Akkord.local()) {
             AkkordSteps program = new AkkordSteps(akkord);
             in.lines().map(program::answer).forEach(out::println);
@@ -59,7 +61,8 @@ public final class AkkordSteps {
         long nanos = System.nanoTime() - began;
         int effects = EFFECTS.getAndSet(0);
         if (left != 0 || effects != steps) {
-            throw new AkkordException(name + " gave " + left + " after " + effects + " effects, instead of 0 after " + steps);
+            throw new AkkordException(
+                    name + " gave " + left + " after " + effects + " effects, instead of 0 after " + steps);
         }
         return nanos;
     }

@@ -48,7 +48,8 @@ final class StepRounds {
 
         /** How many cores the other systems used during these runs, for example to compile or to prune. */
         double othersCores() {
-            return othersCpu.toMillis() / millis.stream().mapToDouble(Double::doubleValue).sum();
+            return othersCpu.toMillis()
+                    / millis.stream().mapToDouble(Double::doubleValue).sum();
         }
     }
 

@@ -43,17 +43,27 @@ public final class StepsCommand implements Callable<Integer> {
     @Option(names = "--steps", description = "Effects of a workflow. Default: ${DEFAULT-VALUE}.")
     private int steps = 1000;
 
-    @Option(names = "--rounds", description = "Rounds of each measurement: a second of single effects, or one workflow. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--rounds",
+            description =
+                    "Rounds of each measurement: a second of single effects, or one workflow. Default: ${DEFAULT-VALUE}.")
     private int rounds = 3;
 
-    @Option(names = "--early-seconds", description = "How long each JVM has run, with its start, before the early measurement. Default: ${DEFAULT-VALUE}.")
+    @Option(
+            names = "--early-seconds",
+            description =
+                    "How long each JVM has run, with its start, before the early measurement. Default: ${DEFAULT-VALUE}.")
     private int earlySeconds = 15;
 
     @Option(names = "--warm-seconds", description = "The same for the warm measurement. Default: ${DEFAULT-VALUE}.")
     private int warmSeconds = 60;
 
-    @Option(names = "--postgresql", paramLabel = "URL", description = "The JDBC URL of a database in which two schemas are created and dropped. The password is read from"
-        + " AKKORD_POSTGRESQL_PASSWORD. Default: a temporary server that syncs each commit.")
+    @Option(
+            names = "--postgresql",
+            paramLabel = "URL",
+            description =
+                    "The JDBC URL of a database in which two schemas are created and dropped. The password is read from"
+                            + " AKKORD_POSTGRESQL_PASSWORD. Default: a temporary server that syncs each commit.")
     private @Nullable String url;
 
     @Option(names = "--postgresql-user", paramLabel = "NAME", description = "Its user. Default: ${DEFAULT-VALUE}.")
@@ -62,8 +72,12 @@ public final class StepsCommand implements Callable<Integer> {
     @Option(names = "--java-option", paramLabel = "OPTION", description = "An option for all three JVMs; repeatable.")
     private List<String> javaOptions = new ArrayList<>();
 
-    @Option(names = "--peers", paramLabel = "DIR", description = "The folder of the peers' programs. Default: samples/benchmarks/peers of this checkout.")
-    private Path peers = Path.of(System.getenv().getOrDefault("AKKORD_LAUNCHER", "akkord")).resolveSibling("samples/benchmarks/peers");
+    @Option(
+            names = "--peers",
+            paramLabel = "DIR",
+            description = "The folder of the peers' programs. Default: samples/benchmarks/peers of this checkout.")
+    private Path peers = Path.of(System.getenv().getOrDefault("AKKORD_LAUNCHER", "akkord"))
+            .resolveSibling("samples/benchmarks/peers");
 
     @Mixin
     private RunOptions run = new RunOptions();
@@ -83,7 +97,8 @@ public final class StepsCommand implements Callable<Integer> {
         }
         Path peer = peers.resolve("steps").resolve("DbosSteps.java");
         if (!Files.isRegularFile(peer)) {
-            throw new SettingsException("there is no " + peer + "; give --peers the folder samples/benchmarks/peers of a checkout");
+            throw new SettingsException(
+                    "there is no " + peer + "; give --peers the folder samples/benchmarks/peers of a checkout");
         }
         Path directory = run.directory("steps").path().toAbsolutePath();
         terminal.say("steps  one effect, and " + steps + " in a row, in turn with DBOS   files: " + directory);
@@ -107,7 +122,10 @@ public final class StepsCommand implements Callable<Integer> {
             String main = AkkordSteps.class.getName();
             try (StepsProcess dbos = start(DBOS, java(database, "-cp", dbosClasses, "DbosSteps"), directory);
                     StepsProcess levelDb = start("akkord-leveldb", java(database, "-cp", ours, main), directory);
-                    StepsProcess postgres = start("akkord-postgresql", java(database, "-Dconfig.file=" + settings, "-cp", ours, main), directory)) {
+                    StepsProcess postgres = start(
+                            "akkord-postgresql",
+                            java(database, "-Dconfig.file=" + settings, "-cp", ours, main),
+                            directory)) {
                 StepRounds turns = new StepRounds(List.of(dbos, levelDb, postgres), steps);
                 measure("early", earlySeconds, turns);
                 measure("warm", warmSeconds, turns);
@@ -142,7 +160,8 @@ public final class StepsCommand implements Callable<Integer> {
         turns.warmUntil(Duration.ofSeconds(ageSeconds));
         for (Workload workload : Workload.values()) {
             Map<String, StepRounds.Sample> samples = turns.measure(workload, rounds);
-            terminal.say(String.format(Locale.ROOT, "%s, %s, at a load of %.1f", phase, workload.label, Load.average()));
+            terminal.say(
+                    String.format(Locale.ROOT, "%s, %s, at a load of %.1f", phase, workload.label, Load.average()));
             samples.forEach((system, sample) -> {
                 Json line = Json.object()
                         .put("benchmark", "steps")
@@ -160,7 +179,12 @@ public final class StepsCommand implements Callable<Integer> {
         terminal.say(String.format(
                 Locale.ROOT,
                 "  %-17s median %8.2f ms (%.2f of DBOS), p99 %8.2f ms (%.2f), runs: %d",
-                system, sample.median(), ratio, sample.p99(), p99Ratio, sample.runs()));
+                system,
+                sample.median(),
+                ratio,
+                sample.p99(),
+                p99Ratio,
+                sample.runs()));
         run.print(
                 terminal,
                 line.put("system", system)

@@ -33,7 +33,9 @@ final class StepsProcess implements AutoCloseable {
         Path directory = Files.createDirectory(parent.resolve(name));
         this.name = name;
         this.log = directory.resolve("log");
-        this.process = command.directory(directory.toFile()).redirectError(log.toFile()).start();
+        this.process = command.directory(directory.toFile())
+                .redirectError(log.toFile())
+                .start();
     }
 
     String name() {
@@ -54,13 +56,19 @@ final class StepsProcess implements AutoCloseable {
         long began = System.nanoTime();
         String answer = ask(workload + " " + workload.steps(length) + " " + time.toMillis());
         age = age.plusNanos(System.nanoTime() - began);
-        return Stream.of(answer.split(" ")).skip(1).map(nanos -> Long.parseLong(nanos) / NANOS_A_MILLI).toList();
+        return Stream.of(answer.split(" "))
+                .skip(1)
+                .map(nanos -> Long.parseLong(nanos) / NANOS_A_MILLI)
+                .toList();
     }
 
     private String ask(String request) {
         String failure = name + " has ended, or gave no answer in " + ANSWER_MINUTES + " minutes; see " + log;
         try {
-            process.outputWriter(StandardCharsets.UTF_8).append(request).append('\n').flush();
+            process.outputWriter(StandardCharsets.UTF_8)
+                    .append(request)
+                    .append('\n')
+                    .flush();
         } catch (IOException e) {
             throw new AkkordException(failure, e);
         }
@@ -77,7 +85,9 @@ final class StepsProcess implements AutoCloseable {
     public void close() throws IOException {
         try {
             process.getOutputStream().close();
-            process.onExit().completeOnTimeout(process, END_SECONDS, TimeUnit.SECONDS).join();
+            process.onExit()
+                    .completeOnTimeout(process, END_SECONDS, TimeUnit.SECONDS)
+                    .join();
         } finally {
             process.destroyForcibly().onExit().join();
         }

@@ -1,6 +1,5 @@
 package io.akkord.samples.bench.steps;
 
-
 /** What is timed. Each is one named workflow, from the call to its result. */
 enum Workload {
     ONE_EFFECT("one-effect"),

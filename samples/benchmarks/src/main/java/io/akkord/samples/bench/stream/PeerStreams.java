@@ -31,14 +31,8 @@ record PeerStreams(Path program, Path directory) implements Contender {
     public Running start(Job job, String servers, String from, String to) throws IOException {
         List<String> command = new ArrayList<>(List.of(JavaPeer.java()));
         command.addAll(JvmFlags.FULL.flags());
-        command.addAll(List.of(
-                "-cp",
-                new JavaPeer(program).libraries(),
-                program.toString(),
-                job.name(),
-                servers,
-                from,
-                to));
+        command.addAll(
+                List.of("-cp", new JavaPeer(program).libraries(), program.toString(), job.name(), servers, from, to));
         Path log = directory.resolve(to + ".log");
         Process process = new ProcessBuilder(command)
                 .directory(directory.toFile())

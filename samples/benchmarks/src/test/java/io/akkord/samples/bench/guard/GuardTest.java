@@ -62,7 +62,8 @@ class GuardTest {
                 if [ "$2" = --help ]; then printf '  merge x\\n  submit x\\n  taskbench x\\n'; exit; fi
                 echo %s >>../order
                 echo '{"tasksPerSecond":%d,"metgMicros":%<d}'
-                """.formatted(name, figure));
+                """
+                        .formatted(name, figure));
         assertThat(script.toFile().setExecutable(true)).isTrue();
         return new Build(Launcher.at(script), folder.resolve(name));
     }
@@ -77,7 +78,8 @@ class GuardTest {
         assertThat(Files.readAllLines(folder.resolve("order"))).containsExactly("new", "old", "old", "new");
         assertThat(guard.isSlower(PairedFigure.METG, List.of(), 2, 0.95)).isFalse();
         assertThat(guard.figures(List.of())).hasSize(3).doesNotContain(PairedFigure.GRAPHS);
-        assertThatThrownBy(() -> guard.figures(List.of(PairedFigure.GRAPHS))).hasMessageContaining("has no bench graphs");
+        assertThatThrownBy(() -> guard.figures(List.of(PairedFigure.GRAPHS)))
+                .hasMessageContaining("has no bench graphs");
     }
 
     @Test

@@ -30,7 +30,8 @@ class StepsTest {
         try (Session akkord = Akkord.inline()) {
             AkkordSteps program = new AkkordSteps(akkord);
             for (Workload workload : Workload.values()) {
-                assertThat(program.answer(workload + " " + workload.steps(5) + " 0")).matches("nanos \\d+");
+                assertThat(program.answer(workload + " " + workload.steps(5) + " 0"))
+                        .matches("nanos \\d+");
             }
         }
     }
@@ -39,7 +40,8 @@ class StepsTest {
     void eachSystemGetsTheTimesOfAllItsOwnTurns() throws IOException {
         try (StepsProcess quick = system("quick", "while read -r _; do echo a notice; echo nanos 1000000; done");
                 StepsProcess slow = system("slow", "while read -r _; do echo nanos 2000000 9000000 3000000; done")) {
-            Map<String, StepRounds.Sample> samples = new StepRounds(List.of(quick, slow), 10).measure(Workload.FLAT_MAP, 2);
+            Map<String, StepRounds.Sample> samples =
+                    new StepRounds(List.of(quick, slow), 10).measure(Workload.FLAT_MAP, 2);
 
             assertThat(samples.get("quick").median()).isEqualTo(1);
             assertThat(samples.get("slow").runs()).isEqualTo(6);
@@ -52,7 +54,8 @@ class StepsTest {
     void aSystemThatEndsIsNamedWithItsLog() throws IOException {
         try (StepsProcess broken = system("broken", "read -r _")) {
             assertThatThrownBy(() -> broken.turn(Workload.ONE_EFFECT, 1, Duration.ZERO))
-                    .hasMessageContainingAll("broken has ended", folder.resolve("broken/log").toString());
+                    .hasMessageContainingAll(
+                            "broken has ended", folder.resolve("broken/log").toString());
         }
     }
 
