@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -53,7 +54,9 @@ public final class LevelDbRewriter {
         try (DB db =
                 LevelDbFiles.open(target, new Options().createIfMissing(true).errorIfExists(true))) {
             int number = LevelDbKey.FIRST_ID;
-            for (String persistenceId : reader.persistenceIds()) {
+            Set<String> ids = new LinkedHashSet<>(reader.persistenceIds());
+            ids.addAll(keep.keySet());
+            for (String persistenceId : ids) {
                 Series<JournalEntry> events = anew.get(persistenceId);
                 if (events != null) {
                     add(db, persistenceId, number++, events);

@@ -61,11 +61,21 @@ public final class JournalRepair {
             Map<String, ChainPosition> ends = new LinkedHashMap<>();
             ends.put(persistenceId, IntactPart.require(reader::forEach, persistenceId, schema, last));
             Map<String, Series<JournalEntry>> anew = last == 0 ? withoutEntry(reader, persistenceId, ends) : Map.of();
-            LevelDbRewriter.rewrite(reader, fresh, Map.of(persistenceId, last), anew);
+            LevelDbRewriter.rewrite(reader, fresh, kept(reader, persistenceId, last), anew);
             return exchange(fresh, ends);
         } catch (IOException e) {
             throw new UncheckedIOException("the journal " + journal + " cannot be exchanged", e);
         }
+    }
+
+    /** Ids that a damaged log has lost are entered without events, so that they can still be listed and repaired. */
+    private Map<String, Long> kept(LevelDbJournalReader reader, String persistenceId, long last) {
+        Map<String, Long> kept = new LinkedHashMap<>();
+        GraphJournal.of(reader, journal).persistenceIds().stream()
+                .filter(id -> !reader.persistenceIds().contains(id))
+                .forEach(id -> kept.put(id, 0L));
+        kept.put(persistenceId, last);
+        return kept;
     }
 
     /** The catalogue without a graph of which nothing is left: it would be woken for ever. */

@@ -19,6 +19,7 @@ import io.akkord.persistence.store.StoredName;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +42,8 @@ public final class GraphJournal implements AutoCloseable {
 
     /** Loaded with the first history, and kept for all others. */
     private @Nullable HighWaterMarkFiles books;
+
+    private @Nullable Set<String> idsWithLost;
 
     private GraphJournal(JournalStore store, @Nullable Path marks, Set<String> mayLackMark) {
         this.store = store;
@@ -76,8 +79,32 @@ public final class GraphJournal implements AutoCloseable {
         return of(PostgresJournalReader.open(database));
     }
 
+    /** A damaged log may have lost an id together with its first commit. Such an id is known from its mark. */
     public Set<String> persistenceIds() {
-        return store.persistenceIds();
+        if (marks == null || logDamage().isEmpty()) {
+            return store.persistenceIds();
+        }
+        if (idsWithLost == null) {
+            idsWithLost = withCommittedIds(books(marks));
+        }
+        return idsWithLost;
+    }
+
+    private Set<String> withCommittedIds(HighWaterMarkFiles files) {
+        Set<String> ids = new LinkedHashSet<>(store.persistenceIds());
+        for (String id : markedIds()) {
+            try (HighWaterMark mark = HighWaterMark.open(files, id)) {
+                mark.read().filter(last -> last.number() > 0).ifPresent(last -> ids.add(id));
+            }
+        }
+        return ids;
+    }
+
+    private HighWaterMarkFiles books(Path directory) {
+        if (books == null) {
+            books = HighWaterMarkFiles.forReading(directory);
+        }
+        return books;
     }
 
     /** Ids that have a mark, whether or not the journal still knows them. */
@@ -148,10 +175,7 @@ public final class GraphJournal implements AutoCloseable {
 
     private <E> Optional<Damage> forEach(
             Path directory, String persistenceId, EventSchema<E> schema, Consumer<StoredEvent<E>> consumer) {
-        if (books == null) {
-            books = HighWaterMarkFiles.forReading(directory);
-        }
-        try (HighWaterMark mark = HighWaterMark.open(books, persistenceId)) {
+        try (HighWaterMark mark = HighWaterMark.open(books(directory), persistenceId)) {
             HistoryVerifier<E> verifier =
                     new HistoryVerifier<>(persistenceId, schema, mark.read().orElse(null));
             Optional<Damage> damage = verify(verifier, persistenceId, consumer);
