@@ -1,10 +1,18 @@
 package io.akkord.cluster.classpath;
 
+import io.akkord.api.Graph;
+import io.akkord.api.GraphOptions;
+import io.akkord.api.Task;
 import io.akkord.api.TaskOptions;
 import io.akkord.api.internal.DaemonThreads;
+import io.akkord.core.graph.SegmentCodec;
+import io.akkord.core.graph.compiler.GraphCompiler;
 import io.akkord.core.packed.Sha256;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
+import io.akkord.execution.allow.AllowList;
+import io.akkord.execution.operation.OperationEncoder;
+import io.akkord.execution.value.ValueCodec;
 import io.akkord.persistence.schema.CatalogueEventSchema;
 import io.akkord.persistence.schema.GraphEventSchema;
 import java.io.IOException;
@@ -59,17 +67,17 @@ public final class Preloader {
         }
     }
 
-    /** Tables of lambdas and other one-time work whose initializers have no cycles, log nothing and start nothing. */
+    /** Builds the tables of the codecs and the compiler by using them once. This logs nothing and runs no task. */
     static final class Tables {
 
         @SuppressWarnings("ReturnValueIgnored") // Only the first call is slow, so the results are not needed.
         static void build() throws ClassNotFoundException {
-            TaskOptions.DEFAULT.hashCode();
             CatalogueEventSchema.INSTANCE.types();
             GraphEventSchema.INSTANCE.decode(GraphEventSchema.INSTANCE.encode(new GraphEvent.GraphSealed(0)));
             new GraphState().view();
-            Sha256.prefix(new byte[0]);
-            Class.forName("io.akkord.execution.value.Forms");
+            ValueCodec codec = new ValueCodec(AllowList.everything(), Preloader.class.getClassLoader());
+            GraphCompiler compiler = new GraphCompiler(new OperationEncoder(codec), GraphOptions.DEFAULT);
+            SegmentCodec.decode(SegmentCodec.encode(compiler.extend(Graph.of(Task.call(String::length, "")).outputs())));
             Class.forName("io.akkord.execution.value.type.CollectionCoercion");
         }
     }

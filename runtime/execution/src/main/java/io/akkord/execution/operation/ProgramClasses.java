@@ -75,8 +75,12 @@ public final class ProgramClasses extends ClassLoader implements ProgramInstance
 
     /** Such a loader, made inside of a task, would be asked in a circle. */
     private static boolean asksUs(ClassLoader loader) {
-        return Stream.iterate(loader, Objects::nonNull, ClassLoader::getParent)
-                .anyMatch(ProgramClasses.class::isInstance);
+        for (ClassLoader each = loader; each != null; each = each.getParent()) {
+            if (each instanceof ProgramClasses) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static List<ClassLoader> loaders() {
