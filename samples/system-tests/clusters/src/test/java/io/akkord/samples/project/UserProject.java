@@ -22,6 +22,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import javax.tools.ToolProvider;
 import org.eclipse.aether.DefaultRepositorySystemSession;
 import org.eclipse.aether.artifact.Artifact;
@@ -43,11 +45,12 @@ final class UserProject {
     /** What a program printed. */
     record Run(String out, String err) {}
 
-    private static final Pattern OUR_CLASS = Pattern.compile("io/akkord/[a-z/]*[A-Z][\\w$]*+(?!\\.class)");
+    private static final Pattern TRIMMED_CLASS = Pattern.compile("io/akkord/[a-z/]*[A-Z][\\w$]*+(?!\\.class)|scala/(?:compat|concurrent)/java8/[\\w/$]+");
 
     private final Path sources;
     private final Path directory;
     private final String classPath;
+    private final List<String> javaOptions = new ArrayList<>();
 
     private UserProject(Path sources, Path directory, String classPath) {
         this.sources = sources;
@@ -91,6 +94,12 @@ final class UserProject {
         }
     }
 
+    /** Adds options of Java for all later runs. */
+    UserProject withJavaOptions(String... options) {
+        javaOptions.addAll(List.of(options));
+        return this;
+    }
+
     /** The names of the libraries' files. */
     List<String> libraries() {
         return Stream.of(classPath.split(":"))
@@ -123,7 +132,20 @@ final class UserProject {
         return new URLClassLoader(entries.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
     }
 
-    /** Akkord's classes that these name, also by way of others, and that the project does not have. */
+    /** The classes in the project's jars of Akka. */
+    List<String> classesOfAkka() throws IOException {
+        List<String> names = new ArrayList<>();
+        for (String entry : classPath.split(":")) {
+            if (Path.of(entry).getFileName().toString().startsWith("akka-")) {
+                try (ZipFile jar = new ZipFile(entry)) {
+                    jar.stream().map(ZipEntry::getName).filter(name -> name.endsWith(".class")).forEach(name -> names.add(name.replace(".class", "")));
+                }
+            }
+        }
+        return names;
+    }
+
+    /** The classes of Akkord and of scala-java8-compat that these name, also by way of others, and that the project does not have. */
     List<String> missingBehind(List<String> roots) throws IOException {
         Map<String, String> namedBy = new HashMap<>();
         Deque<String> open = new ArrayDeque<>(roots);
@@ -136,7 +158,7 @@ final class UserProject {
                         missing.add(name + ", named by " + namedBy.get(name));
                         continue;
                     }
-                    OUR_CLASS
+                    TRIMMED_CLASS
                             .matcher(new String(file.readAllBytes(), StandardCharsets.ISO_8859_1))
                             .results()
                             .map(MatchResult::group)
@@ -196,6 +218,7 @@ final class UserProject {
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         List<String> command = new ArrayList<>(
                 List.of(java.toString(), "-Xlog:disable", "-XX:TieredStopAtLevel=1", "-Xmx300m", "-cp", path));
+        command.addAll(javaOptions);
         words.forEach(command::add);
         return new ProcessBuilder(command)
                 .directory(directory.toFile())

@@ -14,6 +14,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -25,6 +26,9 @@ final class UserProjectsTest {
 
     /** SLF4J itself says so, once, to a program without logging. */
     private static final String NO_LOGGING = "SLF4J(W)";
+
+    private static final Pattern HEAVY_PACKAGES = Pattern.compile("^(com.fasterxml.jackson.(databind|datatype|module)"
+            + "|akka.(stream.impl|remote.artery|cluster.(ddata|sharding))|org.postgresql|com.zaxxer|com.google|picocli)\\.");
 
     @TempDir
     private Path directory;
@@ -49,10 +53,22 @@ final class UserProjectsTest {
     }
 
     @Test
-    void aFirstProgramNeedsOneDependencyAndPrintsWhatItPrintsItself() throws Exception {
-        Run run = UserProject.resolve("plain", directory).run();
+    void aFirstProgramNeedsOneDependencyPrintsWhatItPrintsItselfAndLoadsOnlyWhatItUses() throws Exception {
+        // Measurements begin after two seconds, which a slow machine would reach before the first step.
+        Run run = UserProject.resolve("plain", directory)
+                .withJavaOptions("-Xlog:class+load:file=loaded.log:none", "-Dakkord.measurements.limit=0")
+                .run();
         assertThat(run.out()).isEqualTo("Word[text=hello, length=5]\n");
         assertThat(run.err().lines()).allMatch(line -> line.startsWith(NO_LOGGING));
+
+        List<String> loaded = Files.readAllLines(directory.resolve("loaded.log")).stream()
+                .filter(line -> line.contains(" source: file:") || line.matches("(io.akkord|akka|scala)\\..*"))
+                .map(line -> line.split(" ")[0])
+                .toList();
+        assertThat(loaded.indexOf("example.Program$Step"))
+                .as("classes and lambdas outside the JDK that are loaded before the first step")
+                .isBetween(1, 4700);
+        assertThat(loaded).filteredOn(HEAVY_PACKAGES.asPredicate()).isEmpty();
     }
 
     @Test
@@ -123,7 +139,9 @@ final class UserProjectsTest {
                                         .map(JavaClass::getName))
                 .toList();
 
-        assertThat(UserProject.resolve("client", directory).missingBehind(roots))
+        UserProject client = UserProject.resolve("client", directory);
+        assertThat(client.missingBehind(client.classesOfAkka())).isEmpty();
+        assertThat(client.missingBehind(roots))
                 .as("left out of a jar for clients: move the class, or exclude less in its module's pom")
                 .isEmpty();
     }
