@@ -3,11 +3,9 @@ package io.akkord.cluster.classpath;
 import io.akkord.api.Graph;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.Task;
-import io.akkord.api.TaskOptions;
 import io.akkord.api.internal.DaemonThreads;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.graph.compiler.GraphCompiler;
-import io.akkord.core.packed.Sha256;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.execution.allow.AllowList;
@@ -54,7 +52,11 @@ public final class Preloader {
 
     static List<String> classNames() throws IOException {
         try (InputStream in = Preloader.class.getResourceAsStream("preloaded.txt")) {
-            return in == null ? List.of() : new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+            return in == null
+                    ? List.of()
+                    : new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                            .lines()
+                            .toList();
         }
     }
 
@@ -77,7 +79,8 @@ public final class Preloader {
             new GraphState().view();
             ValueCodec codec = new ValueCodec(AllowList.everything(), Preloader.class.getClassLoader());
             GraphCompiler compiler = new GraphCompiler(new OperationEncoder(codec), GraphOptions.DEFAULT);
-            SegmentCodec.decode(SegmentCodec.encode(compiler.extend(Graph.of(Task.call(String::length, "")).outputs())));
+            SegmentCodec.decode(SegmentCodec.encode(
+                    compiler.extend(Graph.of(Task.call(String::length, "")).outputs())));
             Class.forName("io.akkord.execution.value.type.CollectionCoercion");
         }
     }

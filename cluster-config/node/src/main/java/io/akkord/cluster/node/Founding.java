@@ -63,8 +63,9 @@ final class Founding implements AutoCloseable {
     private static Founding standalone(NodePlan plan, MembershipWatch membership) {
         String self = "in process " + ProcessHandle.current().pid() + " (local session "
                 + Integer.toHexString(ThreadLocalRandom.current().nextInt()) + ")";
-        return new Founding(
-                plan, self, () -> membership.up().complete(null), () -> membership.cutOff().complete(null));
+        return new Founding(plan, self, () -> membership.up().complete(null), () -> membership
+                .cutOff()
+                .complete(null));
     }
 
     private static Founding inCluster(ActorSystem<?> system, NodePlan plan) {

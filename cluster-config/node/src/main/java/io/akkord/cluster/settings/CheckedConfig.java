@@ -63,7 +63,12 @@ final class CheckedConfig {
 
     /** A URL with a password that was taken for a path or a name would appear in messages, logs and file names. */
     private static boolean isMisplacedSecret(Setting setting, String value) {
-        boolean hasOwnCheck = List.of(SettingTable.DATABASE_URL.path(), SettingTable.STORAGE_CHECKPOINTS.path(), SettingTable.FILES_ALLOW.path(), SettingTable.JOIN.path(), SettingTable.CLUSTER.path())
+        boolean hasOwnCheck = List.of(
+                        SettingTable.DATABASE_URL.path(),
+                        SettingTable.STORAGE_CHECKPOINTS.path(),
+                        SettingTable.FILES_ALLOW.path(),
+                        SettingTable.JOIN.path(),
+                        SettingTable.CLUSTER.path())
                 .contains(setting.path());
         return !hasOwnCheck && Redaction.isUrlWithCredentials(value);
     }

@@ -44,7 +44,9 @@ final class StandaloneSettings {
                 .withValue(SERIALIZERS, serializers)
                 .withValue(BINDINGS, bindings)
                 .withValue(EXTENSIONS, without(resolved, EXTENSIONS, "akka.stream.SystemMaterializer$"))
-                .withValue(TYPED_EXTENSIONS, without(resolved, TYPED_EXTENSIONS, "akka.actor.typed.receptionist.Receptionist$"));
+                .withValue(
+                        TYPED_EXTENSIONS,
+                        without(resolved, TYPED_EXTENSIONS, "akka.actor.typed.receptionist.Receptionist$"));
     }
 
     /** An extension that is not listed still starts when it is first used. */

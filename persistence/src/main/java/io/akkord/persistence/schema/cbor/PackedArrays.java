@@ -7,12 +7,9 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.deser.std.StdDeserializer;
 import com.fasterxml.jackson.databind.module.SimpleModule;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
-import io.akkord.core.packed.PackedReader;
 import io.akkord.core.packed.PackedWriter;
 import io.akkord.persistence.schema.cbor.FieldCodec.Plain;
 import java.io.IOException;
-import java.util.function.BiConsumer;
-import java.util.function.Function;
 
 /**
  * Jackson module that writes {@code int[]} and {@code long[]} as one binary value each: length and differences, by

@@ -18,11 +18,21 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Released builds write and read the same records with databind, which is the reference here. */
 class CborBodiesTest {
 
-    private static final CBORMapper DATABIND = CBORMapper.builder().addModule(new PackedArrays()).build();
+    private static final CBORMapper DATABIND =
+            CBORMapper.builder().addModule(new PackedArrays()).build();
 
     record Tree(int number, List<Tree> children) {}
 
-    record Everything(boolean flag, long wide, double real, String text, byte[] bytes, int[] ints, long[] longs, List<String> texts, Tree tree) {}
+    record Everything(
+            boolean flag,
+            long wide,
+            double real,
+            String text,
+            byte[] bytes,
+            int[] ints,
+            long[] longs,
+            List<String> texts,
+            Tree tree) {}
 
     private static Everything sample(int size) {
         return new Everything(
@@ -43,7 +53,8 @@ class CborBodiesTest {
         byte[] bytes = CborBodies.write(sample(size));
 
         assertThat(bytes).isEqualTo(DATABIND.writeValueAsBytes(sample(size)));
-        assertThat(DATABIND.writeValueAsBytes(CborBodies.read(bytes, Everything.class))).isEqualTo(bytes);
+        assertThat(DATABIND.writeValueAsBytes(CborBodies.read(bytes, Everything.class)))
+                .isEqualTo(bytes);
     }
 
     @Test

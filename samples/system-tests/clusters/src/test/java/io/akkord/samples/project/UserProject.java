@@ -45,7 +45,8 @@ final class UserProject {
     /** What a program printed. */
     record Run(String out, String err) {}
 
-    private static final Pattern TRIMMED_CLASS = Pattern.compile("io/akkord/[a-z/]*[A-Z][\\w$]*+(?!\\.class)|scala/(?:compat|concurrent)/java8/[\\w/$]+");
+    private static final Pattern TRIMMED_CLASS =
+            Pattern.compile("io/akkord/[a-z/]*[A-Z][\\w$]*+(?!\\.class)|scala/(?:compat|concurrent)/java8/[\\w/$]+");
 
     private final Path sources;
     private final Path directory;
@@ -138,7 +139,10 @@ final class UserProject {
         for (String entry : classPath.split(":")) {
             if (Path.of(entry).getFileName().toString().startsWith("akka-")) {
                 try (ZipFile jar = new ZipFile(entry)) {
-                    jar.stream().map(ZipEntry::getName).filter(name -> name.endsWith(".class")).forEach(name -> names.add(name.replace(".class", "")));
+                    jar.stream()
+                            .map(ZipEntry::getName)
+                            .filter(name -> name.endsWith(".class"))
+                            .forEach(name -> names.add(name.replace(".class", "")));
                 }
             }
         }

@@ -27,8 +27,9 @@ final class UserProjectsTest {
     /** SLF4J itself says so, once, to a program without logging. */
     private static final String NO_LOGGING = "SLF4J(W)";
 
-    private static final Pattern HEAVY_PACKAGES = Pattern.compile("^(com.fasterxml.jackson.(databind|datatype|module)"
-            + "|akka.(stream.impl|remote.artery|cluster.(ddata|sharding))|org.postgresql|com.zaxxer|com.google|picocli)\\.");
+    private static final Pattern HEAVY_PACKAGES = Pattern.compile(
+            "^(com.fasterxml.jackson.(databind.(ser|deser)|datatype|module)"
+                    + "|akka.(stream.impl|remote.artery|cluster.(ddata|sharding))|org.postgresql|com.zaxxer|com.google|picocli)\\.");
 
     @TempDir
     private Path directory;

@@ -141,10 +141,12 @@ class PostgresJournalTest {
     void aLocalSessionFormsNoClusterAndKeepsOthersOut() {
         try (AkkordNode session = AkkordNode.startLocal(settings())) {
             assertThat(session.address().port()).isZero();
-            assertThat(session.akkord().compute(Task.call(String::length, "abc"))).isEqualTo(3);
+            assertThat(session.akkord().compute(Task.call(String::length, "abc")))
+                    .isEqualTo(3);
             assertThatThrownBy(() -> AkkordNode.startLocal(settings()))
                     .isInstanceOf(NodeStartException.class)
-                    .hasMessageContaining("in process " + ProcessHandle.current().pid())
+                    .hasMessageContaining(
+                            "in process " + ProcessHandle.current().pid())
                     .hasMessageContaining("akkord.port");
         }
     }
@@ -168,12 +170,14 @@ class PostgresJournalTest {
                     Statement statement = rival.createStatement();
                     FoundingLock observer = new FoundingLock(journal, "observer")) {
                 String holder = observer.holders().orElseThrow();
-                statement.execute("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = '" + holder + "';"
-                        + " SELECT pg_advisory_lock(hashtextextended('akkord " + journal.schema() + "', 0))");
+                statement.execute("SELECT pg_terminate_backend(pid) FROM pg_stat_activity WHERE application_name = '"
+                        + holder + "';" + " SELECT pg_advisory_lock(hashtextextended('akkord " + journal.schema()
+                        + "', 0))");
                 assertThat(warning.get(60, TimeUnit.SECONDS)).contains("another node took the journal's lock");
             }
             session.akkord().signal(waiting.id(), "go", 7);
-            assertThat(waiting.result().toCompletableFuture().get(60, TimeUnit.SECONDS)).isEqualTo(7);
+            assertThat(waiting.result().toCompletableFuture().get(60, TimeUnit.SECONDS))
+                    .isEqualTo(7);
         } finally {
             log.detachAppender(listener);
         }
