@@ -2,9 +2,12 @@ package io.akkord.cluster.settings;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
+import com.typesafe.config.ConfigValueType;
 import io.akkord.api.SettingsException;
 import io.akkord.cluster.classpath.ClientArtifact;
 import io.akkord.cluster.discovery.Discovery;
@@ -17,6 +20,7 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -200,15 +204,27 @@ public final class ConfigLayers {
         Config resolved = given.isResolved()
                 ? given
                 : SettingsFiles.resolve(given.withFallback(ConfigFactory.defaultReferenceUnresolved()));
-        Config user = ConfigFactory.empty();
-        for (Map.Entry<String, ConfigValue> entry : resolved.entrySet()) {
-            if (!Origins.isReference(entry.getValue())) {
-                requireReadable(entry);
-                user = user.withValue(entry.getKey(), entry.getValue());
-            }
-        }
+        Config user = addWritten(ConfigFactory.empty(), resolved.root(), new ArrayList<>());
         for (String path : OF_OTHER_SYSTEMS) {
             user = user.withoutPath(path);
+        }
+        return user;
+    }
+
+    /** Walks the tree, because {@link Config#entrySet} would render the paths of more than a thousand defaults. */
+    private static Config addWritten(Config found, ConfigObject section, List<String> keys) {
+        Config user = found;
+        for (String key : section.keySet()) {
+            ConfigValue value = Objects.requireNonNull(section.get(key));
+            keys.add(key);
+            if (value instanceof ConfigObject inner) {
+                user = addWritten(user, inner, keys);
+            } else if (value.valueType() != ConfigValueType.NULL && !Origins.isReference(value)) {
+                String path = ConfigUtil.joinPath(keys);
+                requireReadable(Map.entry(path, value));
+                user = user.withValue(path, value);
+            }
+            keys.remove(keys.size() - 1);
         }
         return user;
     }

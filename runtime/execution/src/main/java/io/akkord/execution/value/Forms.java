@@ -71,11 +71,8 @@ final class Forms {
         TABLE.add(Tags.NULL, in -> null);
         ScalarForms.addTo(TABLE);
         ArrayForms.addTo(TABLE);
-        TimeForms.addTo(TABLE);
         CollectionForms.addTo(TABLE);
         OrderedForms.addTo(TABLE);
-        TextForms.addTo(TABLE);
-        HolderForms.addTo(TABLE);
         PartsForm.addTo(TABLE);
         TABLE.add(Tags.BLOB, Blob.class, ValueWriter::blob, ValueReader::blob);
         TABLE.add(Tags.OBJECTS, ObjectArrayForm::read);
@@ -85,6 +82,18 @@ final class Forms {
         TABLE.add(Tags.FIELDS, FieldForm::read);
         TABLE.add(Tags.SINGLETON, SingletonForm::read);
         TABLE.add(Tags.PORTABLE, Portable.class, ValueWriter::function, in -> Portable.named(in.bytes()));
+    }
+
+    /** Less common classes of the JDK, none of them an enum, record or collection. Their forms are made on first use. */
+    private static final class Rare {
+
+        static final Table TABLE = new Table();
+
+        static {
+            TimeForms.addTo(TABLE);
+            TextForms.addTo(TABLE);
+            HolderForms.addTo(TABLE);
+        }
     }
 
     /** Whole numbers are most of the values in records, so they are written without a lookup. */
@@ -116,7 +125,8 @@ final class Forms {
     }
 
     static Form.@Nullable Reading reading(int tag) {
-        return TABLE.byTag[tag];
+        Form.Reading common = TABLE.byTag[tag];
+        return common != null ? common : Rare.TABLE.byTag[tag];
     }
 
     private static Form choose(Class<?> type) {
@@ -142,10 +152,14 @@ final class Forms {
         if (Map.class.isAssignableFrom(type) && !IdentityHashMap.class.isAssignableFrom(type)) {
             return CollectionForms.map(type);
         }
+        Form rare = Rare.TABLE.byClass.get(type);
+        if (rare != null) {
+            return rare;
+        }
         if (ZoneId.class.isAssignableFrom(type)) {
             return TimeForms.zoneRegion();
         }
-        Form ofKind = TABLE.ofKind(type);
+        Form ofKind = Rare.TABLE.ofKind(type);
         if (ofKind != null) {
             return ofKind;
         }
