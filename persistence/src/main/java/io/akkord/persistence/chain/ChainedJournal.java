@@ -4,7 +4,6 @@ import akka.persistence.typed.SnapshotAdapter;
 import io.akkord.persistence.schema.EventSchema;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -114,11 +113,6 @@ public final class ChainedJournal<E> implements AutoCloseable {
         compareWith(file);
         isUnused = lastSequenceNumber == 0 && chain.damage().isEmpty();
         return chain.damage();
-    }
-
-    /** As {@link #replayed(long)}; the executor is not used. */
-    public Optional<Damage> replayed(long lastSequenceNumber, Executor unused) {
-        return replayed(lastSequenceNumber);
     }
 
     private void compareWith(HighWaterMark file) {

@@ -3,6 +3,7 @@ package io.akkord.persistence.checkpoint;
 import io.akkord.api.GraphId;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
@@ -63,7 +64,11 @@ final class RetiredIncarnations {
     }
 
     void remove(GraphId graph, long life) throws IOException {
-        files.delete(fileOf(graph, life));
+        // Each named graph asks, and a deletion that finds nothing costs the JDK an exception.
+        if (!(files instanceof DiskResults disk)
+                || Files.isDirectory(disk.directory().resolve(FOLDER))) {
+            files.delete(fileOf(graph, life));
+        }
     }
 
     boolean contains(GraphId graph, long life) throws IOException {

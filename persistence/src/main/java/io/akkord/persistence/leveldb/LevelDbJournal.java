@@ -8,6 +8,7 @@ import akka.persistence.PersistentRepr;
 import akka.persistence.journal.leveldb.LeveldbJournal;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.akkord.persistence.chain.DirectWrite;
 import io.akkord.persistence.chain.JournalRecord;
 import io.akkord.persistence.index.IndexedStates;
 import io.akkord.persistence.store.GraphHistories;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 import scala.Function1;
 import scala.PartialFunction;
 import scala.collection.immutable.Seq;
+import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
 import scala.concurrent.Promise;
 import scala.jdk.javaapi.CollectionConverters;
@@ -154,6 +156,27 @@ public final class LevelDbJournal extends LeveldbJournal {
                         numbers().drops() == before || message.persistenceId().equals(persistenceId)
                                 ? receiver.apply(message)
                                 : BoxedUnit.UNIT);
+    }
+
+    @Override
+    public void aroundReceive(PartialFunction<Object, BoxedUnit> receive, Object message) {
+        DirectWrite.of(message).ifPresentOrElse(this::writeDirectly, () -> super.aroundReceive(receive, message));
+    }
+
+    private void writeDirectly(DirectWrite write) {
+        asyncWriteMessages(seq(List.of(write.events())))
+                .onComplete(
+                        written -> {
+                            if (written.isFailure()) {
+                                write.failed(written.failed().get());
+                            } else if (written.get().head().isFailure()) {
+                                write.rejected(written.get().head().failed().get());
+                            } else {
+                                write.succeeded();
+                            }
+                            return BoxedUnit.UNIT;
+                        },
+                        ExecutionContext.parasitic$.MODULE$);
     }
 
     @Override

@@ -76,7 +76,11 @@ public final class PostgresDatabase implements Extension {
         if (expectedNew.remove(persistenceId)) {
             return CompletableFuture.completedFuture(0L);
         }
-        return commits.settled(persistenceId).thenCompose(settled -> events.highest(persistenceId));
+        return settled(persistenceId).thenCompose(settled -> events.highest(persistenceId));
+    }
+
+    CompletionStage<?> settled(String persistenceId) {
+        return commits.settled(persistenceId);
     }
 
     void expectNew(String persistenceId) {

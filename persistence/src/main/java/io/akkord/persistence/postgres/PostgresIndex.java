@@ -30,6 +30,10 @@ public final class PostgresIndex implements GraphIndex {
 
     private static final String FREE_NAME = "DELETE FROM %s.graph_name WHERE graph = ? AND ended_millis <= ?";
 
+    private static final String IS_UNUSED =
+            """
+            SELECT (SELECT 1 FROM %1$s.event_journal WHERE persistence_id = ? ORDER BY sequence_number LIMIT 1) IS NULL
+                AND (SELECT 1 FROM %1$s.graph_name WHERE graph = ?) IS NULL""";
     private static final String USED =
             "UPDATE %s.graph_state SET ended_millis = ? WHERE graph = ? AND ended_millis BETWEEN 1 AND ?";
 
@@ -79,6 +83,15 @@ public final class PostgresIndex implements GraphIndex {
     @Override
     public void expectNew(GraphId graph) {
         database.expectNew(GraphHistories.idOf(graph));
+    }
+
+    @Override
+    public CompletionStage<Boolean> isUnused(GraphId graph) {
+        String history = GraphHistories.idOf(graph);
+        Work<Boolean> query =
+                connection -> tables.query(connection, IS_UNUSED, row -> row.getBoolean(1), history, graph.key())
+                        .get(0);
+        return database.settled(history).thenCompose(settled -> run(query, () -> false));
     }
 
     @Override

@@ -4,6 +4,7 @@ import akka.persistence.AtomicWrite;
 import akka.persistence.PersistentRepr;
 import akka.persistence.journal.japi.AsyncWriteJournal;
 import io.akkord.api.Results;
+import io.akkord.persistence.chain.DirectWrite;
 import io.akkord.persistence.store.HistoryChangedException;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,15 +14,35 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import scala.PartialFunction;
 import scala.concurrent.ExecutionContext;
 import scala.concurrent.Future;
 import scala.concurrent.Promise;
+import scala.runtime.BoxedUnit;
 
 /** The journal plugin for PostgreSQL. Akka creates it from the settings, and it delegates to {@link PostgresDatabase}. */
 public final class PostgresJournal extends AsyncWriteJournal {
 
     private final PostgresDatabase database = PostgresDatabase.of(context().system());
     private final ExecutionContext dispatcher = context().dispatcher();
+
+    @Override
+    public void aroundReceive(PartialFunction<Object, BoxedUnit> receive, Object message) {
+        DirectWrite.of(message).ifPresentOrElse(this::write, () -> super.aroundReceive(receive, message));
+    }
+
+    /** The timeouts of the pool and of its sockets limit the time. */
+    private void write(DirectWrite write) {
+        database.append(ChainedWrite.of(write.events())).whenComplete((done, error) -> {
+            if (error == null) {
+                write.succeeded();
+            } else if (Results.causeOf(error) instanceof HistoryChangedException exists) {
+                write.rejected(exists);
+            } else {
+                write.failed(Results.causeOf(error));
+            }
+        });
+    }
 
     @Override
     public Future<Iterable<Optional<Exception>>> doAsyncWriteMessages(Iterable<AtomicWrite> writes) {

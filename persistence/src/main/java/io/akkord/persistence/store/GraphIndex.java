@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -44,9 +45,14 @@ public interface GraphIndex {
     /**
      * Lets the next recovery of a graph find no history without reading, provided that it looks for no snapshot. A journal
      * that takes this hint rejects the first write with a {@link HistoryChangedException} if the graph has a history or
-     * its name has a record. So the supervisor must reveal nothing before that write is committed.
+     * its name has a record.
      */
     default void expectNew(GraphId graph) {}
+
+    /** Finds out by one read that a graph has neither a history nor a record of its name. False may also mean that it is unknown. */
+    default CompletionStage<Boolean> isUnused(GraphId graph) {
+        return CompletableFuture.completedStage(false);
+    }
 
     /** The record of a name, whether or not it has expired. */
     CompletionStage<Optional<StoredName>> name(GraphId graph);
