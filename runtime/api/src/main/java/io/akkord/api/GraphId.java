@@ -159,14 +159,16 @@ public record GraphId(String value) implements Comparable<GraphId> {
     }
 
     private static boolean isPlain(String name) {
-for (int i = 0; i < name.length(); i++) {
-char each = name.charAt(i);
-if (!(each < 0x80 && Character.isLetterOrDigit(each)) && (i == 0 || "._-".indexOf(each) < 0)) { return false; }
-}
-return name.length() <= LONGEST_PLAIN;
-}
+        for (int i = 0; i < name.length(); i++) {
+            char each = name.charAt(i);
+            if (!(each < 0x80 && Character.isLetterOrDigit(each)) && (i == 0 || "._-".indexOf(each) < 0)) {
+                return false;
+            }
+        }
+        return name.length() <= LONGEST_PLAIN;
+    }
 
-private static String decode(String key) {
+    private static String decode(String key) {
         if (key.startsWith(BASE64)) {
             return new String(Base64.getUrlDecoder().decode(key.substring(BASE64.length())), StandardCharsets.UTF_8);
         }

@@ -57,7 +57,10 @@ class MutantsTest {
             new Kill("forgotten-action", 20, Invariant.ACTION_IS_ONCE),
             new Kill("lost-exposure", 6, Invariant.EXPOSED_IS_LATEST),
             new Kill("kept-code", 65, Invariant.CODE_IS_ACCEPTED),
-            new Kill("impure-runs-ahead", 25, Invariant.HELD_IS_UNSEEN), new Kill("answer-runs-ahead", 91, Invariant.HELD_IS_UNSEEN), new Kill("forgotten-held-events", 105, Invariant.RECORDED_ONCE), new Kill("forgotten-name", 3, Invariant.NAME_PROTECTS),
+            new Kill("impure-runs-ahead", 25, Invariant.HELD_IS_UNSEEN),
+            new Kill("answer-runs-ahead", 91, Invariant.HELD_IS_UNSEEN),
+            new Kill("forgotten-held-events", 105, Invariant.RECORDED_ONCE),
+            new Kill("forgotten-name", 3, Invariant.NAME_PROTECTS),
             new Kill("pruned-failure", 22, Invariant.NAME_PROTECTS));
 
     @TestFactory

@@ -114,11 +114,12 @@ public record ProgramCode(String hash, String hindrance, List<ClassVersion> clas
 
     /** The fingerprint of a class in the jars; 0 if it is not known without looking into them. */
     public long fingerprintOf(String className) {
-        return classes.stream()
-                .filter(each -> each.name().equals(className))
-                .mapToLong(ClassVersion::fingerprint)
-                .findFirst()
-                .orElse(0);
+        for (ClassVersion each : classes) {
+            if (each.name().equals(className)) {
+                return each.fingerprint();
+            }
+        }
+        return 0;
     }
 
     void writeTo(PackedWriter out) {

@@ -57,9 +57,11 @@ public final class SegmentCheck {
     }
 
     private void checkOffsets(int[] offsets, int size, String what) {
-        require(offsets.length == segment.taskCount() + 1, "there are not as many " + what + " offsets as tasks");
-        require(offsets[0] == 0, "the " + what + " offsets do not begin at 0");
-        require(offsets[offsets.length - 1] == size, "the " + what + " offsets do not end with their column");
+        if (offsets.length != segment.taskCount() + 1 || offsets[0] != 0 || offsets[offsets.length - 1] != size) {
+            require(offsets.length == segment.taskCount() + 1, "there are not as many " + what + " offsets as tasks");
+            require(offsets[0] == 0, "the " + what + " offsets do not begin at 0");
+            require(offsets[offsets.length - 1] == size, "the " + what + " offsets do not end with their column");
+        }
         for (int i = 1; i < offsets.length; i++) {
             require(offsets[i - 1] <= offsets[i], "offsets descend at task ", i - 1);
         }

@@ -64,23 +64,39 @@ public final class SegmentCodec {
     }
 
     private static int versionOf(GraphSegment segment) {
-        if (segment.merged().length > 0
-                || segment.operationTable().stream().anyMatch(row -> row.kind().chooses())) {
+        int version = segment.merged().length > 0
+                ? VERSION
+                : segment.inputParts().length > 0 ? WITHOUT_MERGED : WITHOUT_EFFECTS;
+        for (OperationSpec row : segment.operationTable()) {
+            version = Math.max(version, versionOf(row));
+        }
+        for (TaskOptions row : segment.optionsTable()) {
+            version = Math.max(version, versionOf(row));
+        }
+        return version;
+    }
+
+    private static int versionOf(OperationSpec row) {
+        if (row.kind().chooses()) {
             return VERSION;
         }
-        if (segment.inputParts().length > 0
-                || segment.optionsTable().stream().anyMatch(TableCodec::hasLimits)
-                || segment.operationTable().stream().anyMatch(row -> row.kind() == OperationSpec.Kind.AWAIT)) {
+        if (row.kind() == OperationSpec.Kind.AWAIT) {
             return WITHOUT_MERGED;
         }
-        if (segment.optionsTable().stream().anyMatch(TableCodec::retriesByType)
-                || segment.operationTable().stream().anyMatch(OperationSpec::namesProgram)) {
+        if (row.namesProgram()) {
             return WITHOUT_PARTS;
         }
-        if (segment.operationTable().stream().anyMatch(row -> row.kind() == OperationSpec.Kind.GROW)) {
-            return WITHOUT_PROGRAM_AND_TYPES;
+        return row.kind() == OperationSpec.Kind.GROW ? WITHOUT_PROGRAM_AND_TYPES : WITHOUT_EFFECTS;
+    }
+
+    private static int versionOf(TaskOptions row) {
+        if (TableCodec.hasLimits(row)) {
+            return WITHOUT_MERGED;
         }
-        return segment.optionsTable().stream().anyMatch(TaskOptions::effect) ? WITHOUT_GROWTH : WITHOUT_EFFECTS;
+        if (TableCodec.retriesByType(row)) {
+            return WITHOUT_PARTS;
+        }
+        return row.effect() ? WITHOUT_GROWTH : WITHOUT_EFFECTS;
     }
 
     /**

@@ -58,7 +58,7 @@ public final class CleanUpTable {
 
     /** The interrupted tasks of which no call has thrown yet. */
     public int[] untold() {
-        return untold.stream().toArray();
+        return untold.isEmpty() ? new int[0] : untold.stream().toArray();
     }
 
     public boolean isUntold(int task) {
@@ -78,7 +78,7 @@ public final class CleanUpTable {
     }
 
     public int[] unwantedEffects() {
-        return unwantedEffects.stream().toArray();
+        return unwantedEffects.isEmpty() ? new int[0] : unwantedEffects.stream().toArray();
     }
 
     /** The present try of an effect is its last one. */

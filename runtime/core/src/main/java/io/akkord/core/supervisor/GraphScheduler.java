@@ -47,7 +47,6 @@ import io.akkord.core.supervisor.workers.TaskReports;
 import io.akkord.core.supervisor.workers.WorkerArrivals;
 import io.akkord.core.supervisor.workers.WorkerDrain;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -349,10 +348,12 @@ public final class GraphScheduler {
     private void follow(long wallMillis) {
         boolean hasChosen;
         do {
-            Arrays.stream(futures.cancelUnwanted())
-                    .map(state.calls()::of)
-                    .filter(call -> call != CallTable.NONE)
-                    .forEach(calls::advance);
+            for (int effect : futures.cancelUnwanted()) {
+                int call = state.calls().of(effect);
+                if (call != CallTable.NONE) {
+                    calls.advance(call);
+                }
+            }
             hasChosen = choices.advance();
             for (int call : truth.pending().drainAdvanced()) {
                 calls.advance(call);

@@ -1,22 +1,23 @@
 package io.akkord.core.supervisor;
 
-import io.akkord.core.graph.growth.CallTable;
-import java.util.concurrent.TimeUnit;
-import io.akkord.core.message.Completions;
-import io.akkord.core.supervisor.state.TaskTable;
-import io.akkord.core.supervisor.decision.Decision;
-import io.akkord.core.supervisor.state.GraphView;
-import io.akkord.core.supervisor.event.GraphEvent;
-import io.akkord.core.graph.OperationSpec;
-import io.akkord.core.message.ToWorker;
-import java.util.List;
-import io.akkord.core.supervisor.decision.Instruction;
-import io.akkord.core.replay.Markers;
-import java.time.Duration;
-import java.util.ArrayList;
-import io.akkord.core.graph.CompiledGraph;
 import io.akkord.api.TaskOptions;
 import io.akkord.core.collection.IntList;
+import io.akkord.core.graph.CompiledGraph;
+import io.akkord.core.graph.OperationSpec;
+import io.akkord.core.graph.growth.CallTable;
+import io.akkord.core.message.Completions;
+import io.akkord.core.message.ToWorker;
+import io.akkord.core.replay.Markers;
+import io.akkord.core.supervisor.decision.Decision;
+import io.akkord.core.supervisor.decision.Instruction;
+import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.core.supervisor.state.GraphView;
+import io.akkord.core.supervisor.state.TaskTable;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+
 /**
  * Decides which decisions are carried out before their events are committed, and holds these events until the next commit. It is
  * only for a graph whose single worker shares the supervisor's process. Two cases qualify: a small, pure graph whose caller waits
@@ -56,12 +57,16 @@ public final class RunAhead {
             return false;
         }
         for (GraphEvent event : decision.events()) {
-            if (!(event instanceof GraphEvent.TasksCompleted completed ? mayHold(completed.completions()) : isNew && isOpening(event))) {
+            if (!(event instanceof GraphEvent.TasksCompleted completed
+                    ? mayHold(completed.completions())
+                    : isNew && isOpening(event))) {
                 return false;
             }
         }
         for (Instruction instruction : decision.instructions()) {
-            if (!(instruction instanceof Instruction.Send send ? maySend(send.message(), isNew) : isNew && instruction instanceof Instruction.OpenLink)) {
+            if (!(instruction instanceof Instruction.Send send
+                    ? maySend(send.message(), isNew)
+                    : isNew && instruction instanceof Instruction.OpenLink)) {
                 return false;
             }
         }
@@ -108,7 +113,8 @@ public final class RunAhead {
             int task = completions.tasks()[row];
             if (TimeUnit.MICROSECONDS.toNanos(completions.runMicros()[row]) > LIMIT.toNanos()
                     || state.grows(task)
-                    || (state.tasks().has(task, TaskTable.OUTPUT) && state.calls().of(task) == CallTable.NONE)
+                    || (state.tasks().has(task, TaskTable.OUTPUT)
+                            && state.calls().of(task) == CallTable.NONE)
                     || Markers.isAction(state.graph().operation(task))
                     || (state.graph().options(task).impure() && !includeReadersOf(task))) {
                 return false;
@@ -135,7 +141,10 @@ public final class RunAhead {
         for (int index = 0; index < continuing.size(); index++) {
             int task = continuing.get(index);
             TaskOptions options = state.graph().options(task);
-            if (options.impure() || !options.limits().isEmpty() || state.deaths().count(task) > 0 || !includeReadersOf(task)) {
+            if (options.impure()
+                    || !options.limits().isEmpty()
+                    || state.deaths().count(task) > 0
+                    || !includeReadersOf(task)) {
                 return false;
             }
         }

@@ -1,19 +1,22 @@
 package io.akkord.simulation.check;
 
-import java.util.Collections;
-import java.util.List;
+import static io.akkord.simulation.check.Checks.require;
+
 import io.akkord.core.replay.Markers;
-import java.util.BitSet;
-import java.util.ArrayList;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.worker.state.TaskRow;
+import java.util.ArrayList;
 import java.util.Arrays;
-import static io.akkord.simulation.check.Checks.require;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
 
 /** The events that a single process has acted on and not yet committed. It checks that only pure tasks see them. */
 public final class HeldEventRules {
 
-    private final Tasks tasks; private final Oracle oracle; private final JournalRules journal;
+    private final Tasks tasks;
+    private final Oracle oracle;
+    private final JournalRules journal;
     private final List<GraphEvent> events = new ArrayList<>();
 
     /** The tasks whose completions are held. */
@@ -22,7 +25,10 @@ public final class HeldEventRules {
     /** The tasks whose results could be different after a crash, as they are impure and held or have read such a result. */
     private final BitSet speculative = new BitSet();
 
-    public HeldEventRules(Tasks tasks, Oracle oracle, JournalRules journal) { this.tasks = tasks; this.oracle = oracle; this.journal = journal;
+    public HeldEventRules(Tasks tasks, Oracle oracle, JournalRules journal) {
+        this.tasks = tasks;
+        this.oracle = oracle;
+        this.journal = journal;
     }
 
     public List<GraphEvent> events() {
@@ -63,7 +69,8 @@ public final class HeldEventRules {
         }
         boolean isAnswered = row.waited != null && Arrays.stream(read).anyMatch(completed::get);
         boolean seesHeld = isAnswered || speculative.get(task) || row.attempt() > journal.attempt(task);
-        boolean acts = row.waited != null && Arrays.stream(read).mapToObj(tasks::operation).anyMatch(Markers::isAction);
+        boolean acts = row.waited != null
+                && Arrays.stream(read).mapToObj(tasks::operation).anyMatch(Markers::isAction);
         require(
                 Invariant.HELD_IS_UNSEEN,
                 !seesHeld || !(acts || tasks.kind(task).isImpure()),
@@ -75,11 +82,15 @@ public final class HeldEventRules {
     }
 
     /** The worker relies on the held events, so the next commit of its process must begin with them. */
-public void committed(List<GraphEvent> commit) {
-require(Invariant.RECORDED_ONCE, Collections.indexOfSubList(commit, events) == 0, () -> "a commit leaves out events that the worker has acted on");
-clear(); }
+    public void committed(List<GraphEvent> commit) {
+        require(
+                Invariant.RECORDED_ONCE,
+                Collections.indexOfSubList(commit, events) == 0,
+                () -> "a commit leaves out events that the worker has acted on");
+        clear();
+    }
 
-private void clear() {
+    private void clear() {
         events.clear();
         completed.clear();
         speculative.clear();
@@ -87,7 +98,8 @@ private void clear() {
 
     /** The process has ended, with its supervisor. */
     public void lost() {
-        
+
         oracle.keepOnly(journal::isRecorded);
-        clear(); }
+        clear();
+    }
 }

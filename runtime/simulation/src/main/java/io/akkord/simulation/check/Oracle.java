@@ -1,11 +1,11 @@
 package io.akkord.simulation.check;
 
-import java.util.function.IntPredicate;
 import static io.akkord.simulation.check.Checks.require;
 
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.IntPredicate;
 
 /** What every result must be: the graph computed one task after the other, with the impure results as they were recorded. */
 public final class Oracle {

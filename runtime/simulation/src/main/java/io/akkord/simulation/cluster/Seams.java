@@ -1,6 +1,5 @@
 package io.akkord.simulation.cluster;
 
-import io.akkord.core.supervisor.decision.Decision;
 import io.akkord.core.liveness.LeaseAnswer;
 import io.akkord.core.liveness.SleeplessTime;
 import io.akkord.core.liveness.WorkerInfo;
@@ -8,6 +7,7 @@ import io.akkord.core.message.ToPeer;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.space.RetentionPolicy;
+import io.akkord.core.supervisor.decision.Decision;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.status.StateInspector;
 import io.akkord.core.worker.state.TaskRow;

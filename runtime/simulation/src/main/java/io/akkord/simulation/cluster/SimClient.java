@@ -35,8 +35,12 @@ public final class SimClient {
     public void start() {
         load();
         // A local session is handed out when its worker has registered.
-if (world.plan().isOneProcess()) { world.time().after(100 * SimRandom.MILLI, () -> next(0)); } else { next(0); }
-if (open && world.plan().changesFutures()) {
+        if (world.plan().isOneProcess()) {
+            world.time().after(100 * SimRandom.MILLI, () -> next(0));
+        } else {
+            next(0);
+        }
+        if (open && world.plan().changesFutures()) {
             new SimFutures(world, this::supervisor).start();
         }
         if (world.plan().cancelled()) {
@@ -70,8 +74,8 @@ if (open && world.plan().changesFutures()) {
             return;
         }
         if (world.plan().isOneProcess() && !open && index == 0) {
-supervisor.tell(() -> call(supervisor, mine));
-} else if (index < parts.size()) {
+            supervisor.tell(() -> call(supervisor, mine));
+        } else if (index < parts.size()) {
             supervisor.tell(() -> {
                 int wanted = supervisor.scheduler().part(segment, index, parts.get(index));
                 answer(supervisor, mine, () -> next(Math.min(wanted, parts.size())));
@@ -85,13 +89,15 @@ supervisor.tell(() -> call(supervisor, mine));
     }
 
     /** Sends the whole graph at once, as a caller does that waits for the result. */
-private void call(SimSupervisor supervisor, long toRequest) {
-for (int index = 0; index < parts.size(); index++) { supervisor.scheduler().part(0, index, parts.get(index)); }
-SubmissionReply reception = close(supervisor.scheduler());
-supervisor.afterNextCommit(reply(toRequest, () -> closed(reception)));
-}
+    private void call(SimSupervisor supervisor, long toRequest) {
+        for (int index = 0; index < parts.size(); index++) {
+            supervisor.scheduler().part(0, index, parts.get(index));
+        }
+        SubmissionReply reception = close(supervisor.scheduler());
+        supervisor.afterNextCommit(reply(toRequest, () -> closed(reception)));
+    }
 
-private SubmissionReply close(GraphScheduler scheduler) {
+    private SubmissionReply close(GraphScheduler scheduler) {
         return segment == 0
                 ? scheduler.submit(
                         parts.size(),
@@ -104,10 +110,15 @@ private SubmissionReply close(GraphScheduler scheduler) {
     }
 
     private void answer(SimSupervisor supervisor, long toRequest, Runnable then) {
-        supervisor.afterRecord(reply(toRequest, then)); }
+        supervisor.afterRecord(reply(toRequest, then));
+    }
 
-private Runnable reply(long toRequest, Runnable then) {
-return () -> world.time().after(world.dice().nanos(SimRandom.MILLI), () -> { if (request == toRequest) { then.run(); } });
+    private Runnable reply(long toRequest, Runnable then) {
+        return () -> world.time().after(world.dice().nanos(SimRandom.MILLI), () -> {
+            if (request == toRequest) {
+                then.run();
+            }
+        });
     }
 
     private void closed(SubmissionReply reception) {

@@ -37,14 +37,18 @@ public final class SimFaults {
     }
 
     /** Events are held so briefly that a question or a crash would seldom meet them by chance. */
-void whileEventsAreHeld(SimSupervisor supervisor) {
-Runnable question = () -> supervisor.tell(() -> supervisor.afterRecord(() -> {}));
-Runnable nothing = () -> {};
-Runnable crash = dice.<Runnable>oneOf(troubles.has(FaultKind.SUPERVISOR_CRASH) ? this::crashSupervisor : nothing, troubles.has(FaultKind.WORKER_CRASH) ? () -> anyWorker(this::crash) : nothing);
-world.time().after(dice.nanos(dice.oneOf(1, 10) * SimRandom.MILLI), () -> dice.oneOf(question, nothing, world.isCalm() ? nothing : crash).run());
-}
+    void whileEventsAreHeld(SimSupervisor supervisor) {
+        Runnable question = () -> supervisor.tell(() -> supervisor.afterRecord(() -> {}));
+        Runnable nothing = () -> {};
+        Runnable crash = dice.<Runnable>oneOf(
+                troubles.has(FaultKind.SUPERVISOR_CRASH) ? this::crashSupervisor : nothing,
+                troubles.has(FaultKind.WORKER_CRASH) ? () -> anyWorker(this::crash) : nothing);
+        world.time().after(dice.nanos(dice.oneOf(1, 10) * SimRandom.MILLI), () -> dice.oneOf(
+                        question, nothing, world.isCalm() ? nothing : crash)
+                .run());
+    }
 
-private void again(FaultKind kind, Runnable fault) {
+    private void again(FaultKind kind, Runnable fault) {
         if (troubles.has(kind)) {
             world.time().after(dice.nanos(troubles.mean(kind)), () -> {
                 if (!world.isCalm()) {

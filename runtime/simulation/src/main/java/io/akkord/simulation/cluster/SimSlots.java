@@ -163,7 +163,8 @@ final class SimSlots {
             }
             number = workflow != null ? 0 : Value.mix(number, checked(task, input, part, found));
         }
-        checks.begins(row, this::running); world.held().begins(row, read);
+        checks.begins(row, this::running);
+        world.held().begins(row, read);
         if (workflow != null) {
             number = workflow.begin(row, world.time().wallMillis());
         }

@@ -1,6 +1,5 @@
 package io.akkord.simulation.cluster;
 
-import io.akkord.core.supervisor.RunAhead;
 import static io.akkord.simulation.check.Checks.require;
 
 import io.akkord.core.collection.ByteList;
@@ -10,6 +9,7 @@ import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
 import io.akkord.core.supervisor.GraphScheduler;
+import io.akkord.core.supervisor.RunAhead;
 import io.akkord.core.supervisor.decision.Decision;
 import io.akkord.core.supervisor.decision.Instruction;
 import io.akkord.core.supervisor.event.GraphEvent;
@@ -40,13 +40,13 @@ public final class SimSupervisor {
     private final SimLinks links;
     private final ArrayDeque<Runnable> stash = new ArrayDeque<>();
     private final List<Runnable> afterRecord = new ArrayList<>();
-    
-/** The replies that wait for a commit without asking for one. */
-private final List<Runnable> deferred = new ArrayList<>();
 
-private final RunAhead ahead;
-private boolean commitDue;
-private boolean over;
+    /** The replies that wait for a commit without asking for one. */
+    private final List<Runnable> deferred = new ArrayList<>();
+
+    private final RunAhead ahead;
+    private boolean commitDue;
+    private boolean over;
     private boolean committing;
     private boolean decideAsked;
 
@@ -55,12 +55,12 @@ private boolean over;
         this.home = home;
         this.state = world.journal().replay();
         this.ahead = new RunAhead(state.view());
-if (world.seams().inheritsHeldEvents()) {
-world.held().events().forEach(state::apply);
-ahead.hold(world.held().events());
-commitDue = ahead.isHolding();
-}
-this.truth = new StateInspector(state);
+        if (world.seams().inheritsHeldEvents()) {
+            world.held().events().forEach(state::apply);
+            ahead.hold(world.held().events());
+            commitDue = ahead.isHolding();
+        }
+        this.truth = new StateInspector(state);
         this.scheduler = new GraphScheduler(state, world.plan().settings());
         this.links = new SimLinks(world, scheduler);
         scheduler.raiseVersion(world.version());
@@ -120,9 +120,11 @@ this.truth = new StateInspector(state);
     }
 
     /** As {@link #afterRecord}, for a caller that waits for the graph's result anyway. */
-void afterNextCommit(Runnable reply) { deferred.add(reply); }
+    void afterNextCommit(Runnable reply) {
+        deferred.add(reply);
+    }
 
-private void tick() {
+    private void tick() {
         home.after(100 * SimRandom.MILLI, () -> {
             if (!over) {
                 links.tick();
@@ -180,11 +182,15 @@ private void tick() {
         }
         scheduler.raiseVersion(world.version());
         compactIfDue();
-        Decision fresh = scheduler.decide(home.awakeTime(), world.seams().decidesAt(world.time().wallMillis()));
-if (runsAhead(fresh)) { hold(fresh); return; }
-commitDue = false;
-Decision decision = ahead.withHeld(fresh);
-if (decision.events().isEmpty()) {
+        Decision fresh = scheduler.decide(
+                home.awakeTime(), world.seams().decidesAt(world.time().wallMillis()));
+        if (runsAhead(fresh)) {
+            hold(fresh);
+            return;
+        }
+        commitDue = false;
+        Decision decision = ahead.withHeld(fresh);
+        if (decision.events().isEmpty()) {
             carryOut(decision);
             return;
         }
@@ -198,23 +204,26 @@ if (decision.events().isEmpty()) {
     }
 
     private boolean runsAhead(Decision decision) {
-return world.plan().isOneProcess() && !commitDue && (ahead.isHolding() || !decision.events().isEmpty())
- && (afterRecord.isEmpty() || !world.seams().commitsForAnswers())
- && world.seams().runsAhead(decision, ahead.allows(decision));
-}
+        return world.plan().isOneProcess()
+                && !commitDue
+                && (ahead.isHolding() || !decision.events().isEmpty())
+                && (afterRecord.isEmpty() || !world.seams().commitsForAnswers())
+                && world.seams().runsAhead(decision, ahead.allows(decision));
+    }
 
-private void hold(Decision decision) {
-if (!ahead.isHolding()) {
-home.after(RunAhead.LIMIT.toNanos(), () -> tell(() -> commitDue = true)); new SimFaults(world).whileEventsAreHeld(this);
-}
-decision.events().forEach(event -> SimTrace.log(world, () -> "holds " + SimTrace.show(event)));
-ahead.hold(decision.events());
-decision.events().forEach(world.held()::add);
-instruct(decision);
-answer(afterRecord);
-}
+    private void hold(Decision decision) {
+        if (!ahead.isHolding()) {
+            home.after(RunAhead.LIMIT.toNanos(), () -> tell(() -> commitDue = true));
+            new SimFaults(world).whileEventsAreHeld(this);
+        }
+        decision.events().forEach(event -> SimTrace.log(world, () -> "holds " + SimTrace.show(event)));
+        ahead.hold(decision.events());
+        decision.events().forEach(world.held()::add);
+        instruct(decision);
+        answer(afterRecord);
+    }
 
-private void compactIfDue() {
+    private void compactIfDue() {
         if (!ahead.isHolding() && scheduler.compaction().isDue(world.plan().compaction())) {
             Map<Integer, byte[]> carried = new TreeMap<>();
             for (int task : scheduler.compaction().wanted()) {
@@ -238,7 +247,9 @@ private void compactIfDue() {
         if (over) {
             return;
         }
-        world.journal().commit(decision.events()); ahead.committed(); world.held().committed(decision.events());
+        world.journal().commit(decision.events());
+        ahead.committed();
+        world.held().committed(decision.events());
         if (!world.plan().isExact()) {
             decision.events().forEach(world.blame()::accept);
         }
@@ -269,11 +280,17 @@ private void compactIfDue() {
         if (decision.events().isEmpty() || world.seams().waitsForCommit()) {
             instruct(decision);
         }
-        answer(afterRecord); answer(deferred); }
+        answer(afterRecord);
+        answer(deferred);
+    }
 
-private void answer(List<Runnable> waiting) {
-List<Runnable> replies = List.copyOf(waiting); waiting.clear();
-for (Runnable reply : replies) { world.held().answersClient(); reply.run(); }
+    private void answer(List<Runnable> waiting) {
+        List<Runnable> replies = List.copyOf(waiting);
+        waiting.clear();
+        for (Runnable reply : replies) {
+            world.held().answersClient();
+            reply.run();
+        }
     }
 
     private void instruct(Decision decision) {

@@ -1,6 +1,5 @@
 package io.akkord.simulation.cluster;
 
-import java.util.Optional;
 import io.akkord.core.message.ToPeer;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
@@ -11,6 +10,7 @@ import io.akkord.simulation.cluster.Seams.Fence;
 import io.akkord.simulation.engine.SimProcess;
 import io.akkord.simulation.engine.SimRandom;
 import java.util.Map;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A worker's process: the core, slots and results, and the actor system around them, which may start anew. */
@@ -60,7 +60,13 @@ public final class SimWorker extends SimProcess {
     @Override
     public void die() {
         world.deaths().died(this, port.running(0));
-        super.die(); if (world.plan().isOneProcess()) { Optional.ofNullable(world.coordinator()).ifPresent(SimCoordinator::killSupervisor); world.held().lost(); Optional.ofNullable(world.workflow()).ifPresent(rules -> rules.signals().forgetGivenAhead()); }
+        super.die();
+        if (world.plan().isOneProcess()) {
+            Optional.ofNullable(world.coordinator()).ifPresent(SimCoordinator::killSupervisor);
+            world.held().lost();
+            Optional.ofNullable(world.workflow())
+                    .ifPresent(rules -> rules.signals().forgetGivenAhead());
+        }
     }
 
     /** Whether it runs the graph with the new code. */

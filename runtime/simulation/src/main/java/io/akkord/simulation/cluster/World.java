@@ -1,11 +1,11 @@
 package io.akkord.simulation.cluster;
 
-import io.akkord.simulation.check.HeldEventRules;
 import io.akkord.api.GraphStatus;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.simulation.check.Blame;
 import io.akkord.simulation.check.Fingerprint;
+import io.akkord.simulation.check.HeldEventRules;
 import io.akkord.simulation.check.JournalRules;
 import io.akkord.simulation.check.Oracle;
 import io.akkord.simulation.check.Tasks;
@@ -49,7 +49,7 @@ public final class World {
     private final @Nullable WorkflowRules workflow;
     private final SimOutside outside;
     private final HeldEventRules held;
- private final SimDeaths deaths = new SimDeaths(this);
+    private final SimDeaths deaths = new SimDeaths(this);
     private final NetworkPartitions partings = new NetworkPartitions();
     private final SimLimit limit = new SimLimit(this);
     private final List<SimWorker> workers = new ArrayList<>();
@@ -70,7 +70,8 @@ public final class World {
         this.network = new Network(time, dice.split(), plan, options.fate());
         this.transfers = new FairNetwork(time, plan.cluster().bytesPerSecond());
         JournalRules rules = new JournalRules(tasks, oracle);
-        this.held = new HeldEventRules(tasks, oracle, rules); NamedGraphs graphs = new NamedGraphs(seams.retention(NamedGraphs.RETENTION));
+        this.held = new HeldEventRules(tasks, oracle, rules);
+        NamedGraphs graphs = new NamedGraphs(seams.retention(NamedGraphs.RETENTION));
         this.workflow = tasks instanceof Workflow flows ? new WorkflowRules(flows, rules, graphs, dice.split()) : null;
         this.outside = new SimOutside(this, graphs);
         this.journal = new SimJournal(rules, this::watch, time, seams, plan.checksAll());
@@ -137,9 +138,11 @@ public final class World {
         return blame;
     }
 
-    HeldEventRules held() { return held; }
+    HeldEventRules held() {
+        return held;
+    }
 
- SimDeaths deaths() {
+    SimDeaths deaths() {
         return deaths;
     }
 

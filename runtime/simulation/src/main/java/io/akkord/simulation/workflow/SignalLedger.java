@@ -44,9 +44,9 @@ public final class SignalLedger {
     private final BitSet received = new BitSet();
 
     /** The results that methods were given ahead of the commit. They are delivered when they are recorded. */
-private final BitSet givenAhead = new BitSet();
+    private final BitSet givenAhead = new BitSet();
 
-SignalLedger(Workflow tasks) {
+    SignalLedger(Workflow tasks) {
         this.tasks = tasks;
     }
 
@@ -73,13 +73,21 @@ SignalLedger(Workflow tasks) {
         } else if (tasks.does(task, Verb.HANDLE) || tasks.is(task, OperationSpec.Kind.GROW)) {
             tasks.vertices().inputs(task).forEach(this::delivered);
         } else if (tasks.does(task, Verb.PASS) && tasks.vertices().calls().of(task) != CallTable.NONE) {
-            waitsBehind(task).forEach(wait -> received.set(Objects.requireNonNull(results.get(wait)))); }
-if (givenAhead.get(task)) { delivered(task); } }
+            waitsBehind(task).forEach(wait -> received.set(Objects.requireNonNull(results.get(wait))));
+        }
+        if (givenAhead.get(task)) {
+            delivered(task);
+        }
+    }
 
-void givenAhead(int task) { givenAhead.set(task); }
+    void givenAhead(int task) {
+        givenAhead.set(task);
+    }
 
-/** The methods that ran ahead of the commit have died with their process. */
-public void forgetGivenAhead() { givenAhead.clear(); }
+    /** The methods that ran ahead of the commit have died with their process. */
+    public void forgetGivenAhead() {
+        givenAhead.clear();
+    }
 
     public void acknowledged(Signal signal) {
         require(

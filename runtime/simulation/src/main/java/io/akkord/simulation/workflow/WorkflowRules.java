@@ -115,7 +115,9 @@ public final class WorkflowRules {
         int task = row.task();
         if (row.waited != null) {
             ToWorker.Answer answer = Objects.requireNonNull(row.waited.answer);
-            if (answer.failure().isEmpty() && !journal.isRecorded(answer.result())) { signals.givenAhead(answer.result()); } else if (answer.failure().isEmpty()) {
+            if (answer.failure().isEmpty() && !journal.isRecorded(answer.result())) {
+                signals.givenAhead(answer.result());
+            } else if (answer.failure().isEmpty()) {
                 signals.delivered(answer.result());
             }
             ((SimMethod) row.waited.body).answered(answer, wallMillis);

@@ -19,7 +19,8 @@ public final class AkkordMutants implements MutantCatalogue {
                         PeerMutants.all(),
                         EffectMutants.all(),
                         WorkflowMutants.all(),
-                        CleanUpMutants.all(), RunAheadMutants.all())
+                        CleanUpMutants.all(),
+                        RunAheadMutants.all())
                 .flatMap(List::stream)
                 .toList();
     }

@@ -1,11 +1,12 @@
 package io.akkord.simulation.mutant;
 
 import io.akkord.core.supervisor.decision.Decision;
-import io.akkord.simulation.cluster.Seams;
-import io.akkord.simulation.Mutant;
 import io.akkord.core.supervisor.decision.Instruction;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.simulation.Mutant;
+import io.akkord.simulation.cluster.Seams;
 import java.util.List;
+
 /** Bugs in running pure tasks ahead of the commit. */
 final class RunAheadMutants {
 
@@ -13,26 +14,35 @@ final class RunAheadMutants {
 
     static List<Mutant> all() {
         return List.of(
-                new Mutant("impure-runs-ahead", "completions are held although an impure task reads them", AnyReader::new),
+                new Mutant(
+                        "impure-runs-ahead", "completions are held although an impure task reads them", AnyReader::new),
                 new Mutant("answer-runs-ahead", "a client is answered while events are held", NoGate::new),
-                new Mutant("forgotten-held-events", "held events end with their supervisor, although the worker lives", NoSuccession::new));
+                new Mutant(
+                        "forgotten-held-events",
+                        "held events end with their supervisor, although the worker lives",
+                        NoSuccession::new));
     }
 
     private static final class AnyReader extends Seams {
         @Override
         public boolean runsAhead(Decision decision, boolean isAllowed) {
-            return isAllowed || (decision.events().stream().allMatch(GraphEvent.TasksCompleted.class::isInstance)
-                && decision.instructions().stream().allMatch(Instruction.Send.class::isInstance));
+            return isAllowed
+                    || (decision.events().stream().allMatch(GraphEvent.TasksCompleted.class::isInstance)
+                            && decision.instructions().stream().allMatch(Instruction.Send.class::isInstance));
         }
     }
 
     private static final class NoGate extends Seams {
         @Override
-        public boolean commitsForAnswers() { return false; }
+        public boolean commitsForAnswers() {
+            return false;
+        }
     }
 
     private static final class NoSuccession extends Seams {
         @Override
-        public boolean inheritsHeldEvents() { return false; }
+        public boolean inheritsHeldEvents() {
+            return false;
+        }
     }
 }

@@ -136,7 +136,9 @@ public final class BodyCalls {
 
     /** Tells the bodies that are to clean up, as soon as their calls allow it. */
     public void interrupt() {
-        Arrays.stream(state.cleanUps().untold()).forEach(outcomes::answerCallOf);
+        for (int task : state.cleanUps().untold()) {
+            outcomes.answerCallOf(task);
+        }
     }
 
     /** The number of the call that a message is about. The message may come before its call, which is then entered here. */

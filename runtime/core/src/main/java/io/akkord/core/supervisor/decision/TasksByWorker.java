@@ -39,6 +39,9 @@ public final class TasksByWorker {
 
     /** Takes everything there is for the workers that fit. */
     public void drain(IntPredicate workers, Consumer consumer) {
+        if (tasks.isEmpty()) {
+            return;
+        }
         lastWorker = TaskTable.NO_WORKER;
         tasks.forEach((worker, all) -> {
             if (workers.test(worker)) {

@@ -88,6 +88,9 @@ public final class Choices {
     /** Makes the choices that can be made; whether there was anything to look at. Failures come first, because they have been counted. */
     public boolean advance() {
         List<PendingReleases.Reached> failures = pending.drainReached();
+        if (failures.isEmpty() && released.isEmpty() && !state.hasChoices()) {
+            return false;
+        }
         fail(failures.stream()
                 .flatMapToInt(reached -> Arrays.stream(reached.choices().failing()))
                 .distinct()

@@ -65,9 +65,11 @@ public final class FutureChanges {
 
     /** Cancels the effects that were given up and whose last try has failed; gives them. */
     public int[] cancelUnwanted() {
-        int[] effects = Arrays.stream(state.cleanUps().unwantedEffects())
-                .filter(this::mayBeCancelled)
-                .toArray();
+        int[] unwanted = state.cleanUps().unwantedEffects();
+        if (unwanted.length == 0) {
+            return unwanted;
+        }
+        int[] effects = Arrays.stream(unwanted).filter(this::mayBeCancelled).toArray();
         Arrays.stream(effects).forEach(this::cancel);
         return effects;
     }

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What each event makes of the truth: one line an event says which applier it has. An event without one is refused, so that
@@ -19,34 +20,44 @@ final class EventAppliers {
     private final Lineage lineage;
     private final SegmentApplier segments;
     private final RowApplier rows;
+    private final ResultLocations locations;
+    private final FailurePropagation failures;
+    private final LifecycleApplier lifecycle;
 
     EventAppliers(GraphTruth truth) {
         this.truth = truth;
-        ResultLocations locations = new ResultLocations(truth);
-        FailurePropagation failures = new FailurePropagation(truth, locations);
+        this.locations = new ResultLocations(truth);
+        this.failures = new FailurePropagation(truth, locations);
         this.lineage = new Lineage(truth, locations, failures);
         this.segments = new SegmentApplier(truth, lineage, failures);
         this.rows = new RowApplier(truth, locations, lineage, segments);
-        LifecycleApplier lifecycle = new LifecycleApplier(truth);
+        this.lifecycle = new LifecycleApplier(truth);
+
+        on(GraphEvent.EpochStarted.class, lifecycle::started);
+        on(GraphEvent.GraphPart.class, segments::part);
+        on(GraphEvent.GraphSubmitted.class, segments::submitted);
+        on(GraphEvent.WorkerSeen.class, truth.workers::seen);
+        on(GraphEvent.WorkerAdopted.class, truth.workers::adopted);
+        on(GraphEvent.TasksDispatched.class, rows::dispatched);
+        on(GraphEvent.TasksCompleted.class, rows::completed);
+        on(GraphEvent.GraphCompleted.class, lifecycle::ended);
+    }
+
+    /** Most graphs are small and have none of these events, so they are registered on first use. */
+    private void registerOthers() {
         Losses losses = new Losses(truth, locations, lineage);
         CompactionReplay compaction = new CompactionReplay(truth, segments);
 
-        on(GraphEvent.EpochStarted.class, lifecycle::started);
         on(GraphEvent.EventsLost.class, lifecycle::lostEvents);
         on(GraphEvent.GraphPassivated.class, lifecycle::passivated);
         on(GraphEvent.GraphCancelled.class, lifecycle::cancelled);
-        on(GraphEvent.GraphCompleted.class, lifecycle::ended);
         on(GraphEvent.GraphPruned.class, lifecycle::pruned);
 
-        on(GraphEvent.GraphPart.class, segments::part);
-        on(GraphEvent.GraphSubmitted.class, segments::submitted);
         on(GraphEvent.GraphExtended.class, segments::extended);
         on(GraphEvent.TasksCalled.class, called -> segments.call(called.call(), called.tasks()));
         on(GraphEvent.GraphSealed.class, segments::sealed);
         on(GraphEvent.CodeAccepted.class, accepted -> truth.code.accept(truth.graph, accepted));
 
-        on(GraphEvent.TasksDispatched.class, rows::dispatched);
-        on(GraphEvent.TasksCompleted.class, rows::completed);
         on(GraphEvent.ResultsRecomputed.class, rows::recomputed);
         on(GraphEvent.TaskFailed.class, failed -> failures.fail(failed, lineage));
 
@@ -90,8 +101,6 @@ final class EventAppliers {
         on(GraphEvent.RunDue.class, due -> truth.schedule.due(due.dueMillis()));
         on(GraphEvent.RunSubmitted.class, run -> truth.schedule.submitted(run.refusal()));
 
-        on(GraphEvent.WorkerSeen.class, truth.workers::seen);
-        on(GraphEvent.WorkerAdopted.class, truth.workers::adopted);
         on(GraphEvent.WorkerLeaving.class, truth.workers::leaving);
         on(GraphEvent.WorkerLost.class, losses::lose);
 
@@ -122,7 +131,7 @@ final class EventAppliers {
 
     /** Applies the next event; one that is refused does not count. */
     void apply(GraphEvent event) {
-        Consumer<GraphEvent> applier = appliers.get(event.getClass());
+        Consumer<GraphEvent> applier = applierOf(event.getClass());
         if (applier == null) {
             throw new IllegalStateException("no applier is registered for " + event.getClass() + ": add it to "
                     + EventAppliers.class.getSimpleName());
@@ -138,7 +147,14 @@ final class EventAppliers {
 
     /** Whether there is an applier for this kind of event. */
     boolean knows(Class<?> kind) {
-        return appliers.containsKey(kind);
+        return applierOf(kind) != null;
+    }
+
+    private @Nullable Consumer<GraphEvent> applierOf(Class<?> kind) {
+        if (!appliers.containsKey(kind)) {
+            registerOthers();
+        }
+        return appliers.get(kind);
     }
 
     Lineage lineage() {

@@ -82,7 +82,7 @@ final class GraphTruth implements GraphView {
     void noteEnd(int task) {
         retries.forget(task);
         cleanUps.ended(task);
-        if (!calls().isEmpty()) {
+        if (!calls().isEmpty() && calls().lastBy(task) != CallTable.NONE) {
             calls().computedBy(task).forEach(pending::advance);
         }
     }

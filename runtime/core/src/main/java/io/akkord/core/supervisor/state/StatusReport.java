@@ -1,12 +1,11 @@
 package io.akkord.core.supervisor.state;
 
-import java.util.List;
-import java.util.ArrayList;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.GraphStatus.State;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Renders the state for people and clients. */
 public final class StatusReport {
@@ -46,10 +45,18 @@ public final class StatusReport {
         Optional<String> unread =
                 state.isEnded() || waits.isPresent() ? state.waits().unreadSignals() : Optional.empty();
         List<String> parts = new ArrayList<>();
-for (Optional<String> part : List.of(state.pause(), RetryReport.message(state), Optional.of(state.message()).filter(text -> !text.isEmpty()), cleaning, waits, unread)) {
-if (part.isPresent() && !parts.contains(part.get())) { parts.add(part.get()); }
-}
-return parts.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", parts));
+        for (Optional<String> part : List.of(
+                state.pause(),
+                RetryReport.message(state),
+                Optional.of(state.message()).filter(text -> !text.isEmpty()),
+                cleaning,
+                waits,
+                unread)) {
+            if (part.isPresent() && !parts.contains(part.get())) {
+                parts.add(part.get());
+            }
+        }
+        return parts.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", parts));
     }
 
     private static State stateOf(GraphView state) {
