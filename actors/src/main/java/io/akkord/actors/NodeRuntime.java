@@ -1,6 +1,5 @@
 package io.akkord.actors;
 
-import io.akkord.actors.entity.UncommittedEvents;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
@@ -16,6 +15,7 @@ import io.akkord.actors.catalogue.CatalogueSettling;
 import io.akkord.actors.client.ClusterSession;
 import io.akkord.actors.client.GatewaySession;
 import io.akkord.actors.connection.DirectConnections;
+import io.akkord.actors.entity.UncommittedEvents;
 import io.akkord.actors.errand.CheckpointOperations;
 import io.akkord.actors.gateway.CodeReceiver;
 import io.akkord.actors.gateway.Gateway;
@@ -87,7 +87,8 @@ public final class NodeRuntime implements AutoCloseable {
     private final @Nullable TransferServer ownTransferServer;
     private final LatestWorkers workers = new LatestWorkers();
     private final AbandonedGraphs leftovers;
-    private final UncommittedEvents uncommitted; private final ClusterVersions versions;
+    private final UncommittedEvents uncommitted;
+    private final ClusterVersions versions;
     private final Optional<GraphIndex> index;
     private final GatewaySession session;
     private final ActorRef<CatalogueCommand> catalogue;
@@ -103,7 +104,9 @@ public final class NodeRuntime implements AutoCloseable {
             Optional<NodeRuntime> before) {
         this.system = system;
         this.settings = settings;
-        this.leftovers = leftovers; this.uncommitted = before.map(earlier -> earlier.uncommitted).orElseGet(UncommittedEvents::new);
+        this.leftovers = leftovers;
+        this.uncommitted = before.map(earlier -> earlier.uncommitted)
+                .orElseGet(() -> new UncommittedEvents(graph -> host.ifPresent(worker -> worker.discard(graph))));
         this.roles = Set.copyOf(system.settings().config().getStringList("akka.cluster.roles"));
         this.index = roles.contains(NodeSettings.COORDINATOR) ? Optional.of(JournalIndex.of(system)) : Optional.empty();
         before.ifPresent(earlier -> ClusterVersions.get(system).follow(earlier.versions));
@@ -152,6 +155,7 @@ public final class NodeRuntime implements AutoCloseable {
 
     /** Starts them on the next actor system of the same node; the session goes on there, with all that waits for answers. */
     public NodeRuntime startAgain(ActorSystem<?> next, Optional<WorkerHost> host) {
+        uncommitted.reopen();
         return new NodeRuntime(next, settings, host, leftovers, Optional.of(this));
     }
 
@@ -168,10 +172,15 @@ public final class NodeRuntime implements AutoCloseable {
                 transferPort(host),
                 new IdleSupervisorRetention(LINGER),
                 new UnreadableJournals(),
-                lives, uncommitted, leftovers,
+                lives,
+                uncommitted,
+                leftovers,
                 settings.storage().coordinatorSpace(),
                 chores,
-                new GraphPruner(system, () -> JournalIndex.of(system), settings, chores, (graph, epoch) -> { lives.pruned(graph, epoch); uncommitted.remove(graph); }));
+                new GraphPruner(system, () -> JournalIndex.of(system), settings, chores, (graph, epoch) -> {
+                    lives.pruned(graph, epoch);
+                    uncommitted.remove(graph);
+                }));
     }
 
     private static TransferServer serveCheckpoints(NodeSettings settings) {
@@ -399,6 +408,11 @@ public final class NodeRuntime implements AutoCloseable {
         return roles.contains(NodeSettings.WORKER)
                 ? mayLeave.minimalCompletionStage()
                 : CompletableFuture.<Void>completedFuture(null).minimalCompletionStage();
+    }
+
+    /** Ends the graphs of callers that wait. Completes when that is committed, and so is all that ran ahead of its commit. */
+    public CompletionStage<Void> endCalls() {
+        return session.endCalls().runAfterBoth(uncommitted.close(), () -> {});
     }
 
     /** Completes when the ends of graphs that clients know are in the catalogue, or cannot be for now. */

@@ -64,7 +64,9 @@ final class CoordinationEntity extends SingletonEntity<CoordinationEvent, Coordi
         this.space = storage.backend().isShared()
                 ? SpaceGauge.unlimited()
                 : SpaceGauge.of(List.of(storage.journal()), storage.limits());
-        this.findsOnlyDead = Addresses.isAlone(context.getSystem()) && !lives.hasLived();
+        this.findsOnlyDead = Addresses.isAlone(context.getSystem())
+                && !lives.hasLived()
+                && !storage.backend().isShared();
     }
 
     static Behavior<CatalogueCommand> create(NodeSettings.Storage storage, Duration lease, EntityIncarnations lives) {

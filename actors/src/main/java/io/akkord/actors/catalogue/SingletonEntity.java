@@ -136,7 +136,7 @@ abstract class SingletonEntity<E, S> extends EventSourcedBehavior<CatalogueComma
 
     private void onRecovered(S state) {
         String name = lives.name();
-        damage = journal.replayed(lastSequenceNumber(context), Runnable::run);
+        damage = journal.replayed(lastSequenceNumber(context));
         if (lives.isDoubtful(journal)) {
             context.getLog().info("the {} is read once more, as this may pass: {}", name, damage);
             backlog.end(new End());

@@ -1,12 +1,12 @@
 package io.akkord.actors.client;
 
-import io.akkord.api.Results;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphDamagedException;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
+import io.akkord.api.Results;
 import io.akkord.api.TaskStatus;
 import io.akkord.api.internal.UnicodeText;
 import io.akkord.core.await.ExposedValues;
@@ -106,14 +106,19 @@ final class ClusterGraphHandle<T> implements GraphHandle<T>, OutputNames {
 
     @Override
     public CompletionStage<T> result() {
-        return UserFuture.of(fetch()); }
+        return UserFuture.of(fetch());
+    }
 
-/** Nothing can be attached here, so no thread is needed for callbacks. */
-@Override
-public T await() { return Results.await(fetch()); }
+    /** Nothing can be attached here, so no thread is needed for callbacks. */
+    @Override
+    public T await() {
+        return Results.await(fetch());
+    }
 
-private CompletionStage<T> fetch() {
-return outputNames().thenCompose(names -> Outputs.fetch(names, this::output)).thenApply(shape);
+    private CompletionStage<T> fetch() {
+        return outputNames()
+                .thenCompose(names -> Outputs.fetch(names, this::output))
+                .thenApply(shape);
     }
 
     @Override

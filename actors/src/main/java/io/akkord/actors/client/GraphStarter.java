@@ -1,7 +1,7 @@
 package io.akkord.actors.client;
 
-import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.access.StreamOwnership;
+import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.AkkordException;
@@ -96,19 +96,21 @@ final class GraphStarter {
     }
 
     private enum Purpose {
-/** The caller waits for the result. */
-CALL,
-/** The caller waits until the journal has the graph. */
-SUBMISSION,
-/** A submission of the tasks that the last release built. */
-FORMER_TASKS }
+        /** The caller waits for the result. */
+        CALL,
+        /** The caller waits until the journal has the graph. */
+        SUBMISSION,
+        /** A submission of the tasks that the last release built. */
+        FORMER_TASKS
+    }
 
-/** A graph that is on its way. */
+    /** A graph that is on its way. */
     private record Submitted<T>(GraphHandle<T> graph, CompletionStage<?> accepted, boolean hasFormerTasks) {}
 
     /** A name may belong to the graph that the last release built for the same program, which then continues. */
     private <T> GraphHandle<T> submit(Graph graph, GraphOptions options, Function<Map<String, Object>, T> shape) {
-        Submitted<T> submitted = start(graph, options, shape, Purpose.SUBMISSION); try {
+        Submitted<T> submitted = start(graph, options, shape, Purpose.SUBMISSION);
+        try {
             return accepted(submitted);
         } catch (GraphRejectedException refused) {
             if (!submitted.hasFormerTasks()) {
@@ -140,11 +142,14 @@ FORMER_TASKS }
     }
 
     private <T> Submitted<T> start(
-            Graph graph, GraphOptions options, Function<Map<String, Object>, T> shape, Purpose purpose) { boolean takesFormer = purpose == Purpose.FORMER_TASKS;
+            Graph graph, GraphOptions options, Function<Map<String, Object>, T> shape, Purpose purpose) {
+        boolean takesFormer = purpose == Purpose.FORMER_TASKS;
         GraphId id = asked(names.of(options, prefixOf(graph)));
         if (options.id().isPresent()) {
             wake(id);
-        } else if (Addresses.isAlone(gateway.system())) { gateway.tell(id.value(), new GraphCommand.NewGraph(purpose == Purpose.CALL)); }
+        } else if (Addresses.isAlone(gateway.system())) {
+            gateway.tell(id.value(), new GraphCommand.NewGraph(purpose == Purpose.CALL));
+        }
         ValueEncoder encoder = encoderOf(id);
         GraphCompiler compiler = new GraphCompiler(encoder, options, takesFormer);
         GraphSegment segment = compiler.extend(graph.outputs());

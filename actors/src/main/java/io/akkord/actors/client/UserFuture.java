@@ -39,7 +39,7 @@ final class UserFuture<T> extends CompletableFuture<T> {
             }
         });
         // Nothing can be attached yet, so an answer that is already there needs no other thread.
-outcome.whenCompleteAsync(this::follow, outcome.isDone() ? Runnable::run : CALLBACKS);
+        outcome.whenCompleteAsync(this::follow, outcome.isDone() ? Runnable::run : CALLBACKS);
     }
 
     static <T> CompletionStage<T> of(CompletionStage<T> answer) {

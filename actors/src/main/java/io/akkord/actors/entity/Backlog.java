@@ -23,9 +23,9 @@ import org.jspecify.annotations.Nullable;
 public final class Backlog<C> extends BehaviorInterceptor<C, C> {
 
     /** After so many commands in one turn, other actors get the thread. */
-private static final int MOST_AT_ONCE = 64;
+    private static final int MOST_AT_ONCE = 64;
 
-private final ActorRef<C> self;
+    private final ActorRef<C> self;
     private final C next;
     private final Deque<C> waiting = new ArrayDeque<>();
     private boolean busy = true;
@@ -101,10 +101,11 @@ private final ActorRef<C> self;
 
     private Behavior<C> handOver(TypedActorContext<C> context, C command, ReceiveTarget<C> target) {
         Behavior<C> after = target.apply(context, command);
-// A command that has recorded nothing leaves the entity's behavior as it was, so the next one can follow at once.
-for (int count = 1; count < MOST_AT_ONCE && !busy && !waiting.isEmpty() && Behavior.isAlive(after); count++) {
-after = target.apply(context, waiting.remove());
-}
+        // A command that has recorded nothing leaves the entity's behavior as it was, so the next one can follow at
+        // once.
+        for (int count = 1; count < MOST_AT_ONCE && !busy && !waiting.isEmpty() && Behavior.isAlive(after); count++) {
+            after = target.apply(context, waiting.remove());
+        }
         askNext();
         return after;
     }

@@ -73,15 +73,23 @@ public final class IndexEntry {
     /** A record that was found is looked up again for each command, because a deletion does not tell the supervisor. */
     private boolean isFree;
 
+    /** @param isNew whether the journal is known to have nothing of the graph */
     public IndexEntry(
-            ActorContext<GraphCommand> context, Backlog<GraphCommand> backlog, GraphId id, NodeSettings settings) {
+            ActorContext<GraphCommand> context,
+            Backlog<GraphCommand> backlog,
+            GraphId id,
+            NodeSettings settings,
+            boolean isNew) {
         this.context = context;
         this.backlog = backlog;
         this.id = id;
         this.index = JournalIndex.of(context.getSystem());
         this.settings = settings;
         this.retention = settings.coordinator().retention();
-        this.isFree = !UserNames.mayBe(id);
+        this.isFree = isNew || !UserNames.mayBe(id);
+        if (isNew) {
+            index.expectNew(id);
+        }
     }
 
     /** For a command to a graph that has no history: answers it if the name is taken all the same. */
@@ -183,7 +191,10 @@ public final class IndexEntry {
     private Step await(GraphCommand command, Function<Optional<StoredName>, Step> then) {
         CompletableFuture<Optional<StoredName>> answer = asked;
         if (answer == null) {
-            answer = lookUp().toCompletableFuture().orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            answer = lookUp().toCompletableFuture();
+            if (settings.storage().backend().isShared()) {
+                answer = answer.orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            }
             asked = answer;
             backlog.repeatAfter(answer, command);
             return Step.NOTHING;

@@ -50,6 +50,14 @@ public final class RestingSupervisor {
      */
     public record Node(NodeSettings settings, SpaceGauge space, GraphPruner pruner, Supplier<Optional<String>> pause) {}
 
+    /** Starts the supervisor. */
+    public interface Start {
+        /** @param isNew whether the journal is known to have nothing of the graph */
+        Behavior<GraphCommand> behavior(boolean isNew);
+    }
+
+    private record Checked(boolean isNew) implements GraphCommand.Local {}
+
     private record LookedUp(Optional<RestingGraph> graph) implements GraphCommand.Local {}
 
     private record Pruned(boolean isGone) implements GraphCommand.Local {}
@@ -58,7 +66,7 @@ public final class RestingSupervisor {
     private final ActorSystem<?> system;
     private final StashBuffer<GraphCommand> held;
     private final GraphCommand stop;
-    private final Behavior<GraphCommand> supervisor;
+    private final Start supervisor;
     private final GraphId id;
     private final Node node;
 
@@ -66,7 +74,7 @@ public final class RestingSupervisor {
             ActorContext<GraphCommand> context,
             StashBuffer<GraphCommand> held,
             GraphCommand stop,
-            Behavior<GraphCommand> supervisor,
+            Start supervisor,
             GraphId id,
             Node node) {
         this.context = context;
@@ -83,8 +91,7 @@ public final class RestingSupervisor {
      *
      * @param stop the command that ends the supervisor
      */
-    public static Behavior<GraphCommand> before(
-            Behavior<GraphCommand> supervisor, GraphCommand stop, GraphId id, Node node) {
+    public static Behavior<GraphCommand> before(Start supervisor, GraphCommand stop, GraphId id, Node node) {
         return Behaviors.setup(context -> Behaviors.withStash(
                 Integer.MAX_VALUE,
                 held -> new RestingSupervisor(context, held, stop, supervisor, id, node).idle(Optional.empty())));
@@ -107,12 +114,34 @@ public final class RestingSupervisor {
             }
             held.stash(command);
             if (!isQuestion(command)) {
-                return held.unstashAll(supervisor);
+                return mayBegin(command) ? checkIfNew() : start(command instanceof GraphCommand.NewGraph);
             }
             context.pipeToSelf(
                     lookUp().toCompletableFuture().orTimeout(PATIENCE_SECONDS, TimeUnit.SECONDS),
                     (found, error) -> new LookedUp(error == null ? found : Optional.empty()));
             return lookingUp();
+        });
+    }
+
+    private Behavior<GraphCommand> start(boolean isNew) {
+        return held.unstashAll(supervisor.behavior(isNew));
+    }
+
+    private boolean mayBegin(GraphCommand command) {
+        return (command instanceof GraphCommand.SubmitGraph || command instanceof GraphCommand.GetStatus)
+                && node.settings().storage().backend().isShared();
+    }
+
+    /** One round trip to the database replaces the three of a recovery that finds nothing. */
+    private Behavior<GraphCommand> checkIfNew() {
+        context.pipeToSelf(
+                JournalIndex.of(system).isUnused(id), (isNew, error) -> new Checked(Boolean.TRUE.equals(isNew)));
+        return Behaviors.receiveMessage(command -> {
+            if (command instanceof Checked checked) {
+                return start(checked.isNew());
+            }
+            held.stash(command);
+            return Behaviors.same();
         });
     }
 
@@ -178,7 +207,7 @@ public final class RestingSupervisor {
                 held.stash(command);
                 return Behaviors.same();
             }
-            return answer.graph().isEmpty() ? held.unstashAll(supervisor) : resume(answer.graph());
+            return answer.graph().isEmpty() ? start(false) : resume(answer.graph());
         });
     }
 
@@ -209,13 +238,13 @@ public final class RestingSupervisor {
         List<GraphCommand> later = takeHeld();
         held.stash(first);
         later.forEach(held::stash);
-        return held.unstashAll(supervisor);
+        return start(false);
     }
 
     /** Answers the questions that were held back, unless something else was asked for too. */
     private Behavior<GraphCommand> resume(Optional<RestingGraph> known) {
         if (held.anyMatch(each -> known.isEmpty() || !isQuestion(each))) {
-            return held.unstashAll(supervisor);
+            return start(false);
         }
         known.ifPresent(graph -> takeHeld().forEach(question -> answer(question, graph)));
         context.setReceiveTimeout(LINGER, stop);

@@ -1,9 +1,9 @@
 package io.akkord.actors.inline;
 
-import java.util.Optional;
 import io.akkord.core.supervisor.event.GraphEvent;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** Where inline results are read from when they are needed again: the journal, or memory if there is none. */
@@ -15,8 +15,10 @@ public interface InlineResults {
     /** Reads the results of tasks; {@code eventNumbers} has the event of each. Any thread completes the answer. */
     CompletionStage<Values> read(int[] tasks, long[] eventNumbers);
 
-/** A result that was recorded a moment ago and is at hand; empty if it has to be {@linkplain #read read}. */
-default Optional<byte[]> recent(int task, long eventNumber) { return Optional.empty(); }
+    /** A result that was recorded a moment ago and is at hand; empty if it has to be {@linkplain #read read}. */
+    default Optional<byte[]> recent(int task, long eventNumber) {
+        return Optional.empty();
+    }
 
     /** Events have been recorded, the first under this number. */
     void recorded(List<GraphEvent> events, long firstNumber);

@@ -140,13 +140,13 @@ public final class JournalInlineResults implements InlineResults {
     }
 
     @Override
-public Optional<byte[]> recent(int task, long eventNumber) {
-Map<Integer, byte[]> found = new HashMap<>();
-recent.getOrDefault(eventNumber, InlineBatch.NONE).collect(Set.of(task), found);
-return Optional.ofNullable(found.get(task));
-}
+    public Optional<byte[]> recent(int task, long eventNumber) {
+        Map<Integer, byte[]> found = new HashMap<>();
+        recent.getOrDefault(eventNumber, InlineBatch.NONE).collect(Set.of(task), found);
+        return Optional.ofNullable(found.get(task));
+    }
 
-@Override
+    @Override
     public void recorded(List<GraphEvent> events, long firstNumber) {
         for (int i = 0; i < events.size(); i++) {
             InlineBatch batch = InlineBatch.of(events.get(i));

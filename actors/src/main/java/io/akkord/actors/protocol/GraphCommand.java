@@ -218,12 +218,12 @@ public sealed interface GraphCommand {
     record GetStored(String key, ActorRef<ClientReply> replyTo) implements GraphCommand, OfClient {}
 
     /**
- * From a session in no cluster, before all else: it has just made up this id, so the journal has nothing of it.
- *
- * @param isCall whether the caller waits for the result anyway, so that the acknowledgement needs no commit of its own
- */
-record NewGraph(boolean isCall) implements Local {}
+     * From a session in no cluster, before all else: it has just made up this id, so the journal has nothing of it.
+     *
+     * @param isCall whether the caller waits for the result anyway, so that the acknowledgement needs no commit of its own
+     */
+    record NewGraph(boolean isCall) implements Local {}
 
-/** Messages that stay on the node. */
+    /** Messages that stay on the node. */
     non-sealed interface Local extends GraphCommand {}
 }

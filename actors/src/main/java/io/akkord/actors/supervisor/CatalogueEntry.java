@@ -1,6 +1,5 @@
 package io.akkord.actors.supervisor;
 
-import io.akkord.core.supervisor.event.GraphEvent;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.connection.DirectConnections;
@@ -14,6 +13,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.StandingGraphs;
 import io.akkord.core.space.SpaceLevel;
 import io.akkord.core.supervisor.GraphScheduler;
+import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphView;
 import java.util.ArrayList;
 import java.util.List;
@@ -168,14 +168,14 @@ final class CatalogueEntry {
     }
 
     /** These events have ended the graph. If they have submitted it too, the catalogue must hear of it in order to prune it. */
-void ended(List<GraphEvent> events) {
-if (!entered && !id.isTransient() && events.stream().anyMatch(GraphEvent.GraphSubmitted.class::isInstance)) {
-catalogue.tell(new CatalogueCommand.EnterGraph(id.value(), nobody));
-}
-leave();
-}
+    void ended(List<GraphEvent> events) {
+        if (!entered && !id.isTransient() && events.stream().anyMatch(GraphEvent.GraphSubmitted.class::isInstance)) {
+            catalogue.tell(new CatalogueCommand.EnterGraph(id.value(), nobody));
+        }
+        leave();
+    }
 
-/** The end is recorded: nobody needs to wake the graph, so who still waits for its entry has what it waits for. */
+    /** The end is recorded: nobody needs to wake the graph, so who still waits for its entry has what it waits for. */
     private void leave() {
         acceptWaiting();
         if (!left && !space.isAtLeast(SpaceLevel.NO_WRITES)) {

@@ -37,12 +37,12 @@ final class ClientRequests {
     private final Map<Long, Optional<String>> resolutions = new HashMap<>();
 
     /** The acknowledgements that wait for a commit without asking for one. */
-private final List<Runnable> deferred = new ArrayList<>();
+    private final List<Runnable> deferred = new ArrayList<>();
 
-private boolean isCall;
-private long recordedEvent;
+    private boolean isCall;
+    private long recordedEvent;
 
-ClientRequests(
+    ClientRequests(
             GraphId id,
             GraphScheduler scheduler,
             ResultReplies results,
@@ -58,7 +58,8 @@ ClientRequests(
         this.entry = entry;
         this.space = space;
         this.explanations = explanations;
-        this.askDecide = askDecide; this.recordedEvent = scheduler.lastEvent();
+        this.askDecide = askDecide;
+        this.recordedEvent = scheduler.lastEvent();
     }
 
     /** Takes a command of a client; false if it is none. */
@@ -85,9 +86,7 @@ ClientRequests(
         }
         if (command instanceof GraphCommand.GetTasks get) {
             clients.asked(AwakeClock.nanoTime());
-            reply(
-                    get.replyTo(),
-                    new ClientReply.TaskStates(scheduler.progress().page(get.from())));
+            reply(get.replyTo(), new ClientReply.TaskStates(scheduler.progress().page(get.from())));
             return true;
         }
         if (command instanceof GraphCommand.ExplainTask explain) {
@@ -108,18 +107,24 @@ ClientRequests(
         return false;
     }
 
-    private boolean isAhead() { return scheduler.lastEvent() != recordedEvent; }
+    private boolean isAhead() {
+        return scheduler.lastEvent() != recordedEvent;
+    }
 
-/** While the disk is too full for a commit, a graph that has not ended must still be able to say so. */
-private boolean mayTell() {
-return !isAhead() || (space.isAtLeast(SpaceLevel.NO_WRITES) && !scheduler.isEnded());
-}
+    /** While the disk is too full for a commit, a graph that has not ended must still be able to say so. */
+    private boolean mayTell() {
+        return !isAhead() || (space.isAtLeast(SpaceLevel.NO_WRITES) && !scheduler.isEnded());
+    }
 
-private void reply(ActorRef<ClientReply> client, ClientReply reply) {
-if (mayTell()) { lines.send(client, reply); } else { afterRecord(() -> lines.send(client, reply)); }
-}
+    private void reply(ActorRef<ClientReply> client, ClientReply reply) {
+        if (mayTell()) {
+            lines.send(client, reply);
+        } else {
+            afterRecord(() -> lines.send(client, reply));
+        }
+    }
 
-private ClientReply.Status status() {
+    private ClientReply.Status status() {
         return new ClientReply.Status(scheduler.status(id));
     }
 
@@ -169,7 +174,9 @@ private ClientReply.Status status() {
         if (hasNoRoom(command)) {
             return true;
         }
-        if (command instanceof GraphCommand.NewGraph announced) { isCall = announced.isCall(); } else if (command instanceof GraphCommand.SubmitPart part) {
+        if (command instanceof GraphCommand.NewGraph announced) {
+            isCall = announced.isCall();
+        } else if (command instanceof GraphCommand.SubmitPart part) {
             int next = scheduler.part(part.sequence(), part.index(), part.bytes());
             afterRecord(() -> lines.send(part.replyTo(), new ClientReply.PartTaken(next)));
         } else if (command instanceof GraphCommand.SubmitGraph submit) {
@@ -182,8 +189,11 @@ private ClientReply.Status status() {
                     System.currentTimeMillis(),
                     submit.life());
             if (isCall && reception.equals(SubmissionReply.of(Optional.empty()))) {
-deferred.add(() -> entry.accept(submit.replyTo())); askDecide.run();
-} else { answer(reception, submit.replyTo(), () -> entry.accept(submit.replyTo())); }
+                deferred.add(() -> entry.accept(submit.replyTo()));
+                askDecide.run();
+            } else {
+                answer(reception, submit.replyTo(), () -> entry.accept(submit.replyTo()));
+            }
         } else if (command instanceof GraphCommand.ExtendGraph extend) {
             scheduler.part(extend.sequence(), extend.parts() - 1, extend.lastPart());
             answer(
@@ -307,11 +317,16 @@ deferred.add(() -> entry.accept(submit.replyTo())); askDecide.run();
         askDecide.run();
     }
 
-    boolean owesAnswer() { return !afterRecord.isEmpty(); }
+    boolean owesAnswer() {
+        return !afterRecord.isEmpty();
+    }
 
-/** What was decided is recorded: answers who waited for that. */
+    /** What was decided is recorded: answers who waited for that. */
     void recorded(boolean news) {
-        recordedEvent = scheduler.lastEvent(); afterRecord.addAll(deferred); deferred.clear(); List<Runnable> replies = List.copyOf(afterRecord);
+        recordedEvent = scheduler.lastEvent();
+        afterRecord.addAll(deferred);
+        deferred.clear();
+        List<Runnable> replies = List.copyOf(afterRecord);
         afterRecord.clear();
         replies.forEach(Runnable::run);
         if (news && clients.hasWaiting()) {
@@ -321,7 +336,9 @@ deferred.add(() -> entry.accept(submit.replyTo())); askDecide.run();
 
     /** Tells watchers what has changed. */
     void publish() {
-        if (clients.hasWatchers() && mayTell()) { clients.publish(scheduler.status(id), AwakeClock.nanoTime()); }
+        if (clients.hasWatchers() && mayTell()) {
+            clients.publish(scheduler.status(id), AwakeClock.nanoTime());
+        }
     }
 
     long nanosSinceSeen() {

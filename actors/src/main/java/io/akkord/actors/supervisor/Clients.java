@@ -86,9 +86,11 @@ final class Clients {
         return true;
     }
 
-    boolean hasWatchers() { return !watchers.isEmpty(); }
+    boolean hasWatchers() {
+        return !watchers.isEmpty();
+    }
 
-boolean hasWaiting() {
+    boolean hasWaiting() {
         return !waiting.isEmpty();
     }
 }

@@ -1,22 +1,23 @@
 package io.akkord.actors.supervisor;
 
-import io.akkord.actors.membership.Addresses;
-import java.util.ArrayList;
-import io.akkord.core.supervisor.decision.Decision;
-import io.akkord.core.space.SpaceLevel;
-import io.akkord.api.GraphId;
-import io.akkord.actors.entity.UncommittedEvents;
 import akka.actor.Cancellable;
-import io.akkord.core.supervisor.RunAhead;
-import java.util.List;
-import io.akkord.actors.protocol.GraphCommand;
 import akka.actor.typed.javadsl.ActorContext;
-import io.akkord.persistence.chain.ChainPosition;
-import org.jspecify.annotations.Nullable;
+import io.akkord.actors.entity.UncommittedEvents;
 import io.akkord.actors.inline.InlineResults;
-import io.akkord.persistence.chain.ChainedJournal;
+import io.akkord.actors.membership.Addresses;
+import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.api.GraphId;
+import io.akkord.core.space.SpaceLevel;
+import io.akkord.core.supervisor.RunAhead;
+import io.akkord.core.supervisor.decision.Decision;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
+import io.akkord.persistence.chain.ChainPosition;
+import io.akkord.persistence.chain.ChainedJournal;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Keeps uncommitted events from being seen outside. Every command passes this gate. While the state is ahead of the journal, only the
  * commands that are listed here are handled; any other one has the events committed first. It also holds the events of the decisions
@@ -37,38 +38,43 @@ final class CommitGate {
     private final List<ChainPosition> attempts = new ArrayList<>();
     private ChainPosition committed;
     private long committedEvent;
+    private boolean isCounted;
     private @Nullable Cancellable deadline;
 
-    /** For a state that has just been replayed. */
-    CommitGate(ActorContext<GraphCommand> context, Environment environment, GraphId id, GraphState state, ChainedJournal<?> journal, InlineResults inline) {
-        this.context = context; this.environment = environment; this.id = id; this.state = state; this.journal = journal; this.inline = inline;
+    /** For a state that has just been replayed, to which it applies the events that its predecessor held. */
+    CommitGate(
+            ActorContext<GraphCommand> context,
+            Environment environment,
+            GraphId id,
+            GraphState state,
+            ChainedJournal<?> journal,
+            InlineResults inline) {
+        this.context = context;
+        this.environment = environment;
+        this.id = id;
+        this.state = state;
+        this.journal = journal;
+        this.inline = inline;
         this.ahead = new RunAhead(state.view());
         this.committed = journal.head();
         this.committedEvent = state.view().eventNumber();
+        environment.uncommitted().remove(id).ifPresent(this::inherit);
     }
 
-    /**
-     * Applies the events that an earlier supervisor of this process could not commit.
-     *
-     * @return false if they are lost, because the history has changed in another way
-     */
-    boolean inherit() {
-        UncommittedEvents.Entry left = environment.uncommitted().remove(id).orElse(null);
-        if (left == null) { return true; }
-        if (!left.after().equals(committed)) {
-            return left.attempts().contains(committed) || !state.view().isSubmitted() || left.life() != state.view().life();
+    /** Applies the events that an earlier supervisor of this process could not commit, if the history still ends before them. */
+    private void inherit(UncommittedEvents.Entry left) {
+        if (left.after().equals(committed)) {
+            attempts.addAll(left.attempts());
+            left.events().forEach(state::apply);
+            ahead.hold(left.events());
+        } else if (!left.attempts().contains(committed)) {
+            environment.uncommitted().lost(id);
         }
-        attempts.addAll(left.attempts());
-        left.events().forEach(state::apply);
-        ahead.hold(left.events());
-        return true;
     }
 
     /** Whether a command may be handled now. Those that pass in any case have no answer, or {@link ClientRequests} delays it. */
     boolean admits(GraphCommand command) {
-        return state.view().eventNumber() == committedEvent
-                || isOfWork(command)
-                || sharesCommit(command);
+        return state.view().eventNumber() == committedEvent || isOfWork(command) || sharesCommit(command);
     }
 
     private static boolean isOfWork(GraphCommand command) {
@@ -98,10 +104,14 @@ final class CommitGate {
                 && attempts.isEmpty()
                 && Addresses.isAlone(context.getSystem())
                 && ahead.allows(decision)
-                && !environment.space().isAtLeast(SpaceLevel.NO_DISPATCH);
+                && !environment.space().isAtLeast(SpaceLevel.NO_DISPATCH)
+                && (isCounted || environment.uncommitted().beginHolding());
         if (holds) {
+            isCounted = true;
             ahead.hold(decision.events());
-            if (deadline == null) { deadline = context.scheduleOnce(RunAhead.LIMIT, context.getSelf(), new Due()); }
+            if (deadline == null) {
+                deadline = context.scheduleOnce(RunAhead.LIMIT, context.getSelf(), new Due());
+            }
         }
         return holds;
     }
@@ -116,6 +126,7 @@ final class CommitGate {
     void committed(List<GraphEvent> events) {
         ahead.committed();
         attempts.clear();
+        endHolding();
         inline.recorded(events, committed.number() + 1);
         committed = journal.head();
         committedEvent = state.view().eventNumber();
@@ -123,14 +134,27 @@ final class CommitGate {
 
     /** Leaves the held events to the next supervisor. */
     void stop() {
+        endHolding();
         cancelDeadline();
         if (ahead.isHolding()) {
             attempts.add(journal.head());
-            environment.uncommitted().put(id, new UncommittedEvents.Entry(state.view().life(), committed, ahead.held(), List.copyOf(attempts)));
+            environment
+                    .uncommitted()
+                    .put(id, new UncommittedEvents.Entry(committed, ahead.held(), List.copyOf(attempts)));
+        }
+    }
+
+    private void endHolding() {
+        if (isCounted) {
+            isCounted = false;
+            environment.uncommitted().endHolding();
         }
     }
 
     private void cancelDeadline() {
-        if (deadline != null) { deadline.cancel(); deadline = null; }
+        if (deadline != null) {
+            deadline.cancel();
+            deadline = null;
+        }
     }
 }

@@ -1,7 +1,7 @@
 package io.akkord.actors.supervisor;
 
-import io.akkord.actors.entity.UncommittedEvents;
 import akka.actor.typed.ActorRef;
+import io.akkord.actors.entity.UncommittedEvents;
 import io.akkord.actors.errand.CheckpointOperations;
 import io.akkord.actors.index.GraphPruner;
 import io.akkord.actors.membership.LatestWorkers;
@@ -40,7 +40,8 @@ public record Environment(
         int transferPort,
         IdleSupervisorRetention lingering,
         UnreadableJournals unreadable,
-        SupersededEpochs lives, UncommittedEvents uncommitted,
+        SupersededEpochs lives,
+        UncommittedEvents uncommitted,
         AbandonedGraphs leftovers,
         SpaceGauge space,
         CheckpointOperations chores,

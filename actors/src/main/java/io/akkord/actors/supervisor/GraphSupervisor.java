@@ -1,8 +1,6 @@
 package io.akkord.actors.supervisor;
 
-import java.util.Objects;
 import akka.actor.typed.Behavior;
-import akka.actor.typed.DispatcherSelector;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.Behaviors;
@@ -46,8 +44,8 @@ import io.akkord.persistence.schema.EventSchema;
 import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.persistence.store.GraphHistories;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -69,14 +67,16 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
     private final Environment environment;
     private final GraphId id;
     private final ChainedJournal<GraphEvent> journal;
+    private final boolean isNew;
     private final GraphErasure erasure;
     private final IndexEntry entry;
     private final Snapshots snapshots;
-    private final Executor disk;
+
     private final InlineResults inline;
     private final JournalMeter meter;
     private @Nullable SupervisorShell shell;
-    private @Nullable CommitGate gate; private Optional<Damage> damage = Optional.empty();
+    private @Nullable CommitGate gate;
+    private Optional<Damage> damage = Optional.empty();
 
     /** The state includes events that the journal will never have, so no snapshot may be taken of it. */
     private boolean abandoned;
@@ -87,7 +87,8 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
             TimerScheduler<GraphCommand> timers,
             Environment environment,
             String graphId,
-            ChainedJournal<GraphEvent> journal) {
+            ChainedJournal<GraphEvent> journal,
+            boolean isNew) {
         super(persistenceId(graphId));
         this.context = context;
         this.backlog = backlog;
@@ -95,7 +96,8 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
         this.environment = environment;
         this.id = new GraphId(graphId);
         this.journal = journal;
-        this.disk = context.getSystem().dispatchers().lookup(DispatcherSelector.blocking());
+        this.isNew = isNew;
+
         this.inline = new JournalInlineResults(
                 context.getSystem(),
                 persistenceId(graphId).id(),
@@ -104,7 +106,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
                 context,
                 persistenceId(graphId).id(),
                 new SnapshotRule(environment.settings().coordinator().snapshotEvery()));
-        this.entry = new IndexEntry(context, backlog, id, environment.settings());
+        this.entry = new IndexEntry(context, backlog, id, environment.settings(), isNew);
         this.erasure = new GraphErasure(context, id, journal, environment, entry);
         this.meter = new JournalMeter(context.getSystem());
     }
@@ -115,10 +117,12 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
 
     /** The behavior of one graph's entity. */
     public static Behavior<GraphCommand> create(String graphId, Environment environment) {
-        return create(graphId, environment, GraphEventSchema.INSTANCE);
+        return create(graphId, environment, GraphEventSchema.INSTANCE, false);
     }
 
-    static Behavior<GraphCommand> create(String graphId, Environment environment, EventSchema<GraphEvent> schema) {
+    /** @param isNew whether the journal is known to have nothing of the graph, so that nothing is read */
+    static Behavior<GraphCommand> create(
+            String graphId, Environment environment, EventSchema<GraphEvent> schema, boolean isNew) {
         if (environment.lives().isAside(graphId)) {
             return SupersededEpochs.standingAside();
         }
@@ -126,7 +130,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
                 .unreadable()
                 .recent(graphId)
                 .map(damage -> UnreadableJournals.refusing(graphId, damage))
-                .orElseGet(() -> readable(graphId, environment, schema));
+                .orElseGet(() -> readable(graphId, environment, schema, isNew));
     }
 
     /** Ends a supervisor that is to begin elsewhere. */
@@ -135,23 +139,33 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
     }
 
     private static Behavior<GraphCommand> readable(
-            String graphId, Environment environment, EventSchema<GraphEvent> schema) {
+            String graphId, Environment environment, EventSchema<GraphEvent> schema, boolean isNew) {
         return Behaviors.setup(context -> {
             Backlog<GraphCommand> backlog = new Backlog<>(GraphCommand.class, context.getSelf(), new Next());
-            Behavior<GraphCommand> supervisor = Behaviors.withTimers(timers -> new GraphSupervisor(context, backlog, timers, environment, graphId,
-EntityJournals.open(environment.settings().storage(), persistenceId(graphId).id(), schema, environment.lives().ends()))
-.withoutPublishing());
+            Behavior<GraphCommand> supervisor = Behaviors.withTimers(timers -> new GraphSupervisor(
+                            context,
+                            backlog,
+                            timers,
+                            environment,
+                            graphId,
+                            EntityJournals.open(
+                                    environment.settings().storage(),
+                                    persistenceId(graphId).id(),
+                                    schema,
+                                    environment.lives().ends()),
+                            isNew)
+                    .withoutPublishing());
             return Behaviors.intercept(() -> backlog, supervisor);
         });
     }
 
     /** Akka would publish each event on its event stream, where nobody listens. */
-@SuppressWarnings("unchecked") // Scala declares it as a behavior in a way that Java does not see.
-private Behavior<GraphCommand> withoutPublishing() {
-return (Behavior<GraphCommand>) createEventSourcedBehavior().withEventPublishing(false);
-}
+    @SuppressWarnings("unchecked") // Scala declares it as a behavior in a way that Java does not see.
+    private Behavior<GraphCommand> withoutPublishing() {
+        return (Behavior<GraphCommand>) createEventSourcedBehavior().withEventPublishing(false);
+    }
 
-@Override
+    @Override
     public GraphState emptyState() {
         return new GraphState();
     }
@@ -253,21 +267,24 @@ return (Behavior<GraphCommand>) createEventSourcedBehavior().withEventPublishing
         meter.writes();
         return Effect().persist(events).thenRun(recorded -> {
             meter.committed();
-            journal.committed(); Objects.requireNonNull(gate).committed(events);
+            journal.committed();
+            Objects.requireNonNull(gate).committed(events);
             then.accept(recorded);
             backlog.end();
         });
     }
 
-    private Effect<GraphEvent, GraphState> atGate(SupervisorShell live, CommitGate commits, GraphState state, GraphCommand command) {
-if (!commits.admits(command) && commits.mayCommit()) {
-backlog.putBack(List.of(command));
-return commit(live, commits.withHeld(live.decide()));
-}
-return command instanceof CommitGate.Due ? Effect().none() : onCommand(live, commits, state, command);
-}
+    private Effect<GraphEvent, GraphState> atGate(
+            SupervisorShell live, CommitGate commits, GraphState state, GraphCommand command) {
+        if (!commits.admits(command) && commits.mayCommit()) {
+            backlog.putBack(List.of(command));
+            return commit(live, commits.withHeld(live.decide()));
+        }
+        return command instanceof CommitGate.Due ? Effect().none() : onCommand(live, commits, state, command);
+    }
 
-private Effect<GraphEvent, GraphState> onCommand(SupervisorShell live, CommitGate commits, GraphState state, GraphCommand command) {
+    private Effect<GraphEvent, GraphState> onCommand(
+            SupervisorShell live, CommitGate commits, GraphState state, GraphCommand command) {
         if (command instanceof GraphCommand.PruneGraph prune) {
             return onPrune(live, state, prune);
         }
@@ -289,21 +306,21 @@ private Effect<GraphEvent, GraphState> onCommand(SupervisorShell live, CommitGat
             return Effect().stop();
         }
         Decision decision = live.decide();
-if (!live.owesAnswer() && commits.holds(decision)) {
-live.instruct(decision);
-return Effect().none();
-}
-return commit(live, commits.withHeld(decision));
-}
+        if (!live.owesAnswer() && commits.holds(decision)) {
+            live.instruct(decision);
+            return Effect().none();
+        }
+        return commit(live, commits.withHeld(decision));
+    }
 
-private Effect<GraphEvent, GraphState> commit(SupervisorShell live, Decision decision) {
+    private Effect<GraphEvent, GraphState> commit(SupervisorShell live, Decision decision) {
         if (decision.events().isEmpty()) {
             live.carryOut(decision);
             return Effect().none();
         }
         return record(live, decision, recorded -> {
             environment.lives().lives(id.value(), recorded.epoch());
-            
+
             erasure.undoRetirement(recorded.view());
             live.carryOut(decision);
             if (recorded.view().passivation().isPresent()) {
@@ -315,7 +332,7 @@ private Effect<GraphEvent, GraphState> commit(SupervisorShell live, Decision dec
     /** Of a graph that begins there is no snapshot, and to look for one takes as long as to read the journal. */
     @Override
     public Recovery recovery() {
-        return journal.mayHaveSnapshot()
+        return !isNew && journal.mayHaveSnapshot()
                 ? super.recovery()
                 : Recovery.withSnapshotSelectionCriteria(SnapshotSelectionCriteria.none());
     }
@@ -348,7 +365,7 @@ private Effect<GraphEvent, GraphState> commit(SupervisorShell live, Decision dec
         backlog.end();
         meter.replayed();
         journal.identifyBy(state.view()::life);
-        Optional<Damage> finding = journal.replayed(lastSequenceNumber(context), disk);
+        Optional<Damage> finding = journal.replayed(lastSequenceNumber(context));
         if (environment.unreadable().isDoubtful(journal)) {
             context.getLog().info("graph {} is read once more, as this may pass: {}", id, finding);
             return;
@@ -372,20 +389,19 @@ private Effect<GraphEvent, GraphState> commit(SupervisorShell live, Decision dec
         damage.ifPresent(found -> meter.damaged());
         damage.ifPresentOrElse(found -> context.getLog().error("graph {} is damaged: {}", id, found), () -> {
             erasure.continueEpochs(state);
+            environment.lives().lives(id.value(), state.epoch());
             gate = new CommitGate(context, environment, id, state, journal, inline);
-environment.lives().lives(id.value(), state.epoch());
-boolean isWhole = gate.inherit();
-shell = new SupervisorShell(context, timers, environment, id, state, inline);
-tellLoss(shell, !isWhole || latest > state.epoch(), latest);
+            shell = new SupervisorShell(context, timers, environment, id, state, inline);
+            tellLoss(shell, state.epoch(), latest);
             shell.start();
         });
     }
 
     /** Whoever knows a later epoch than the journal, which has every epoch before anybody hears of it, knows of a loss. */
-    private void tellLoss(SupervisorShell live, boolean isKnownLost, long latest) {
+    private void tellLoss(SupervisorShell live, long recorded, long latest) {
         Optional<KnownEnds.Loss> loss = journal.loss();
         // A history of which nothing is left may have been pruned on another node.
-        if ((loss.isPresent() && journal.head().number() > 0) || isKnownLost) {
+        if ((loss.isPresent() && journal.head().number() > 0) || latest > recorded) {
             live.endLost(
                     latest,
                     new GraphEvent.EventsLost(
@@ -411,7 +427,10 @@ tellLoss(shell, !isWhole || latest > state.epoch(), latest);
         if (shell != null) {
             shell.stop();
         }
-        if (gate != null) { gate.stop(); } meter.stop();
+        if (gate != null) {
+            gate.stop();
+        }
+        meter.stop();
         journal.close();
     }
 

@@ -1,6 +1,5 @@
 package io.akkord.actors.supervisor;
 
-import java.util.Optional;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.connection.DirectConnections;
@@ -13,6 +12,7 @@ import io.akkord.core.supervisor.GraphScheduler;
 import io.akkord.core.supervisor.status.TaskResult;
 import io.akkord.persistence.schema.SchemaException;
 import java.util.BitSet;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** Answers clients who want results. */
@@ -97,10 +97,11 @@ final class ResultReplies {
 
     private void read(int task, long event, ActorRef<ClientReply> client) {
         Optional<byte[]> recent = inline.recent(task, event);
-if (recent.isPresent()) {
-DirectConnections.get(context.getSystem()).send(client, new ClientReply.ResultInline(recent.get()));
-return; }
-context.pipeToSelf(
+        if (recent.isPresent()) {
+            DirectConnections.get(context.getSystem()).send(client, new ClientReply.ResultInline(recent.get()));
+            return;
+        }
+        context.pipeToSelf(
                 inline.read(new int[] {task}, new long[] {event}),
                 (values, error) -> values == null
                         ? new SupervisorMessage.ResultUnreadable(String.valueOf(error), isDamage(error), client)

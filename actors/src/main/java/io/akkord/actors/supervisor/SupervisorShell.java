@@ -141,7 +141,10 @@ final class SupervisorShell {
      */
     private void begin() {
         scheduler.start(Addresses.of(context.getSystem()), System.currentTimeMillis(), AwakeClock.nanoTime());
-        cutting.start(); if (scheduler.isBegun() || scheduler.isEnded()) { askDecide(); }
+        cutting.start();
+        if (scheduler.isBegun() || scheduler.isEnded()) {
+            askDecide();
+        }
     }
 
     /** If it ends before its graph, the catalogue, which wakes it elsewhere, need not find out. */
@@ -209,9 +212,12 @@ final class SupervisorShell {
         }
         onActivity();
         links.receive(workerId, epoch, registration, number, payload, acknowledged, scheduler::received);
-if (number == 0) {
-// A bare acknowledgement only makes room on its link.
-links.flush(); } else { askDecide(); }
+        if (number == 0) {
+            // A bare acknowledgement only makes room on its link.
+            links.flush();
+        } else {
+            askDecide();
+        }
     }
 
     private boolean onOwn(SupervisorMessage message) {
@@ -375,10 +381,12 @@ links.flush(); } else { askDecide(); }
     }
 
     /** Whether a client waits for the next commit. */
-boolean owesAnswer() { return requests.owesAnswer(); }
+    boolean owesAnswer() {
+        return requests.owesAnswer();
+    }
 
-/** Carries out the instructions of a decision, and answers nobody. */
-void instruct(Decision decision) {
+    /** Carries out the instructions of a decision, and answers nobody. */
+    void instruct(Decision decision) {
         if (!decision.events().isEmpty() || !decision.instructions().isEmpty()) {
             onActivity();
         }
@@ -397,17 +405,20 @@ void instruct(Decision decision) {
                 errands.carryOut(instruction);
             }
         }
-        links.flush(); }
+        links.flush();
+    }
 
-/** The facts of the decision are recorded: carries out the rest. */
-void carryOut(Decision decision) { instruct(decision);
+    /** The facts of the decision are recorded: carries out the rest. */
+    void carryOut(Decision decision) {
+        instruct(decision);
         cutting.recorded(decision.events());
         meter.recorded(decision.events());
         entry.usage().afterDecision();
         ringIfDueSoon();
         boolean news = !decision.events().isEmpty();
         boolean ended = news && scheduler.isEnded();
-        if (ended) { entry.ended(decision.events());
+        if (ended) {
+            entry.ended(decision.events());
             errands.end(scheduler.status(id).state() == GraphStatus.State.FAILED && !id.isTransient());
         }
         requests.recorded(news);

@@ -12,6 +12,7 @@ import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;
 import io.akkord.execution.log.LogFields;
+import io.akkord.persistence.schema.GraphEventSchema;
 import java.util.Map;
 
 /**
@@ -44,9 +45,10 @@ public interface Supervisors extends Extension {
     }
 
     private static Behavior<GraphCommand> durable(GraphId id, Environment environment) {
-        Behavior<GraphCommand> supervisor = Behaviors.setup(context -> GraphSupervisor.create(id.value(), environment));
+        RestingSupervisor.Start supervisor = isNew -> Behaviors.setup(
+                context -> GraphSupervisor.create(id.value(), environment, GraphEventSchema.INSTANCE, isNew));
         if (environment.lives().isAside(id.value())) {
-            return supervisor;
+            return supervisor.behavior(false);
         }
         return RestingSupervisor.before(
                 supervisor,

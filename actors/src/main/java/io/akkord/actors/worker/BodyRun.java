@@ -7,6 +7,7 @@ import io.akkord.api.TaskEnvironment;
 import io.akkord.api.scratch.Holds;
 import io.akkord.core.graph.PartColumn;
 import io.akkord.core.worker.slots.Bundle;
+import io.akkord.core.worker.state.BodyWait;
 import io.akkord.core.worker.state.Outcome;
 import io.akkord.core.worker.state.TaskRow;
 import io.akkord.execution.call.SuspendedException;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tasks that one slot runs one after the other, carried by one task actor: each is taken when the one before has succeeded. Of
  * each it takes the inputs from the result store, calls the user's function, encodes the result as far as it must travel, stores
- * it durably if it must be, and puts it into the result store. A run ends with the first task that does not succeed, or waits. It outlives
+ * it durably if it must be, and puts it into the result store. A run ends with the first task that fails, or that keeps the thread while it waits. It outlives
  * the task actor that started it, if the actor system starts anew meanwhile.
  */
 public final class BodyRun extends TaskRun {
@@ -40,6 +41,7 @@ public final class BodyRun extends TaskRun {
     private Bundle.@Nullable Share share;
     private volatile @Nullable TaskRow row;
     private volatile @Nullable Outcome untold;
+    private volatile @Nullable BodyWait untoldWait;
     /** What the present task has returned, if others in its bundle may need it; for the slot's thread. */
     private @Nullable ResultSnapshot unkept;
 
@@ -104,21 +106,48 @@ public final class BodyRun extends TaskRun {
         executing = noted;
         TaskRow next = host.supply().begin(this);
         while (next != null) {
-            TaskRow present = next;
-            long began = beganNanos;
-            Encoded result = compute(present, noted);
-            long ended = System.nanoTime();
-            Outcome outcome = new Outcome(
-                    wallOffset + (began - present.ranNanos()) / 1000,
-                    micros(ended - began + present.ranNanos()),
-                    micros(began - present.readyNanos()),
-                    result.size(),
-                    result.digest(),
-                    result.place(),
-                    result.inline());
-            untold = outcome;
-            next = host.supply().follow(this, ended);
+            try {
+                next = complete(next, noted, wallOffset);
+            } catch (SuspendedException waits) {
+                next = suspend(waits);
+            }
         }
+    }
+
+    /** Runs a task, and returns the next one. */
+    private @Nullable TaskRow complete(TaskRow present, ExecutingFile.Row noted, long wallOffset) throws Throwable {
+        long began = beganNanos;
+        Encoded result = compute(present, noted);
+        long ended = System.nanoTime();
+        untold = new Outcome(
+                wallOffset + (began - present.ranNanos()) / 1000,
+                micros(ended - began + present.ranNanos()),
+                micros(began - present.readyNanos()),
+                result.size(),
+                result.digest(),
+                result.place(),
+                result.inline());
+        return host.supply().follow(this, ended);
+    }
+
+    /** The present body waits without this thread. The slot tells the dataflow itself if it may, and else its task actor does. */
+    private @Nullable TaskRow suspend(SuspendedException waits) throws SuspendedException {
+        if (executing == null || share != null || recalled) {
+            throw waits;
+        }
+        long now = System.nanoTime();
+        untoldWait = waits.after(row().ranNanos() + now - beganNanos);
+        TaskRow next = host.supply().follow(this, now);
+        if (untoldWait != null) {
+            throw waits;
+        }
+        return next;
+    }
+
+    /** What the present body waits for, if the dataflow does not know yet. */
+    @Nullable
+    BodyWait untoldWait() {
+        return untoldWait;
     }
 
     /** The present body waits, and keeps this thread: the run ends with that. False if the slot can have no other thread. */
@@ -282,6 +311,7 @@ public final class BodyRun extends TaskRun {
     /** The dataflow knows how the present task ended. */
     void reported() {
         reported = true;
+        untoldWait = null;
         untold = null;
     }
 

@@ -33,6 +33,9 @@ final class Reporting {
     /** Somebody waits until what has gathered is recorded. */
     private boolean awaited;
 
+    /** A body has made a call, which is to be sent at once. */
+    private boolean hasCall;
+
     private long countedNanos;
     /** Tasks that had not ended when they were counted last. */
     private int left;
@@ -47,12 +50,18 @@ final class Reporting {
         awaited |= row.isAwaited();
     }
 
+    /** The dataflow was told that a body waits for a call. */
+    void called() {
+        hasCall = true;
+    }
+
     /**
      * What is due now that a run goes on with {@code next}, or waits. The supervisor hears of completions when nothing is left
      * to do here, and else now and then.
      */
     PendingSend due(BodyRun run, @Nullable TaskRow next, long now) {
-        boolean report = gatheredNanos(now) > GATHER_NANOS
+        boolean report = hasCall
+                || gatheredNanos(now) > GATHER_NANOS
                 || (core.hasGathered()
                         && ((next == null && awaited)
                                 || (next != null && next.expectedMicros() * 1000 > GATHER_NANOS)
@@ -84,6 +93,7 @@ final class Reporting {
         sentNanos = now;
         emptyNanos = now;
         awaited = false;
+        hasCall = false;
         return PendingSend.REPORT;
     }
 

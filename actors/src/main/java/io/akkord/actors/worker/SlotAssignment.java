@@ -130,6 +130,11 @@ final class SlotAssignment {
         run.join(null);
         if (share != null && run.isReported()) {
             core.left(share);
+        } else if (run.mayBeFollowed() && run.untoldWait() != null) {
+            settle();
+            core.waits(run.row(), Objects.requireNonNull(run.untoldWait()));
+            run.reported();
+            reporting.called();
         } else if (run.mayBeFollowed()) {
             core.succeeded(run.row(), Objects.requireNonNull(run.outcome()));
             run.reported();

@@ -1,8 +1,5 @@
 package io.akkord.actors.worker;
 
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.Set;
 import akka.actor.typed.ActorRef;
 import io.akkord.actors.connection.DirectConnections;
 import io.akkord.actors.connection.Route;
@@ -14,8 +11,11 @@ import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.actors.supervisor.SupervisorMessage;
 import io.akkord.core.message.ToSupervisor;
 import io.akkord.core.message.ToWorker;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -50,9 +50,8 @@ final class SupervisorLinks {
     private final Receiver receiver;
     private final Map<String, Link> links = new LinkedHashMap<>();
 
-/** The graphs whose links have sent or received something since the last flush. */
-private final Set<String> active = new LinkedHashSet<>();
-
+    /** The graphs whose links have sent or received something since the last flush. */
+    private final Set<String> active = new LinkedHashSet<>();
 
     /** Graphs without a valid link, with the time since when. */
     private final TreeMap<String, Long> unclaimed = new TreeMap<>();
@@ -97,7 +96,8 @@ private final Set<String> active = new LinkedHashSet<>();
             leases.linked(graph, frame.registration());
             unclaimed.remove(graph);
         }
-        if (link.registration() == frame.registration()) { active.add(graph);
+        if (link.registration() == frame.registration()) {
+            active.add(graph);
             link.end()
                     .receive(frame.number(), frame.payload(), frame.acknowledged(), System.nanoTime())
                     .forEach(message -> receiver.accept(graph, message));
@@ -173,7 +173,8 @@ private final Set<String> active = new LinkedHashSet<>();
     void send(String graph, ToSupervisor message) {
         Link link = links.get(graph);
         if (link != null) {
-            link.end().send(message); active.add(graph);
+            link.end().send(message);
+            active.add(graph);
         }
     }
 
@@ -183,7 +184,13 @@ private final Set<String> active = new LinkedHashSet<>();
     }
 
     void flush(long nowNanos) {
-        for (String graph : active) { Link link = links.get(graph); if (link != null) { link.end().flush(nowNanos); } } active.clear();
+        for (String graph : active) {
+            Link link = links.get(graph);
+            if (link != null) {
+                link.end().flush(nowNanos);
+            }
+        }
+        active.clear();
     }
 
     void tick(long nowNanos) {

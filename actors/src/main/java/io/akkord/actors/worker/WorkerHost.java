@@ -21,6 +21,7 @@ import io.akkord.core.admin.WorkerActivity;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
+import io.akkord.core.message.ToWorker;
 import io.akkord.core.worker.WorkerCore;
 import io.akkord.core.worker.slots.WorkerSettings;
 import io.akkord.execution.allow.AllowList;
@@ -335,6 +336,11 @@ public final class WorkerHost implements ObservedWorker, AutoCloseable {
     /** The bodies of a graph; empty once the graph is forgotten. */
     Optional<TaskBodies> bodies(String graph) {
         return Optional.ofNullable(bodies.get(graph));
+    }
+
+    /** Stops the tasks of a graph and drops its results, as if it had ended. */
+    public void discard(GraphId graph) {
+        locked(() -> core.received(graph.value(), new ToWorker.CloseGraph()));
     }
 
     void forgetGraph(String graph) {

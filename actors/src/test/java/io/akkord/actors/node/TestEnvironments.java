@@ -1,8 +1,8 @@
 package io.akkord.actors.node;
 
-import io.akkord.actors.entity.UncommittedEvents;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
+import io.akkord.actors.entity.UncommittedEvents;
 import io.akkord.actors.errand.CheckpointOperations;
 import io.akkord.actors.index.GraphPruner;
 import io.akkord.actors.membership.LatestWorkers;
@@ -46,7 +46,8 @@ public final class TestEnvironments {
                 1,
                 new IdleSupervisorRetention(linger),
                 new UnreadableJournals(),
-                new SupersededEpochs(), new UncommittedEvents(),
+                new SupersededEpochs(),
+                new UncommittedEvents(graph -> {}),
                 AbandonedGraphs.thatGoOn(),
                 SpaceGauge.unlimited(),
                 chores(system, settings),

@@ -48,6 +48,16 @@ public final class TestNode implements AutoCloseable {
         return new TestNode(system, NodeRuntime.start(system, settings, host));
     }
 
+    /** A node in no cluster, as that of a local session, with further settings of Akka. */
+    public static TestNode startAlone(NodeSettings settings, WorkerHost host, String more) {
+        Config config = ConfigFactory.parseString("akka.actor.provider = local\n" + more)
+                .withFallback(config(settings.storage()));
+        ActorSystem<Void> system = ActorSystem.create(Behaviors.empty(), "akkord", config);
+        NodeRuntime runtime = NodeRuntime.start(system, settings, Optional.of(host));
+        Patience.get(runtime.registered());
+        return new TestNode(system, runtime);
+    }
+
     /** An actor system that is up as the only member of a cluster. */
     public static ActorSystem<Void> startSystem(NodeSettings.Storage storage) {
         CompletableFuture<Void> up = new CompletableFuture<>();

@@ -1,6 +1,5 @@
 package io.akkord.actors.supervisor;
 
-import io.akkord.actors.entity.UncommittedEvents;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.testkit.typed.javadsl.ActorTestKit;
@@ -9,6 +8,7 @@ import akka.actor.testkit.typed.javadsl.TestProbe;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
+import io.akkord.actors.entity.UncommittedEvents;
 import io.akkord.actors.index.JournalIndex;
 import io.akkord.actors.inline.InlineResults;
 import io.akkord.actors.link.Payload;
@@ -108,7 +108,8 @@ class SupervisorLifeTest {
                 1,
                 lingering,
                 new UnreadableJournals(),
-                new SupersededEpochs(), new UncommittedEvents(),
+                new SupersededEpochs(),
+                new UncommittedEvents(graph -> {}),
                 AbandonedGraphs.thatGoOn(),
                 new SpaceGauge(free::get, "the test", new SpaceLimits(256 << 20, 64 << 20)),
                 TestEnvironments.chores(kit.system(), settings),
@@ -530,7 +531,7 @@ class SupervisorLifeTest {
     private Behavior<GraphCommand> failingToEncode(String id, Class<? extends GraphEvent> type) {
         NodeSettings settings = TestSettings.in(directory).snapshotEvery(1).get();
         return GraphSupervisor.create(
-                id, environment(settings, new IdleSupervisorRetention(LONG)), new FailingSchema(type));
+                id, environment(settings, new IdleSupervisorRetention(LONG)), new FailingSchema(type), false);
     }
 
     @Test

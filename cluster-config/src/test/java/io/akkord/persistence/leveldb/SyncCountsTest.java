@@ -17,17 +17,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Counts the syncs of a local session: LevelDB's synced writes, and every sync of a file that the flight recorder sees. */
+/** Counts the syncs of a local session. {@code CommitGateTest} has the numbers of commits, each of which is one synced write. */
 @Timeout(120)
 public class SyncCountsTest {
 
     private static final int TIMES = 40;
-    private static final int SYNCS_PER_PURE_CALL = 2;
-    private static final int SYNCS_PER_EFFECT = 2;
-    private static final int SYNCS_PER_STEP = 2;
-
-    /** The first and the last commit of a workflow, and one sync of marks. */
-    private static final int SPARE = 3;
+    private static final int COMMITS_PER_EFFECT = 2;
 
     @TempDir
     Path directory;
@@ -57,15 +52,12 @@ public class SyncCountsTest {
         try (Session akkord = Akkord.local(directory)) {
             akkord.compute(effect(1));
 
-            assertSyncs("pure calls", SYNCS_PER_PURE_CALL, () -> IntStream.range(0, TIMES)
+            assertSyncs("pure calls", () -> IntStream.range(0, TIMES)
                     .forEach(i -> akkord.compute(Task.call(SyncCountsTest::down, i))));
-            assertSyncs("named effects", SYNCS_PER_EFFECT, () -> IntStream.range(0, TIMES)
+            assertSyncs("named effects", () -> IntStream.range(0, TIMES)
                     .forEach(i -> akkord.compute("effect-" + i, effect(i))));
-            assertSyncs("steps by flatMap", SYNCS_PER_STEP, () -> akkord.compute("chain", chain(TIMES)));
-            assertSyncs(
-                    "steps in a body",
-                    SYNCS_PER_STEP,
-                    () -> akkord.compute("body", Task.call(SyncCountsTest::body, TIMES)));
+            assertSyncs("steps by flatMap", () -> akkord.compute("chain", chain(TIMES)));
+            assertSyncs("steps in a body", () -> akkord.compute("body", Task.call(SyncCountsTest::body, TIMES)));
         }
 
         Path marks = HighWaterMark.directoryBeside(directory.resolve("journal"));
@@ -79,12 +71,17 @@ public class SyncCountsTest {
     }
 
     /** Marks are synced once a second, so a slow machine is allowed more. */
-    private void assertSyncs(String what, int each, Runnable work) throws IOException {
+    private void assertSyncs(String what, Runnable work) throws IOException {
         long began = System.nanoTime();
+        long before = HistoryNumbers.SYNCS.sum();
         long syncs = syncs(work);
+        long commits = HistoryNumbers.SYNCS.sum() - before;
         long seconds = Duration.ofNanos(System.nanoTime() - began).toSeconds();
 
-        assertThat(syncs).as("syncs of %d %s", TIMES, what).isBetween((long) TIMES, each * TIMES + SPARE + seconds);
+        assertThat(commits)
+                .as("synced writes of %d %s", TIMES, what)
+                .isBetween((long) TIMES, COMMITS_PER_EFFECT * (TIMES + 1L));
+        assertThat(syncs - commits).as("other syncs of %d %s", TIMES, what).isLessThanOrEqualTo(2 + seconds);
     }
 
     private long syncs(Runnable work) throws IOException {

@@ -77,7 +77,7 @@ final class ActorEntry implements NodeActors {
 
         @Override
         public CompletionStage<Void> endCalls() {
-            return runtime.session().endCalls();
+            return runtime.endCalls();
         }
 
         @Override

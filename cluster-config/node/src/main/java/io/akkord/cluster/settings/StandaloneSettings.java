@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
+import io.akkord.actors.node.SameThreadConfigurator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +21,7 @@ final class StandaloneSettings {
     private static final String BINDINGS = "akka.actor.serialization-bindings";
     private static final String EXTENSIONS = "akka.library-extensions";
     private static final String TYPED_EXTENSIONS = "akka.actor.typed.library-extensions";
+    private static final String EXECUTOR = "akka.actor.default-dispatcher.executor";
     private static final String ORIGIN = "a node that is in no cluster";
     private static final Set<String> JOURNAL =
             Set.of("java", "bytes", "akkord-journal", "akka-persistence-message", "akka-persistence-snapshot");
@@ -40,13 +42,21 @@ final class StandaloneSettings {
                 bindings = bindings.withValue(binding.getKey(), text("none"));
             }
         }
-        return resolved.withValue("akka.actor.provider", text("local"))
+        return withSameThreadExecutor(resolved)
+                .withValue("akka.actor.provider", text("local"))
                 .withValue(SERIALIZERS, serializers)
                 .withValue(BINDINGS, bindings)
                 .withValue(EXTENSIONS, without(resolved, EXTENSIONS, "akka.stream.SystemMaterializer$"))
                 .withValue(
                         TYPED_EXTENSIONS,
                         without(resolved, TYPED_EXTENSIONS, "akka.actor.typed.receptionist.Receptionist$"));
+    }
+
+    /** A step is a chain of messages within this process. A program that has chosen another executor keeps it. */
+    private static Config withSameThreadExecutor(Config config) {
+        return config.getString(EXECUTOR).equals("fork-join-executor")
+                ? config.withValue(EXECUTOR, text(SameThreadConfigurator.class.getName()))
+                : config;
     }
 
     /** An extension that is not listed still starts when it is first used. */

@@ -7,6 +7,7 @@ import io.akkord.api.Task;
 import io.akkord.cluster.node.AkkordNode;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -15,9 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Limits the round trips to the database, which decide the latency of small graphs. */
 class PostgresStatementsTest {
 
-    private static final int STATEMENTS_PER_GRAPH = 5;
-    private static final int STATEMENTS_PER_STEP = 2;
-    private static final int STEPS = 20;
+    private static final int STATEMENTS_PER_GRAPH = 3;
+    private static final int SAMPLES = 20;
+    private static final int STEPS = 5;
 
     private static AkkordNode node;
 
@@ -37,14 +38,20 @@ class PostgresStatementsTest {
     @Test
     void aNamedGraphWithOneEffectTakesFewStatements() {
         assertThat(node.akkord().compute("one-effect", step(1))).isZero();
-        assertThat(statements("one-effect")).hasSizeBetween(2, STATEMENTS_PER_GRAPH);
+        assertThat(statements("one-effect")).hasSize(STATEMENTS_PER_GRAPH);
     }
 
+    /** A step takes a second commit if the machine stalls it, so the best sample counts. */
     @Test
-    void aSequentialStepTakesFewStatements() {
-        assertThat(node.akkord().compute("many-effects", sequence(STEPS))).isZero();
-        assertThat(statements("many-effects"))
-                .hasSizeBetween(STEPS, STATEMENTS_PER_GRAPH + STEPS * STATEMENTS_PER_STEP);
+    void aSequentialStepTakesOneStatement() {
+        IntStream counts = IntStream.range(0, SAMPLES)
+                .mapToObj(sample -> "sequence-" + sample + "-of-effects")
+                .mapToInt(name -> {
+                    assertThat(node.akkord().compute(name, sequence(STEPS))).isZero();
+                    return statements(name).size();
+                });
+
+        assertThat(counts.min()).hasValue(STATEMENTS_PER_GRAPH + STEPS);
     }
 
     /** The entry of a resting graph is written later, in a statement that graphs share. */

@@ -1,0 +1,220 @@
+package io.akkord.actors.supervisor;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.ActorRef;
+import akka.persistence.AtomicWrite;
+import akka.persistence.JournalProtocol;
+import akka.persistence.PersistentRepr;
+import io.akkord.actors.node.NodeSettings;
+import io.akkord.actors.node.Patience;
+import io.akkord.actors.node.TestNode;
+import io.akkord.actors.node.TestSettings;
+import io.akkord.actors.worker.WorkerHost;
+import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphStatus;
+import io.akkord.api.Session;
+import io.akkord.api.Task;
+import io.akkord.persistence.chain.JournalRecord;
+import io.akkord.persistence.store.GraphHistories;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntSupplier;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import scala.jdk.javaapi.CollectionConverters;
+
+/** What a node in no cluster commits, and what it reveals before that. */
+@Timeout(120)
+public class CommitGateTest {
+
+    private static final int STEPS = 5;
+    private static final int SAMPLES = 30;
+    private static final AtomicInteger NAMES = new AtomicInteger();
+    private static final AtomicInteger EFFECTS = new AtomicInteger();
+
+    private static WorkerHost host;
+    private static TestNode node;
+
+    private record Cost(int commits, int messages) {}
+
+    @BeforeAll
+    static void start(@TempDir Path directory) {
+        NodeSettings settings = TestSettings.in(directory).get();
+        host = WorkerHost.start(settings, CommitGateTest.class.getClassLoader());
+        node = TestNode.startAlone(settings, host, ObservedMailbox.SETTINGS);
+    }
+
+    @AfterAll
+    static void stop() {
+        node.close();
+        host.close();
+    }
+
+    @BeforeEach
+    void reset() {
+        EFFECTS.set(0);
+        ObservedMailbox.observer = (receiver, message) -> true;
+    }
+
+    public static int down(int left) {
+        EFFECTS.incrementAndGet();
+        return left - 1;
+    }
+
+    private static Task<Integer> effect(int left) {
+        return Task.call(CommitGateTest::down, left).effect();
+    }
+
+    public static Task<Integer> chain(int left) {
+        return left == 0 ? Task.literal(0) : effect(left).flatMap(CommitGateTest::chain);
+    }
+
+    public static int body(int steps) {
+        int left = steps;
+        while (left > 0) {
+            left = Session.current().compute(effect(left));
+        }
+        return left;
+    }
+
+    private static int computeNamed(Task<Integer> task) {
+        return node.session().compute("gate-" + NAMES.incrementAndGet(), task);
+    }
+
+    /** The events that a message writes to the history of a graph. */
+    private static List<PersistentRepr> written(Object message) {
+        return message instanceof JournalProtocol.WriteMessages write
+                        && write.messages().head() instanceof AtomicWrite events
+                        && GraphHistories.isGraph(events.persistenceId())
+                ? CollectionConverters.asJava(events.payload())
+                : List.of();
+    }
+
+    private static long count(String type, Object message) {
+        return written(message).stream()
+                .filter(event -> ((JournalRecord) event.payload()).type().equals(type))
+                .count();
+    }
+
+    /** Timers add messages, and a stalled machine adds commits, so the least of several samples counts. */
+    private static Cost costOf(IntSupplier work) {
+        Cost least = new Cost(Integer.MAX_VALUE, Integer.MAX_VALUE);
+        for (int sample = 0; sample < SAMPLES; sample++) {
+            AtomicInteger commits = new AtomicInteger();
+            AtomicInteger messages = new AtomicInteger();
+            ObservedMailbox.observer = (receiver, message) -> {
+                commits.addAndGet(written(message).isEmpty() ? 0 : 1);
+                messages.addAndGet(message.getClass().getSimpleName().equals("TimerMsg") ? 0 : 1);
+                return true;
+            };
+            assertThat(work.getAsInt()).isZero();
+            least = new Cost(Math.min(least.commits(), commits.get()), Math.min(least.messages(), messages.get()));
+        }
+
+        return least;
+    }
+
+    @Test
+    void aPureCallTakesOneCommit() {
+        Cost cost = costOf(() -> node.session().compute(Task.call(CommitGateTest::down, 1)));
+
+        assertThat(cost.commits()).isEqualTo(1);
+        assertThat(cost.messages()).isLessThanOrEqualTo(40);
+    }
+
+    @Test
+    void aNamedEffectTakesTwoCommits() {
+        Cost cost = costOf(() -> computeNamed(effect(1)));
+
+        assertThat(cost.commits()).isEqualTo(2);
+        assertThat(cost.messages()).isLessThanOrEqualTo(48);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSequentialStepTakesOneCommit(boolean inBody) {
+        Cost cost = costOf(() -> computeNamed(inBody ? Task.call(CommitGateTest::body, STEPS) : chain(STEPS)));
+
+        assertThat(cost.commits()).isEqualTo(2 + STEPS);
+        assertThat(cost.messages()).isLessThanOrEqualTo(52 + 16 * STEPS);
+    }
+
+    @Test
+    void anImpureBodyIsAnsweredOnlyAfterTheCommit() {
+        Task<Integer> impure = Task.call(CommitGateTest::body, 2).impure();
+
+        assertThat(costOf(() -> computeNamed(impure)).commits()).isEqualTo(2 + 2 * 2);
+    }
+
+    @Test
+    void anUnnamedEffectIsCommittedBeforeItRuns() {
+        assertThat(costOf(() -> node.session().compute(effect(1))).commits()).isEqualTo(2);
+    }
+
+    @Test
+    void aGraphThatEndsWithItsFirstCommitIsInTheCatalogue() {
+        int before = node.session().admin().ids(true).size();
+
+        costOf(() -> node.session().compute(Task.call(CommitGateTest::down, 1)));
+
+        assertThat(node.session().admin().ids(true)).hasSize(before + SAMPLES);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void noEffectRunsAgainWhenTheCommitOfHeldEventsFails(boolean isWrittenAnyway) {
+        AtomicBoolean hasFailed = new AtomicBoolean();
+        ObservedMailbox.observer = (receiver, message) -> {
+            if (count("TasksCompleted", message) < 2 || hasFailed.getAndSet(true)) {
+                return true;
+            }
+            JournalProtocol.WriteMessages write = (JournalProtocol.WriteMessages) message;
+            write.persistentActor()
+                    .tell(
+                            new JournalProtocol.WriteMessageFailure(
+                                    written(message).get(0), new IOException("injected"), write.actorInstanceId()),
+                            ActorRef.noSender());
+            return isWrittenAnyway;
+        };
+
+        GraphHandle<Integer> graph = node.session().submit("failing-" + isWrittenAnyway, chain(SAMPLES));
+        CompletableFuture<GraphStatus> end = new CompletableFuture<>();
+        graph.onProgress(status -> {
+            if (status.state().isFinal()) {
+                end.complete(status);
+            }
+        });
+
+        assertThat(Patience.get(end).state()).isEqualTo(GraphStatus.State.COMPLETED);
+        assertThat(Patience.get(end).epoch()).isEqualTo(2);
+        assertThat(EFFECTS).hasValue(SAMPLES);
+    }
+
+    @Test
+    void noStatusCountsATaskThatTheJournalDoesNotHave() {
+        AtomicLong stored = new AtomicLong();
+        ObservedMailbox.observer = (receiver, message) -> {
+            stored.addAndGet(count("TasksCompleted", message));
+            return true;
+        };
+        GraphHandle<Integer> graph = node.session().submit("watched", chain(200));
+
+        GraphStatus status;
+        do {
+            status = Patience.get(graph.status());
+            assertThat(stored.get()).isGreaterThanOrEqualTo(status.recorded());
+        } while (!status.state().isFinal());
+    }
+}
