@@ -27,7 +27,11 @@ final class SameThreadExecutor extends AbstractExecutorService {
     private static final long CHECK_NANOS = 1_000_000;
 
     private final ExecutorService pool;
+
+    @SuppressWarnings(
+            "ThreadLocalUsage") // Only the threads of its own pool hold a value, and only while they run a chain.
     private final ThreadLocal<@Nullable Chain> present = new ThreadLocal<>();
+
     private final Set<Chain> chains = ConcurrentHashMap.newKeySet();
 
     private final Thread monitor = new Thread(this::watch, "akkord-actor-monitor");

@@ -119,6 +119,10 @@ final class ClientRequests {
     private void reply(ActorRef<ClientReply> client, ClientReply reply) {
         if (mayTell()) {
             lines.send(client, reply);
+        } else if (space.isAtLeast(SpaceLevel.NO_WRITES)) {
+            lines.send(
+                    client,
+                    new ClientReply.Refused("the end of the graph cannot be recorded yet; it is " + space.pause()));
         } else {
             afterRecord(() -> lines.send(client, reply));
         }
@@ -142,7 +146,7 @@ final class ClientRequests {
             clients.watch(watch.replyTo(), AwakeClock.nanoTime());
             reply(watch.replyTo(), status());
         } else if (command instanceof GraphCommand.GetResult get) {
-            if (isAhead() || !results.answer(get.key(), get.replyTo())) {
+            if (!mayTell() || !results.answer(get.key(), get.replyTo())) {
                 clients.await(get.key(), get.replyTo(), AwakeClock.nanoTime());
             }
         } else {

@@ -74,7 +74,9 @@ final class CommitGate {
 
     /** Whether a command may be handled now. Those that pass in any case have no answer, or {@link ClientRequests} delays it. */
     boolean admits(GraphCommand command) {
-        return state.view().eventNumber() == committedEvent || isOfWork(command) || sharesCommit(command);
+        return state.view().eventNumber() == committedEvent
+                || isOfWork(command)
+                || (sharesCommit(command) && !environment.space().isAtLeast(SpaceLevel.NO_WRITES));
     }
 
     private static boolean isOfWork(GraphCommand command) {

@@ -135,6 +135,7 @@ public final class BodyRun extends TaskRun {
         if (executing == null || share != null || recalled) {
             throw waits;
         }
+        tidy();
         long now = System.nanoTime();
         untoldWait = waits.after(row().ranNanos() + now - beganNanos);
         TaskRow next = host.supply().follow(this, now);
