@@ -16,7 +16,6 @@ import io.akkord.core.supervisor.state.TaskTable;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Decides which decisions are carried out before their events are committed, and holds these events until the next commit. It is
@@ -111,7 +110,7 @@ public final class RunAhead {
         }
         for (int row = 0; row < completions.count(); row++) {
             int task = completions.tasks()[row];
-            if (TimeUnit.MICROSECONDS.toNanos(completions.runMicros()[row]) > LIMIT.toNanos()
+            if (1000L * completions.runMicros()[row] > LIMIT.toNanos()
                     || state.grows(task)
                     || (state.tasks().has(task, TaskTable.OUTPUT)
                             && state.calls().of(task) == CallTable.NONE)
