@@ -26,7 +26,7 @@ class PostgresStatementsTest {
     static void start(@TempDir Path directory) {
         String settings = SharedServer.settings(SharedServer.journal()) + CountingDriver.SETTING
                 + "akkord.directory = \"" + directory + "\"";
-        node = AkkordNode.start(ConfigFactory.parseString(settings).withFallback(ConfigFactory.load()), "local");
+        node = AkkordNode.startLocal(ConfigFactory.parseString(settings).withFallback(ConfigFactory.load()));
         node.akkord().compute("warm-up", sequence(1));
     }
 
