@@ -146,9 +146,15 @@ class SameAnswerTest {
             System.clearProperty(RETRY_SECONDS);
         }
 
-        CompletableFuture<List<Total>> waiting = CompletableFuture.supplyAsync(() -> totals.toList(Total.class));
-        server.restart();
-        assertThat(waiting.join()).isEqualTo(EXPECTED);
+        // On a busy machine, a name node can take longer to restart than the default of 60 s.
+        System.setProperty(RETRY_SECONDS, "240");
+        try {
+            CompletableFuture<List<Total>> waiting = CompletableFuture.supplyAsync(() -> totals.toList(Total.class));
+            server.restart();
+            assertThat(waiting.join()).isEqualTo(EXPECTED);
+        } finally {
+            System.clearProperty(RETRY_SECONDS);
+        }
     }
 
     private static Table totals(Table sales) {
