@@ -192,7 +192,7 @@ final class ClientRequests {
                     submit.open(),
                     System.currentTimeMillis(),
                     submit.life());
-            if (isCall && reception.equals(SubmissionReply.of(Optional.empty()))) {
+            if (isCall && reception.equals(SubmissionReply.TAKEN)) {
                 deferred.add(() -> entry.accept(submit.replyTo()));
                 askDecide.run();
             } else {
