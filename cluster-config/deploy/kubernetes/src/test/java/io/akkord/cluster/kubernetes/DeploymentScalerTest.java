@@ -51,7 +51,9 @@ class DeploymentScalerTest {
         scaler.stop(pods.get(0));
         scaler.stop(pods.get(0));
 
+        // The controller may have created a substitute, which is listed until its deletion completes.
         assertThat(scaler.instances())
+                .filteredOn(instance -> instance.phase() != Phase.ENDING)
                 .containsExactly(new Instance(pods.get(1), Phase.RUNNING), new Instance(pods.get(2), Phase.RUNNING));
         Patience.until("no substitute is left", () -> pods("exact").equals(pods.subList(1, 3)));
     }
