@@ -132,7 +132,7 @@ public final class NodeRuntime implements AutoCloseable {
                 .orElseGet(() -> GatewaySession.inside(
                         system, gateway, settings.transfer().handshake(), () -> host.filter(WorkerHost::runsThisThread)
                                 .isPresent()));
-        host.ifPresent(worker -> worker.sessions().comeFrom(session::forTask));
+        host.ifPresent(worker -> worker.sessions().comeFrom(session::forTask, uncommitted::awaitCommit));
         host.ifPresent(worker -> worker.permits().comeFrom(session::newCoordinationClient));
         host.ifPresent(this::startWorker);
     }
@@ -179,7 +179,7 @@ public final class NodeRuntime implements AutoCloseable {
                 chores,
                 new GraphPruner(system, () -> JournalIndex.of(system), settings, chores, (graph, epoch) -> {
                     lives.pruned(graph, epoch);
-                    uncommitted.remove(graph);
+                    uncommitted.forget(graph);
                 }));
     }
 

@@ -1,5 +1,6 @@
 package io.akkord.actors.client;
 
+import io.akkord.execution.call.CommitBarrier;
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -230,7 +231,8 @@ final class GatewayClient implements AutoCloseable {
     }
 
     private CompletionStage<ClientReply> start(Question question) {
-        pending.add(question);
+        CommitBarrier.await();
+pending.add(question);
         CompletionStage<ClientReply> answer = question.answer.whenComplete((reply, error) -> pending.remove(question));
         if (ended == null) {
             tryOnce(question);

@@ -1,5 +1,7 @@
 package io.akkord.actors.entity;
 
+import io.akkord.api.Results;
+import java.util.concurrent.CancellationException;
 import io.akkord.api.GraphId;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.ChainPosition;
@@ -15,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the held events of supervisors that have stopped, usually because a commit failed. The worker of this process has acted on
- * them, so the next supervisor of the graph commits them first. It also lets a node that closes wait for the events that living
- * supervisors hold. Safe for use by several threads.
+ * them, so the next supervisor of the graph commits them first. It also lets a task wait for the events that its graph
+ * holds, and a node that closes wait for those of all living supervisors. Safe for use by several threads.
  */
 public final class UncommittedEvents {
 
@@ -28,11 +30,15 @@ public final class UncommittedEvents {
      */
     public record Entry(ChainPosition after, List<GraphEvent> events, List<ChainPosition> attempts) {}
 
-    private static final long CLOSING_SECONDS = 5;
+    /** The commit that a graph owes, and a way to ask its supervisor for it. */
+private record Commit(CompletableFuture<Boolean> succeeded, Runnable request) {}
+
+private static final long CLOSING_SECONDS = 5;
 
     private final Map<GraphId, Entry> entries = new ConcurrentHashMap<>();
 
-    private final Consumer<GraphId> worker;
+    private final Map<GraphId, Commit> owed = new ConcurrentHashMap<>();
+private final Consumer<GraphId> worker;
     private int holders;
     private @Nullable CompletableFuture<Void> closing;
 
@@ -44,12 +50,55 @@ public final class UncommittedEvents {
     /** The events can no longer be committed, so nothing that the worker has derived from them may be adopted. */
     public void lost(GraphId graph) {
         worker.accept(graph);
+        settle(graph, false);
     }
 
-    /** Counts a supervisor that begins to hold events; false if it may not, because the node closes. */
-    public synchronized boolean beginHolding() {
-        holders += closing == null ? 1 : 0;
-        return closing == null;
+    /** The graph was deleted. */
+    public void forget(GraphId graph) {
+        entries.remove(graph);
+        settle(graph, false);
+    }
+
+    /** The journal has all events that the graph has held so far. */
+    public void committed(GraphId graph) {
+        settle(graph, true);
+    }
+
+    private void settle(GraphId graph, boolean succeeded) {
+        Commit commit = owed.remove(graph);
+        if (commit != null) {
+            commit.succeeded().complete(succeeded);
+        }
+    }
+
+    /**
+     * Has the events that a graph holds committed, and waits for that, if necessary until a later supervisor succeeds.
+     *
+     * @throws CancellationException if they will never be committed
+     */
+    public void awaitCommit(GraphId graph) {
+        Commit commit = owed.get(graph);
+        if (commit == null) {
+            return;
+        }
+        commit.request().run();
+        if (!Results.await(commit.succeeded())) {
+            throw new CancellationException("the journal of graph " + graph + " has changed while this task ran");
+        }
+    }
+
+    /**
+     * Counts a supervisor that begins to hold events; false if it may not, because the node closes.
+     *
+     * @param request asks it to commit them now
+     */
+    public synchronized boolean beginHolding(GraphId graph, Runnable request) {
+        if (closing != null) {
+            return false;
+        }
+        holders++;
+        owed.putIfAbsent(graph, new Commit(new CompletableFuture<>(), request));
+        return true;
     }
 
     public synchronized void endHolding() {

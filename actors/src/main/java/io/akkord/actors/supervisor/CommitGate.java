@@ -1,5 +1,6 @@
 package io.akkord.actors.supervisor;
 
+import akka.actor.typed.ActorRef;
 import akka.actor.Cancellable;
 import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.entity.UncommittedEvents;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CommitGate {
 
-    /** The events have been held for long enough. */
+    /** The events have been held for long enough, or a task waits for their commit. */
     record Due() implements GraphCommand.Local {}
 
     private final ActorContext<GraphCommand> context;
@@ -67,7 +68,9 @@ final class CommitGate {
             attempts.addAll(left.attempts());
             left.events().forEach(state::apply);
             ahead.hold(left.events());
-        } else if (!left.attempts().contains(committed)) {
+        } else if (left.attempts().contains(committed)) {
+environment.uncommitted().committed(id);
+} else {
             environment.uncommitted().lost(id);
         }
     }
@@ -107,7 +110,7 @@ final class CommitGate {
                 && Addresses.isAlone(context.getSystem())
                 && ahead.allows(decision)
                 && !environment.space().isAtLeast(SpaceLevel.NO_DISPATCH)
-                && (isCounted || environment.uncommitted().beginHolding());
+                && (isCounted || beginHolding());
         if (holds) {
             isCounted = true;
             ahead.hold(decision.events());
@@ -116,6 +119,11 @@ final class CommitGate {
             }
         }
         return holds;
+    }
+
+    private boolean beginHolding() {
+        ActorRef<GraphCommand> self = context.getSelf();
+        return environment.uncommitted().beginHolding(id, () -> self.tell(new Due()));
     }
 
     /** The decision as it has to be committed. */
@@ -128,6 +136,7 @@ final class CommitGate {
     void committed(List<GraphEvent> events) {
         ahead.committed();
         attempts.clear();
+environment.uncommitted().committed(id);
         endHolding();
         inline.recorded(events, committed.number() + 1);
         committed = journal.head();

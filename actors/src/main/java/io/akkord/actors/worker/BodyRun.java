@@ -1,5 +1,6 @@
 package io.akkord.actors.worker;
 
+import io.akkord.execution.call.CommitBarrier;
 import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.worker.ResultEncoder.Encoded;
 import io.akkord.api.CurrentSession;
@@ -93,6 +94,7 @@ public final class BodyRun extends TaskRun {
     @Override
     protected @Nullable Object run() throws Throwable {
         try (CurrentSession bound = CurrentSession.bind(calls::session);
+CommitBarrier barrier = CommitBarrier.bind(() -> host.sessions().awaitCommit(row().graphId()));
                 TaskEnvironment.Binding given = host.environment().bind(blobs);
                 TaskOutput.Binding output = host.monitor().watch(this)) {
             runTasks();

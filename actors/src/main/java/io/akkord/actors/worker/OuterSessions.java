@@ -1,5 +1,7 @@
 package io.akkord.actors.worker;
 
+import java.util.function.Consumer;
+import io.akkord.api.GraphId;
 import io.akkord.api.Session;
 import io.akkord.core.graph.ProgramCode;
 import io.akkord.execution.task.TaskBodies;
@@ -15,9 +17,20 @@ public final class OuterSessions {
         throw new IllegalStateException("this worker is part of no node; start it by AkkordNode");
     };
 
-    /** Told before the first body runs. */
-    public void comeFrom(BiFunction<ValueCodec, ProgramCode, Session> sessions) {
+    private volatile Consumer<GraphId> commits = graph -> {};
+
+    /**
+     * Called before the first body runs.
+     *
+     * @param awaitCommit returns when a graph has committed the events that it holds
+     */
+    public void comeFrom(BiFunction<ValueCodec, ProgramCode, Session> sessions, Consumer<GraphId> awaitCommit) {
         node = sessions;
+        commits = awaitCommit;
+    }
+
+    void awaitCommit(String graph) {
+        commits.accept(new GraphId(graph));
     }
 
     /** @param graph empty if the worker has forgotten it */

@@ -1,5 +1,9 @@
 package io.akkord.actors.supervisor;
 
+import java.util.Queue;
+import org.junit.jupiter.params.provider.EnumSource;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import io.akkord.api.SharedVariable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.ActorRef;
@@ -93,11 +97,11 @@ public class CommitGateTest {
         return node.session().compute("gate-" + NAMES.incrementAndGet(), task);
     }
 
-    /** The events that a message writes to the history of a graph. */
+    /** The events that a message writes to the journal. */
     private static List<PersistentRepr> written(Object message) {
         return message instanceof JournalProtocol.WriteMessages write
                         && write.messages().head() instanceof AtomicWrite events
-                        && GraphHistories.isGraph(events.persistenceId())
+                        
                 ? CollectionConverters.asJava(events.payload())
                 : List.of();
     }
@@ -115,7 +119,7 @@ public class CommitGateTest {
             AtomicInteger commits = new AtomicInteger();
             AtomicInteger messages = new AtomicInteger();
             ObservedMailbox.observer = (receiver, message) -> {
-                commits.addAndGet(written(message).isEmpty() ? 0 : 1);
+                commits.addAndGet(written(message).stream().anyMatch(event -> GraphHistories.isGraph(event.persistenceId())) ? 1 : 0);
                 messages.addAndGet(message.getClass().getSimpleName().equals("TimerMsg") ? 0 : 1);
                 return true;
             };
@@ -200,6 +204,50 @@ public class CommitGateTest {
         assertThat(Patience.get(end).state()).isEqualTo(GraphStatus.State.COMPLETED);
         assertThat(Patience.get(end).epoch()).isEqualTo(2);
         assertThat(EFFECTS).hasValue(SAMPLES);
+    }
+
+    /** The ways in which a pure body can pass an answer on without a recorded call. */
+    public enum Leak {
+        VARIABLE,
+        SCATTER,
+        OTHER_THREAD,
+        SESSION_OF_THE_PROGRAM
+    }
+
+    public static int leaking(Leak leak) {
+        Session own = Session.current();
+        SharedVariable<Integer> variable = own.coordination().variable("leaked", Integer.class);
+        for (int step = 0; step < SAMPLES; step++) {
+            int answer = own.compute(effect(NAMES.incrementAndGet()));
+            switch (leak) {
+                case VARIABLE -> variable.set(answer);
+                case SCATTER -> own.scatter(answer);
+                case OTHER_THREAD -> CompletableFuture.runAsync(() -> own.scatter(answer)).join();
+                case SESSION_OF_THE_PROGRAM -> node.session().scatter(answer);
+            }
+        }
+        return 0;
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aPureBodyPassesOnNoAnswerThatTheJournalDoesNotHave(Leak leak) {
+        String graph = "leaking-" + leak;
+        AtomicLong stored = new AtomicLong();
+        Queue<Long> uncommitted = new ConcurrentLinkedQueue<>();
+        
+        ObservedMailbox.observer = (receiver, message) -> {
+            if (written(message).stream().anyMatch(event -> event.persistenceId().equals(GraphHistories.idOf(graph)))) {
+                stored.addAndGet(count("TasksCompleted", message));
+            } else if (count("GraphSubmitted", message) + count("VariableSet", message) > 0) {
+                uncommitted.add(EFFECTS.get() - stored.get());
+            }
+            return true;
+        };
+
+        node.session().compute(graph, Task.call(CommitGateTest::leaking, leak));
+
+        assertThat(uncommitted).hasSize(SAMPLES).containsOnly(0L);
     }
 
     @Test

@@ -44,7 +44,8 @@ public final class BodySession implements Session, RuntimeSession {
     private final Actions actions;
     private final Supplier<Session> outerSessions;
 
-    private @Nullable Session outer;
+    private final Runnable awaitCommit = CommitBarrier.ofThisThread();
+private @Nullable Session outer;
 
     /**
      * @param task number of the body's task
@@ -58,6 +59,7 @@ public final class BodySession implements Session, RuntimeSession {
     }
 
     private synchronized Session outer() {
+awaitCommit.run();
         if (outer == null) {
             outer = outerSessions.get();
         }

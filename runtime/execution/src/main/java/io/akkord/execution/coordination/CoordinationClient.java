@@ -1,5 +1,6 @@
 package io.akkord.execution.coordination;
 
+import io.akkord.execution.call.CommitBarrier;
 import io.akkord.api.AkkordException;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.Coordination;
@@ -133,7 +134,15 @@ public final class CoordinationClient {
     }
 
     /** Asks, and waits for the answer. When the time is over it is still the arbiter who says no: it may just have said yes. */
-    synchronized Ticket answered(Ask ask, Duration wait) {
+    Ticket answered(Ask ask, Duration wait) {
+        // An interrupt at the barrier must not lose an item that is on its way back.
+        if (ask.kind() != Ask.Kind.PUT_BACK) {
+            CommitBarrier.await();
+        }
+        return awaitAnswer(ask, wait);
+    }
+
+    private synchronized Ticket awaitAnswer(Ask ask, Duration wait) {
         if (!closed) {
             refusal = null;
         }
