@@ -1,5 +1,6 @@
 package io.akkord.actors.client;
 
+import java.util.concurrent.TimeUnit;
 import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.api.ClusterUnavailableException;
@@ -19,7 +20,10 @@ final class KnownVersion implements IntSupplier {
 
     private static final Duration ASK_AGAIN_AFTER = Duration.ofSeconds(10);
 
-    private final GatewayClient gateway;
+    /** Longer than the timeouts of the requests, which never fire if their actor system has ended. */
+private static final long LONGEST_WAIT_SECONDS = 60;
+
+private final GatewayClient gateway;
     private volatile boolean isNewest;
     private boolean hasAsked;
     private long askedNanos;
@@ -86,6 +90,6 @@ final class KnownVersion implements IntSupplier {
                         })
                         .toCompletableFuture())
                 .toArray(CompletableFuture<?>[]::new);
-        return CompletableFuture.anyOf(first, CompletableFuture.allOf(all));
+        return CompletableFuture.anyOf(first, CompletableFuture.allOf(all)).orTimeout(LONGEST_WAIT_SECONDS, TimeUnit.SECONDS);
     }
 }
