@@ -75,8 +75,8 @@ public final class NodeRuntime implements AutoCloseable {
 
     private static final String CATALOGUE = "akkord-catalogue";
     private static final Duration LINGER = Duration.ofSeconds(60);
-    private static final DispatcherSelector CONTROL = DispatcherSelector.fromConfig("akkord.dispatchers.control");
-    private static final DispatcherSelector ACTORS = DispatcherSelector.defaultDispatcher();
+    static final DispatcherSelector CONTROL = DispatcherSelector.fromConfig("akkord.dispatchers.control");
+    static final DispatcherSelector ACTORS = DispatcherSelector.defaultDispatcher();
 
     private final ActorSystem<?> system;
     private final NodeSettings settings;
@@ -92,8 +92,7 @@ public final class NodeRuntime implements AutoCloseable {
     private final Optional<GraphIndex> index;
     private final GatewaySession session;
     private final ActorRef<CatalogueCommand> catalogue;
-    private Runnable stopWorker = () -> {};
-    private Runnable announceLeave = () -> {};
+    private final Optional<WorkerRole> workerRole;
     private final CompletableFuture<Void> mayLeave = new CompletableFuture<>();
 
     private NodeRuntime(
@@ -134,7 +133,8 @@ public final class NodeRuntime implements AutoCloseable {
                                 .isPresent()));
         host.ifPresent(worker -> worker.sessions().comeFrom(session::forTask, uncommitted::awaitCommit));
         host.ifPresent(worker -> worker.permits().comeFrom(session::newCoordinationClient));
-        host.ifPresent(this::startWorker);
+        WorkerRole.Events events = new WorkerRole.Events(registered, orphaned, askedToLeave);
+this.workerRole = host.filter(any -> roles.contains(NodeSettings.WORKER)).map(worker -> new WorkerRole(system, settings, roles, worker, events));
     }
 
     /**
@@ -265,110 +265,6 @@ public final class NodeRuntime implements AutoCloseable {
         return gateway;
     }
 
-    private Set<String> rolesAndLabels() {
-        Stream<String> labels =
-                Stream.concat(settings.worker().labels().stream(), Stream.of(ClusterVersions.SUPPORTS_NEWEST));
-        return Set.copyOf(Stream.concat(roles.stream(), labels).toList());
-    }
-
-    private void startWorker(WorkerHost host) {
-        if (!roles.contains(NodeSettings.WORKER)) {
-            return;
-        }
-        if (roles.contains(NodeSettings.COORDINATOR)) {
-            host.executing().sharedWithCoordinator();
-        }
-        long incarnation = host.nextIncarnation();
-        ActorRef<WorkerCommand> worker =
-                system.systemActorOf(WorkerActor.create(host, incarnation), Addresses.WORKER, ACTORS);
-        WorkerInfo info = new WorkerInfo(
-                host.workerId(),
-                0,
-                incarnation,
-                Addresses.of(system),
-                rolesAndLabels(),
-                settings.worker().slots(),
-                settings.worker().resources(),
-                settings.worker().memoryLimit(),
-                ActorRefResolver.get(system).toSerializationFormat(worker),
-                settings.transfer().host(),
-                host.transferServer().port());
-        ActorRef<LeaseReply> lease = system.systemActorOf(
-                LeaseKeeper.create(
-                        info,
-                        worker,
-                        settings.worker().heartbeat(),
-                        settings.worker().orphanAfter(),
-                        new KeptWorker(host, worker, registered, orphaned, askedToLeave)),
-                "akkord-lease",
-                CONTROL);
-        host.leases().askBy(registration -> lease.tell(new LeaseKeeper.Ask(registration)));
-        stopWorker = () -> {
-            lease.tell(new LeaseKeeper.Stop());
-            worker.tell(new WorkerMessage.Stop());
-            if (host.isClosing() && Addresses.isAlone(system)) {
-                WorkerIdentity.retire(host.workerId());
-            }
-        };
-        announceLeave = () -> {
-            lease.tell(new LeaseKeeper.Announce());
-            worker.tell(new WorkerMessage.Depart(mayLeave));
-        };
-    }
-
-    /** What a lease keeper tells and asks. */
-    private record KeptWorker(
-            WorkerHost host,
-            ActorRef<WorkerCommand> worker,
-            CompletableFuture<Void> known,
-            CompletableFuture<Void> cry,
-            CompletableFuture<Void> wish)
-            implements LeaseKeeper.Kept {
-
-        @Override
-        public void registered() {
-            known.complete(null);
-        }
-
-        @Override
-        public void leaseConfirmed(long registration, long sentNanos, long leaseNanos) {
-            if (host.leases().confirmed(registration, sentNanos, leaseNanos)) {
-                worker.tell(new WorkerMessage.Flush());
-            }
-        }
-
-        @Override
-        public void registrationEnded(long registration) {
-            host.leases().ended(registration);
-            worker.tell(new WorkerMessage.RegistrationEnded(registration));
-        }
-
-        @Override
-        public void orphaned() {
-            cry.complete(null);
-        }
-
-        @Override
-        public boolean isLeaving() {
-            return host.isClosing();
-        }
-
-        @Override
-        public void askedToLeave() {
-            wish.complete(null);
-        }
-
-        @Override
-        public List<StuckBody> stuckBodies() {
-            return host.stuckBodies();
-        }
-
-        @Override
-        public List<WorkerDeath> foundDead() {
-            return host.foundDead();
-        }
-    }
-
     /** A session on the cluster that the node belongs to. */
     public ClusterSession session() {
         return session;
@@ -404,7 +300,7 @@ public final class NodeRuntime implements AutoCloseable {
      * its bodies have ended and what only it holds is with others; at once if there is no worker. It may also never do.
      */
     public CompletionStage<Void> drain() {
-        announceLeave.run();
+        workerRole.ifPresent(role -> role.drain(mayLeave));
         return roles.contains(NodeSettings.WORKER)
                 ? mayLeave.minimalCompletionStage()
                 : CompletableFuture.<Void>completedFuture(null).minimalCompletionStage();
@@ -430,7 +326,7 @@ public final class NodeRuntime implements AutoCloseable {
      */
     @Override
     public void close() {
-        stopWorker.run();
+        workerRole.ifPresent(WorkerRole::stop);
         if (ownTransferServer != null) {
             ownTransferServer.close();
         }

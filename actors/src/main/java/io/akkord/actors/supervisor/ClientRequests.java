@@ -1,5 +1,6 @@
 package io.akkord.actors.supervisor;
 
+import io.akkord.actors.admin.JournalExplanations;
 import akka.actor.typed.ActorRef;
 import io.akkord.actors.connection.DirectConnections;
 import io.akkord.actors.membership.AwakeClock;
@@ -16,7 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Takes what clients ask for. No answer leaves before the state that it describes is committed. */
+/**
+ * Takes what clients ask for. No answer leaves before the state that it describes is committed, except that a running graph reports
+ * its progress while the disk is too full for a commit.
+ */
 final class ClientRequests {
 
     /** Characters of names in one page of outputs, so that it stays far below the size of a frame. */

@@ -74,6 +74,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
 
     private final InlineResults inline;
     private final JournalMeter meter;
+private final RecoveryCheck check;
     private @Nullable SupervisorShell shell;
     private @Nullable CommitGate gate;
     private Optional<Damage> damage = Optional.empty();
@@ -109,18 +110,18 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
         this.entry = new IndexEntry(context, backlog, id, environment.settings(), isNew);
         this.erasure = new GraphErasure(context, id, journal, environment, entry);
         this.meter = new JournalMeter(context.getSystem());
+this.check = new RecoveryCheck(context, environment, id, journal);
     }
 
     public static PersistenceId persistenceId(String graphId) {
         return PersistenceId.ofUniqueId(GraphHistories.idOf(graphId));
     }
 
-    /** The behavior of one graph's entity. */
-    public static Behavior<GraphCommand> create(String graphId, Environment environment) {
-        return create(graphId, environment, GraphEventSchema.INSTANCE, false);
-    }
-
-    /** @param isNew whether the journal is known to have nothing of the graph, so that nothing is read */
+    /**
+ * The behavior of one graph's entity.
+ *
+ * @param isNew whether the journal is known to have nothing of the graph, so that nothing is read
+ */
     static Behavior<GraphCommand> create(
             String graphId, Environment environment, EventSchema<GraphEvent> schema, boolean isNew) {
         if (environment.lives().isAside(graphId)) {
@@ -355,7 +356,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
                         SnapshotCompleted.class,
                         (state, stored) ->
                                 snapshots.stored(stored.getSnapshotMetadata().sequenceNr()))
-                .onSignal(RecoveryFailed.class, (state, failed) -> onUnreadable(failed.getFailure()))
+                .onSignal(RecoveryFailed.class, (state, failed) -> check.onUnreadable(failed.getFailure()))
                 .onSignal(PostStop.class, (state, stopped) -> onStopped())
                 .build();
     }
@@ -366,21 +367,14 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
         meter.replayed();
         journal.identifyBy(state.view()::life);
         Optional<Damage> finding = journal.replayed(lastSequenceNumber(context));
-        if (environment.unreadable().isDoubtful(journal)) {
-            context.getLog().info("graph {} is read once more, as this may pass: {}", id, finding);
-            return;
+        if (check.isDoubtful()) {
+return;
         }
         damage = finding;
         snapshots.recovered(journal.snapshotNumber());
         long latest = environment.lives().latest(id.value());
-        if (environment.lives().isSuperseded(id.value(), state.epoch())) {
-            context.getLog()
-                    .warn(
-                            "graph {} is in its epoch {}, which began on another node while this one believed to have"
-                                    + " it: this node leaves it alone",
-                            id,
-                            state.epoch());
-            return;
+        if (check.isSuperseded(state.epoch())) {
+return;
         }
         if (damage.isEmpty() && state.isPrunable()) {
             erasure.begin(state.view());
@@ -392,35 +386,9 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
             environment.lives().lives(id.value(), state.epoch());
             gate = new CommitGate(context, environment, id, state, journal, inline);
             shell = new SupervisorShell(context, timers, environment, id, state, inline);
-            tellLoss(shell, state.epoch(), latest);
+            check.tellLoss(shell, state.epoch(), latest);
             shell.start();
         });
-    }
-
-    /** Whoever knows a later epoch than the journal, which has every epoch before anybody hears of it, knows of a loss. */
-    private void tellLoss(SupervisorShell live, long recorded, long latest) {
-        Optional<KnownEnds.Loss> loss = journal.loss();
-        // A history of which nothing is left may have been pruned on another node.
-        if ((loss.isPresent() && journal.head().number() > 0) || latest > recorded) {
-            live.endLost(
-                    latest,
-                    new GraphEvent.EventsLost(
-                            loss.map(KnownEnds.Loss::first).orElse(0L),
-                            loss.map(KnownEnds.Loss::last).orElse(0L),
-                            System.currentTimeMillis()));
-        }
-    }
-
-    /** The journal plugin itself could not read; this actor ends, and the next one says so for a while. */
-    private void onUnreadable(Throwable failure) {
-        context.getLog().error("the journal of graph {} cannot be read", id, failure);
-        environment
-                .unreadable()
-                .add(
-                        id.value(),
-                        Damage.unreadable(
-                                persistenceId(id.value()).id(), journal.head().number(), failure),
-                        failure);
     }
 
     private void onStopped() {

@@ -1,5 +1,6 @@
 package io.akkord.actors.supervisor;
 
+import io.akkord.actors.admin.JournalExplanations;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.akkord.actors.admin.GraphReports;

@@ -1,5 +1,6 @@
 package io.akkord.actors.index;
 
+import io.akkord.actors.supervisor.Supervisors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -71,7 +72,7 @@ class RestingGraphsTest {
         Patience.get(node.session().graphs());
         ActorTestKit kit = ActorTestKit.create(node.system());
         TestProbe<CatalogueCommand> catalogue = kit.createTestProbe();
-        ActorRef<GraphCommand> supervisor = kit.spawn(GraphSupervisor.create(
+        ActorRef<GraphCommand> supervisor = kit.spawn(Supervisors.behavior(
                 ID.value(),
                 TestEnvironments.of(
                         node.system(),

@@ -1,5 +1,6 @@
-package io.akkord.actors.supervisor;
+package io.akkord.actors.admin;
 
+import io.akkord.persistence.store.GraphHistories;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.persistence.query.EventEnvelope;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * Explains tasks of a live graph to clients, from what its journal holds by now. The journal is read and replayed apart
  * from the supervisor, which goes on meanwhile. For any thread.
  */
-final class JournalExplanations {
+public final class JournalExplanations {
 
     /** Events that are read at a time: a stretch always fits in one read of Akka's, as {@link JournalInlineResults} says. */
     private static final long STRETCH = 64;
@@ -33,7 +34,7 @@ final class JournalExplanations {
     private final String readJournal;
 
     /** @param readJournal path of the settings by which Akka reads the journal */
-    JournalExplanations(ActorSystem<?> system, GraphId graph, SchedulerSettings settings, String readJournal) {
+    public JournalExplanations(ActorSystem<?> system, GraphId graph, SchedulerSettings settings, String readJournal) {
         this.system = system;
         this.graph = graph;
         this.settings = settings;
@@ -45,7 +46,7 @@ final class JournalExplanations {
      *
      * @param present what the supervisor knows beside them
      */
-    void explain(String task, long firstEvent, long lastEvent, Optional<String> present, ActorRef<ClientReply> client) {
+    public void explain(String task, long firstEvent, long lastEvent, Optional<String> present, ActorRef<ClientReply> client) {
         if (graph.isTransient()) {
             client.tell(new ClientReply.ResultMissing(
                     "graph " + graph + " has durability none: without a journal nothing can be explained"));
@@ -53,7 +54,7 @@ final class JournalExplanations {
         }
         CurrentEventsByPersistenceIdQuery journal =
                 PersistenceQuery.get(system).getReadJournalFor(CurrentEventsByPersistenceIdQuery.class, readJournal);
-        String id = GraphSupervisor.persistenceId(graph.value()).id();
+        String id = GraphHistories.idOf(graph);
         Source.range(0, (int) ((lastEvent - firstEvent) / STRETCH))
                 .flatMapConcat(n -> journal.currentEventsByPersistenceId(
                         id, firstEvent + n * STRETCH, Math.min(lastEvent, firstEvent + (n + 1) * STRETCH - 1)))
