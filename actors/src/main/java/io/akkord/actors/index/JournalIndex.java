@@ -3,6 +3,7 @@ package io.akkord.actors.index;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Extension;
 import akka.actor.typed.ExtensionId;
+import io.akkord.actors.node.SameThreadExecutor;
 import io.akkord.persistence.leveldb.LevelDbJournal;
 import io.akkord.persistence.postgres.PostgresIndex;
 import io.akkord.persistence.store.GraphIndex;
@@ -18,7 +19,7 @@ public final class JournalIndex implements Extension {
                 .config()
                 .getString("akka.persistence.journal.plugin")
                 .endsWith("." + JournalBackend.POSTGRESQL.word());
-        this.index = isInDatabase ? new PostgresIndex(system) : LevelDbJournal.start(system);
+        this.index = isInDatabase ? new PostgresIndex(system) : LevelDbJournal.start(system, SameThreadExecutor::releaseFollowers);
     }
 
     /** The first call starts the journal, and must come before anything of the actor system persists. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Runs what a running task submits in the same thread after it, so that a chain of messages between actors wakes no other thread. The
  * schedulers of Go and Tokio do the same. If the running task blocks or takes long, a monitor thread passes its followers to the pool.
  */
-final class SameThreadExecutor extends AbstractExecutorService {
+public final class SameThreadExecutor extends AbstractExecutorService {
 
     /** More followers than this are worth another thread. */
     private static final int MOST_FOLLOWERS = 4;
@@ -26,11 +26,9 @@ final class SameThreadExecutor extends AbstractExecutorService {
     /** A follower waits for at most twice this time. */
     private static final long CHECK_NANOS = 1_000_000;
 
-    private final ExecutorService pool;
+    private static final ThreadLocal<@Nullable Chain> PRESENT = new ThreadLocal<>();
 
-    @SuppressWarnings(
-            "ThreadLocalUsage") // Only the threads of its own pool hold a value, and only while they run a chain.
-    private final ThreadLocal<@Nullable Chain> present = new ThreadLocal<>();
+private final ExecutorService pool;
 
     private final Set<Chain> chains = ConcurrentHashMap.newKeySet();
 
@@ -59,8 +57,8 @@ final class SameThreadExecutor extends AbstractExecutorService {
 
         @Override
         public void run() {
-            Chain outer = present.get();
-            present.set(this);
+            Chain outer = PRESENT.get();
+            PRESENT.set(this);
             chains.add(this);
             try {
                 Runnable next = first;
@@ -70,23 +68,35 @@ final class SameThreadExecutor extends AbstractExecutorService {
                     next = count < MOST_IN_A_ROW ? followers.poll() : null;
                 }
             } finally {
-                present.set(outer);
+                PRESENT.set(outer);
                 chains.remove(this);
                 release();
             }
         }
 
-        void release() {
+        boolean belongsTo(SameThreadExecutor executor) {
+return SameThreadExecutor.this.equals(executor);
+}
+
+void release() {
             for (Runnable task = followers.poll(); task != null && !pool.isShutdown(); task = followers.poll()) {
                 pool.execute(new Chain(task));
             }
         }
     }
 
+    /** For a task that is about to block: passes its followers to the pool at once. In any other thread it does nothing. */
+    public static void releaseFollowers() {
+        Chain chain = PRESENT.get();
+        if (chain != null) {
+            chain.release();
+        }
+    }
+
     @Override
     public void execute(Runnable task) {
-        Chain chain = present.get();
-        if (chain == null || chain.followers.size() >= MOST_FOLLOWERS) {
+        Chain chain = PRESENT.get();
+        if (chain == null || !chain.belongsTo(this) || chain.followers.size() >= MOST_FOLLOWERS) {
 
             pool.execute(new Chain(task));
             return;

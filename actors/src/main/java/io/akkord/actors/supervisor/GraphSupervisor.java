@@ -1,5 +1,6 @@
 package io.akkord.actors.supervisor;
 
+import io.akkord.persistence.leveldb.NewHistoryJournal;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.ActorContext;
@@ -167,6 +168,11 @@ this.check = new RecoveryCheck(context, environment, id, journal);
     }
 
     @Override
+public String journalPluginId() {
+return isNew ? NewHistoryJournal.pluginId(context.getSystem()) : super.journalPluginId();
+}
+
+@Override
     public GraphState emptyState() {
         return new GraphState();
     }

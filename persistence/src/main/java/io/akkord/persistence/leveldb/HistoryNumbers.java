@@ -35,6 +35,7 @@ final class HistoryNumbers {
     private final Map<Integer, String> unstored = new HashMap<>();
 
     private int next = LevelDbKey.FIRST_ID;
+private Runnable beforeSync = () -> {};
     private final AtomicLong drops = new AtomicLong();
 
     /** @param stored the entries that the database has */
@@ -77,14 +78,20 @@ final class HistoryNumbers {
         return number;
     }
 
-    /** Writes a batch together with the entries of new ids, so that no event is ever stored without the entry of its id. */
+    /** Has an action run before each synced commit. */
+void beforeSync(Runnable action) {
+beforeSync = action;
+}
+
+/** Writes a batch together with the entries of new ids, so that no event is ever stored without the entry of its id. */
     void commit(WriteBatch batch, WriteOptions options) {
         unstored.forEach((number, id) -> enter(batch, number, id));
-        db.write(batch, options);
-        unstored.clear();
         if (options.sync()) {
-            SYNCS.increment();
-        }
+beforeSync.run();
+SYNCS.increment();
+}
+db.write(batch, options);
+unstored.clear();
     }
 
     private static void enter(WriteBatch batch, int number, String name) {

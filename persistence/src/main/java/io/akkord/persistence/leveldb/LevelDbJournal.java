@@ -1,5 +1,8 @@
 package io.akkord.persistence.leveldb;
 
+import akka.actor.NoSerializationVerificationNeeded;
+import io.akkord.persistence.store.HistoryChangedException;
+import akka.actor.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.japi.pf.ReceiveBuilder;
 import akka.persistence.AtomicWrite;
@@ -50,7 +53,7 @@ import scala.util.Try;
 @SuppressWarnings("deprecation") // Akka's newer versions will do without; docs/dependencies.md says why we keep it.
 public final class LevelDbJournal extends LeveldbJournal {
 
-    private static final String PLUGIN = "akka.persistence.journal.leveldb";
+    static final String PLUGIN = "akka.persistence.journal.leveldb";
 
     /** Keeps the memory of a batch in bounds: an event has up to a megabyte. */
     private static final int MOST_AT_ONCE = 256;
@@ -60,7 +63,9 @@ public final class LevelDbJournal extends LeveldbJournal {
         WHAT_WAITS
     }
 
-    private record Waiting(Seq<AtomicWrite> messages, Promise<Seq<Try<BoxedUnit>>> written) {}
+    private record BeforeSync(Runnable action) implements NoSerializationVerificationNeeded {}
+
+private record Waiting(Seq<AtomicWrite> messages, Promise<Seq<Try<BoxedUnit>>> written) {}
 
     private final List<Waiting> waiting = new ArrayList<>();
     private List<AtomicWrite> writing = List.of();
@@ -80,11 +85,14 @@ public final class LevelDbJournal extends LeveldbJournal {
      * system persists: Akka starts a journal once. The setting {@code class} stays as it is, since Akka's read journal
      * works with its own class only, and looks for it there.
      *
+     * @param beforeSync runs in the journal's thread before that waits for the disk
      * @return the index of graphs in this journal
      */
-    public static GraphIndex start(ActorSystem<?> system) {
+    public static GraphIndex start(ActorSystem<?> system, Runnable beforeSync) {
         Config settings = ConfigFactory.parseMap(Map.of(PLUGIN + ".class", LevelDbJournal.class.getName()));
-        return new LevelDbIndex(Persistence.get(system).journalFor(PLUGIN, settings));
+        ActorRef journal = Persistence.get(system).journalFor(PLUGIN, settings);
+        journal.tell(new BeforeSync(beforeSync), ActorRef.noSender());
+        return new LevelDbIndex(journal);
     }
 
     /** Akka has read the ids by now. Its map of them can only grow, so it is emptied. */
@@ -163,6 +171,15 @@ public final class LevelDbJournal extends LeveldbJournal {
         DirectWrite.of(message).ifPresentOrElse(this::writeDirectly, () -> super.aroundReceive(receive, message));
     }
 
+    private void writeNewHistory(DirectWrite write) {
+        String id = write.events().persistenceId();
+        if (write.events().lowestSequenceNr() == 1 && lastEvent(id) > 0) {
+            write.rejected(new HistoryChangedException(id, 0));
+        } else {
+            writeDirectly(write);
+        }
+    }
+
     private void writeDirectly(DirectWrite write) {
         asyncWriteMessages(seq(List.of(write.events())))
                 .onComplete(
@@ -196,7 +213,9 @@ public final class LevelDbJournal extends LeveldbJournal {
     public PartialFunction<Object, BoxedUnit> receivePluginInternal() {
         return ReceiveBuilder.create()
                 .matchEquals(Write.WHAT_WAITS, write -> writeWaiting())
-                .match(LevelDbIndex.Job.class, job -> job.runIn(this))
+                .match(BeforeSync.class, hook -> numbers().beforeSync(hook.action()))
+.match(NewHistoryJournal.Write.class, forwarded -> writeNewHistory(forwarded.write()))
+.match(LevelDbIndex.Job.class, job -> job.runIn(this))
                 .build()
                 .onMessage()
                 .orElse(super.receivePluginInternal());

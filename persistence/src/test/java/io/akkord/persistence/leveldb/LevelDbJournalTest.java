@@ -7,6 +7,13 @@ import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.persistence.AtomicWrite;
+import akka.persistence.JournalProtocol;
+import akka.persistence.PersistentEnvelope;
+import akka.actor.ActorRef;
+import akka.actor.typed.javadsl.Adapter;
+import akka.actor.typed.Props;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import akka.persistence.Persistence;
 import akka.persistence.PersistentRepr;
 import akka.persistence.journal.EventSeq;
@@ -112,7 +119,7 @@ class LevelDbJournalTest {
                 """
                         .formatted(directory.resolve("journal"), adapters));
         Behavior<String> root = Behaviors.setup(context -> {
-            LevelDbJournal.start(context.getSystem());
+            LevelDbJournal.start(context.getSystem(), () -> {});
             return behavior;
         });
         return ActorSystem.create(root, "notes", config.withFallback(ConfigFactory.load()));
@@ -152,7 +159,7 @@ class LevelDbJournalTest {
     void graphsThatBeginTogetherShareOneSyncAndEachReadsItsOwnWrite() throws Exception {
         ActorSystem<String> system = start(Behaviors.empty(), "");
         try {
-            LevelDbJournal.start(system);
+            LevelDbJournal.start(system, () -> {});
             LevelDbIndex.Work<Long> beginThree = (journal, keys) -> {
                 for (String id : List.of("graph|a", "graph|b", "graph|c")) {
                     PersistentRepr event =
@@ -176,11 +183,53 @@ class LevelDbJournalTest {
         }
     }
 
+    private static JournalProtocol.WriteMessages firstWrite(String history, byte content, ActorRef entity) {
+        PersistentEnvelope write = AtomicWrite.apply(PersistentRepr.apply(new JournalRecord(new byte[] {content}), 1, history, "", false, null, "writer"));
+        return new JournalProtocol.WriteMessages(CollectionConverters.asScala(List.of(write)).toList(), entity, 1);
+    }
+
+    @Test
+    void aNewHistoryRecoversDuringASyncAndCannotOverwriteAnother() throws Exception {
+        CompletableFuture<Integer> started = new CompletableFuture<>();
+        ActorSystem<String> system = start(new Notes(started, new CompletableFuture<>()), "");
+        CompletableFuture<Void> synced = new CompletableFuture<>();
+        try {
+            started.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            CountDownLatch syncing = new CountDownLatch(1);
+            LevelDbJournal.start(system, () -> {
+                syncing.countDown();
+                synced.join();
+            });
+            BlockingQueue<Object> replies = new LinkedBlockingQueue<>();
+            Behavior<Object> collecting = Behaviors.receiveMessage(reply -> {
+                if (!reply.equals(JournalProtocol.WriteMessagesSuccessful$.MODULE$)) {
+                    replies.add(reply);
+                }
+                return Behaviors.same();
+            });
+            ActorRef entity = Adapter.toClassic(system.systemActorOf(collecting, "entity", Props.empty()));
+            ActorRef journal = Persistence.get(system).journalFor(NewHistoryJournal.pluginId(system), ConfigFactory.empty());
+
+            journal.tell(firstWrite("new", (byte) 1, entity), entity);
+            assertThat(syncing.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
+            journal.tell(new JournalProtocol.ReplayMessages(1, Long.MAX_VALUE, Long.MAX_VALUE, "new", entity), entity);
+            assertThat(replies.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isEqualTo(new JournalProtocol.RecoverySuccess(0));
+            journal.tell(firstWrite("new", (byte) 2, entity), entity);
+            synced.complete(null);
+
+            assertThat(replies.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isInstanceOf(JournalProtocol.WriteMessageSuccess.class);
+            assertThat(replies.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isInstanceOf(JournalProtocol.WriteMessageRejected.class);
+        } finally {
+            synced.complete(null);
+            end(system);
+        }
+    }
+
     @Test
     void namesExpireByTheEndsOfTheirGraphs() throws Exception {
         ActorSystem<String> system = start(Behaviors.empty(), "");
         try {
-            GraphIndex index = LevelDbJournal.start(system);
+            GraphIndex index = LevelDbJournal.start(system, () -> {});
             keepName(index, new StoredName("earlier", 4, new byte[0]));
             keepName(index, new StoredName("again", 4, new byte[0]));
             keepName(index, new StoredName("again", 5, new byte[0]));
