@@ -12,6 +12,17 @@ import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
 import io.akkord.table.schema.Column;
 import io.akkord.table.source.TableFacts;
+import io.trino.tpch.CustomerGenerator;
+import io.trino.tpch.Distributions;
+import io.trino.tpch.LineItemGenerator;
+import io.trino.tpch.NationGenerator;
+import io.trino.tpch.OrderGenerator;
+import io.trino.tpch.PartGenerator;
+import io.trino.tpch.PartSupplierGenerator;
+import io.trino.tpch.RegionGenerator;
+import io.trino.tpch.SupplierGenerator;
+import io.trino.tpch.TextPool;
+import io.trino.tpch.TpchEntity;
 import io.trino.tpch.TpchTable;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,10 +59,13 @@ final class Oracle implements AutoCloseable {
         }
     }
 
+    private record Answer(List<Column> columns, List<String> rows) {}
+
     private final Workspace plain;
     private final Session session = new InlineSession();
     private final List<String> names = new ArrayList<>();
     private final Map<List<Object>, Relation> relations = new HashMap<>();
+    private final Map<String, Answer> answers = new HashMap<>();
 
     Oracle() throws Exception {
         plain = Workspace.open();
@@ -63,9 +77,11 @@ final class Oracle implements AutoCloseable {
     }
 
     void addTpch(double scale) throws Exception {
+        // Comments are cut from this text. The generator's own has 300 MB at any scale.
+        TextPool text = new TextPool(4 << 20, Distributions.getDefaultDistributions());
         for (TpchTable<?> table : TpchTable.getTables()) {
             List<String> lines = new ArrayList<>();
-            table.createGenerator(scale, 1, 1)
+            tpchRows(table.getTableName(), scale, text)
                     .forEach(row -> lines.add(row.toLine().replaceAll("\\|$", "")));
             String columns = Sql.list(
                     table.getColumns(),
@@ -81,6 +97,20 @@ final class Oracle implements AutoCloseable {
                     "FROM read_csv(" + Sql.text(file) + ", delim = '|', auto_detect = false, columns = {" + columns
                             + "})");
         }
+    }
+
+    private static Iterable<? extends TpchEntity> tpchRows(String table, double scale, TextPool text) {
+        Distributions words = Distributions.getDefaultDistributions();
+        return switch (table) {
+            case "lineitem" -> new LineItemGenerator(scale, 1, 1, words, text);
+            case "orders" -> new OrderGenerator(scale, 1, 1, words, text);
+            case "partsupp" -> new PartSupplierGenerator(scale, 1, 1, text);
+            case "customer" -> new CustomerGenerator(scale, 1, 1, words, text);
+            case "part" -> new PartGenerator(scale, 1, 1, words, text);
+            case "supplier" -> new SupplierGenerator(scale, 1, 1, words, text);
+            case "nation" -> new NationGenerator(words, text);
+            default -> new RegionGenerator(words, text);
+        };
     }
 
     Relation select(String sql, Layout layout) throws Exception {
@@ -107,15 +137,24 @@ final class Oracle implements AutoCloseable {
 
     /** Fails unless columns and rows are those of plain DuckDB, and gives the plan. */
     String compare(String sql, Layout layout, boolean inOrder) throws Exception {
-        List<Column> columns = plain.describe("FROM (" + sql + "\n)");
-        List<String> expected = new Texts().take(plain, sql, columns, 0);
+        Answer answer = plainAnswer(sql);
+        List<String> expected = answer.rows();
         Query query = plan(select(sql, layout), layout);
         List<String> actual = rows(query);
-        assertThat(query.columns()).isEqualTo(columns);
+        String plan = query.explain();
+        assertThat(query.columns()).isEqualTo(answer.columns());
         assertThat(inOrder ? actual : actual.stream().sorted().toList())
-                .as("%s%n%s%n%s", sql, layout, query.explain())
+                .as("%s%n%s%n%s", sql, layout, plan)
                 .isEqualTo(inOrder ? expected : expected.stream().sorted().toList());
-        return query.explain();
+        return plan;
+    }
+
+    private Answer plainAnswer(String sql) throws SQLException {
+        if (!answers.containsKey(sql)) {
+            List<Column> columns = plain.describe("FROM (" + sql + "\n)");
+            answers.put(sql, new Answer(columns, new Texts().take(plain, sql, columns, 0)));
+        }
+        return answers.get(sql);
     }
 
     private Relation relation(String name, Layout layout) throws Exception {
