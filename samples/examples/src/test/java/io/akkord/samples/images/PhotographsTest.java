@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.akkord.image.raster.Raster;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.zip.CRC32;
 import org.junit.jupiter.api.Test;
 
 class PhotographsTest {
@@ -35,18 +33,20 @@ class PhotographsTest {
     }
 
     @Test
-    void everyInputIsDistinct() throws IOException, NoSuchAlgorithmException {
-        Set<ByteBuffer> digests = new HashSet<>();
+    void everyInputIsDistinct() throws IOException {
+        Set<Long> checksums = new HashSet<>();
         for (int i = 0; i < 1_000; i++) {
-            assertThat(digests.add(digest(Photographs.input(i))))
+            assertThat(checksums.add(checksum(Photographs.input(i))))
                     .as("input %d", i)
                     .isTrue();
         }
     }
 
-    /** The rasters themselves would be 400 MB. */
-    private static ByteBuffer digest(Raster raster) throws NoSuchAlgorithmException {
-        return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(raster.pixels()));
+    /** The rasters themselves would be 400 MB. Those with different checksums are different. */
+    private static long checksum(Raster raster) {
+        CRC32 checksum = new CRC32();
+        checksum.update(raster.pixels());
+        return checksum.getValue();
     }
 
     @Test
