@@ -14,6 +14,7 @@ import io.akkord.api.Task;
 import io.akkord.cluster.cli.CommandRun;
 import io.akkord.cluster.node.AkkordNode;
 import io.akkord.cluster.node.ClusterClient;
+import io.akkord.execution.code.ProgramFiles;
 import java.io.IOException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -216,8 +217,11 @@ class DeploysTest {
                                 source.toString(),
                                 sender.toString()))
                 .isZero();
+        // With this name, only its own classes are sent, and not the libraries of this test.
         return new URLClassLoader(
-                new URL[] {classes.toUri().toURL()}, getClass().getClassLoader());
+                ProgramFiles.OVER_AKKORD,
+                new URL[] {classes.toUri().toURL()},
+                getClass().getClassLoader());
     }
 
     @SuppressWarnings("unchecked") // the source says so

@@ -1,6 +1,6 @@
 package io.akkord.cluster.cli;
 
-import static io.akkord.TestClassPath.withoutLargeLibraries;
+import static io.akkord.TestClassPath.withoutUnusedLibraries;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.typesafe.config.ConfigFactory;
@@ -113,9 +113,11 @@ class SentCodeClusterTest {
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xlog:disable",
                         "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
+                        "-XX:MetaspaceSize=256m",
                         "-Dakkord.cluster=" + cluster.address(),
                         "-cp",
-                        withoutLargeLibraries(),
+                        withoutUnusedLibraries(),
                         source("source").toString(),
                         "source",
                         Files.createFile(directory.resolve("open")).toString())
@@ -138,10 +140,12 @@ class SentCodeClusterTest {
                 .executionEngine("jdi:hostname(127.0.0.1),timeout(120000)")
                 .remoteVMOptions(
                         "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
+                        "-XX:MetaspaceSize=256m",
                         "-cp",
                         directory.resolve("nothing").toString())
                 .build()) {
-            shell.addToClasspath(withoutLargeLibraries());
+            shell.addToClasspath(withoutUnusedLibraries());
             eval(
                     shell,
                     "import io.akkord.api.*;",

@@ -1,6 +1,6 @@
 package io.akkord.samples.bags;
 
-import static io.akkord.TestClassPath.withoutLargeLibraries;
+import static io.akkord.TestClassPath.withoutUnusedLibraries;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -233,7 +233,7 @@ class BagProcessesTest {
         Path log = folder.resolve("log");
         Process program = JavaCommand.of(
                         "-cp",
-                        withoutLargeLibraries(),
+                        withoutUnusedLibraries(),
                         source.toString(),
                         cluster.address().toString(),
                         sales.toString())
