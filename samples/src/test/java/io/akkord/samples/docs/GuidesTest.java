@@ -79,6 +79,8 @@ class GuidesTest {
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                 "-Xlog:disable",
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-XX:MetaspaceSize=256m",
                 "-cp",
                 classPath,
                 GuidesTest.class.getName()));

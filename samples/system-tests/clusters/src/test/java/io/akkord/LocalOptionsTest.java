@@ -21,7 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Real worker processes, really killed. */
 class LocalOptionsTest {
 
-    private static final String[] QUICK = {"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx200m"};
+    private static final String[] QUICK = {
+        "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:MetaspaceSize=256m", "-Xmx200m"
+    };
 
     @TempDir
     private Path directory;

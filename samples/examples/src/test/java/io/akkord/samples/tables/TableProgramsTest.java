@@ -56,6 +56,8 @@ class TableProgramsTest {
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Xlog:disable",
                         "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
+                        "-XX:MetaspaceSize=256m",
                         "-Dhalt=true",
                         "-cp",
                         System.getProperty("java.class.path"),
