@@ -27,11 +27,12 @@
     <module>collections/image</module>
     <module>collections/bag</module>
     <module>collections/table</module>
+    <!-- These wait for tables and start in this order. The longest come first, so that none is left to run alone. -->
+    <module>collections/learn</module>
+    <module>collections/stream</module>
+    <module>collections/network</module>
     <module>collections/table-delta</module>
     <module>collections/table-iceberg</module>
-    <module>collections/stream</module>
-    <module>collections/learn</module>
-    <module>collections/network</module>
   </modules>
 
   <profiles>
