@@ -93,6 +93,8 @@
                   <controlDir>${dist.sources}/deb/control</controlDir>
                   <!-- Jars are compressed already. -->
                   <compression>none</compression>
+                  <!-- Only an upload to a Debian archive needs a changes file, for which the package is hashed three times. -->
+                  <changesEnabled>false</changesEnabled>
                   <attach>false</attach>
                   <dataSet>
                     <data>
