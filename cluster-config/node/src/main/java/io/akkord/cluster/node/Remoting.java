@@ -19,7 +19,9 @@ final class Remoting {
 
     /** Whether the system's own actors have ended, and it takes leave of other nodes. */
     static boolean isEnding(ActorSystem<?> system) {
-        return transport(system).filter(ArteryTcpTransport::isShutdown).isPresent();
+        // A method reference would load Artery's classes also for a system without a port.
+Optional<ArteryTcpTransport> transport = transport(system);
+return transport.isPresent() && transport.get().isShutdown();
     }
 
     /**
