@@ -1,5 +1,6 @@
 package io.akkord.persistence.leveldb;
 
+import java.util.Arrays;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
@@ -34,6 +35,12 @@ final class HistoryNumbers {
     /** The numbers that were assigned, and whose entries no successful commit has stored yet. */
     private final Map<Integer, String> unstored = new HashMap<>();
 
+    /**
+     * The counters that this journal has committed, by number; 0 if the database has to be asked. Lookups that pass through several of
+     * its files make LevelDB compact them early.
+     */
+    private long[] counters = new long[0];
+
     private int next = LevelDbKey.FIRST_ID;
 private Runnable beforeSync = () -> {};
     private final AtomicLong drops = new AtomicLong();
@@ -59,11 +66,29 @@ private Runnable beforeSync = () -> {};
 
     /** The counter of an id; 0 if it has none. Unlike Akka's own reading, this takes no snapshot of the database. */
     long lastEvent(String persistenceId) {
-        return find(persistenceId)
-                .flatMap(
-                        number -> LevelDbScan.get(db, LevelDbKey.counter(number).toBytes()))
-                .map(counter -> ByteBuffer.wrap(counter).getLong())
-                .orElse(0L);
+        return find(persistenceId).map(this::counter).orElse(0L);
+    }
+
+    private long counter(int number) {
+        if (number < counters.length && counters[number] > 0) {
+            return counters[number];
+        }
+        return LevelDbScan.get(db, LevelDbKey.counter(number).toBytes()).map(stored -> ByteBuffer.wrap(stored).getLong()).orElse(0L);
+    }
+
+    /** To be called before a batch changes the counter of an id, because its commit may fail. */
+    void invalidateCounter(String persistenceId) {
+        cacheCounter(persistenceId, 0);
+    }
+
+    /** A commit has stored this counter. */
+    void cacheCounter(String persistenceId, long lastEvent) {
+        find(persistenceId).ifPresent(number -> {
+            if (number >= counters.length) {
+                counters = Arrays.copyOf(counters, 2 * number);
+            }
+            counters[number] = lastEvent;
+        });
     }
 
     Set<String> ids() {
@@ -108,7 +133,8 @@ unstored.clear();
         onlyEvents.forEach((id, event) -> {
             int number = Objects.requireNonNull(numbers.get(id));
             batch.delete(LevelDbKey.event(number, event).toBytes());
-            batch.delete(LevelDbKey.counter(number).toBytes());
+            invalidateCounter(id);
+batch.delete(LevelDbKey.counter(number).toBytes());
             enter(batch, number, FREE + number);
         });
         commit(batch, options);

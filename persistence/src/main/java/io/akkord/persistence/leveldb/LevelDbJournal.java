@@ -229,7 +229,11 @@ private record Waiting(Seq<AtomicWrite> messages, Promise<Seq<Try<BoxedUnit>>> w
         waiting.clear();
         List<AtomicWrite> all = new ArrayList<>();
         batch.forEach(each -> all.addAll(CollectionConverters.asJava(each.messages())));
-        Try<Seq<Try<BoxedUnit>>> written = write(all);
+        all.forEach(write -> numbers().invalidateCounter(write.persistenceId()));
+Try<Seq<Try<BoxedUnit>>> written = write(all);
+if (written.isSuccess() && written.get().forall(Try::isSuccess)) {
+all.forEach(write -> numbers().cacheCounter(write.persistenceId(), write.highestSequenceNr()));
+}
         int from = 0;
         for (Waiting each : batch) {
             int end = from + each.messages().size();

@@ -1,5 +1,6 @@
 package io.akkord.persistence.leveldb;
 
+import io.akkord.persistence.store.GraphHistories;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -221,6 +222,30 @@ class LevelDbJournalTest {
             assertThat(replies.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isInstanceOf(JournalProtocol.WriteMessageRejected.class);
         } finally {
             synced.complete(null);
+            end(system);
+        }
+    }
+
+    @Test
+    void theLastEventFollowsATombstoneAndTheReuseOfItsNumber() throws Exception {
+        ActorSystem<String> system = start(Behaviors.empty(), "");
+        try {
+            GraphIndex index = LevelDbJournal.start(system, () -> {});
+            ActorRef journal = Persistence.get(system).journalFor("", ConfigFactory.empty());
+            ActorRef nobody = Adapter.toClassic(system.ignoreRef());
+            for (GraphId graph : List.of(new GraphId("first"), new GraphId("second"), new GraphId("first"))) {
+                JournalEntry event = JournalEntry.of(2, new JournalRecord(new byte[] {1}), 0);
+                List<Tombstone> pruned = List.of(new Tombstone(graph, event, Optional.empty(), false));
+
+                journal.tell(firstWrite(GraphHistories.idOf(graph), (byte) 1, nobody), nobody);
+                assertThat(Results.await(index.events(graph, 1, 1)).lastEvent()).isEqualTo(1);
+                Results.await(index.giveUp(pruned));
+                assertThat(Results.await(index.events(graph, 1, 1)).lastEvent()).isEqualTo(2);
+                Results.await(index.deleteEvents(pruned));
+                Results.await(index.forget(pruned));
+                assertThat(Results.await(index.events(graph, 1, 1)).lastEvent()).isZero();
+            }
+        } finally {
             end(system);
         }
     }
