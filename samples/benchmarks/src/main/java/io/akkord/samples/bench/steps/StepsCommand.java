@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
         description = {
             "Measure durable steps on LevelDB and on PostgreSQL, in turn with DBOS on the same PostgreSQL: one named graph"
                     + " with one effect, and a workflow of many effects in a row.",
-            "Each system runs in a plain JVM of its own. Maven fetches DBOS. It takes about four minutes."
+            "Each system runs in a plain JVM of its own. Maven fetches DBOS. It takes about ten minutes."
         })
 public final class StepsCommand implements Callable<Integer> {
 
@@ -56,7 +56,7 @@ public final class StepsCommand implements Callable<Integer> {
     private int earlySeconds = 15;
 
     @Option(names = "--warm-seconds", description = "The same for the warm measurement. Default: ${DEFAULT-VALUE}.")
-    private int warmSeconds = 60;
+    private int warmSeconds = 150;
 
     @Option(
             names = "--postgresql",
