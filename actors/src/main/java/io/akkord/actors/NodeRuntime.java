@@ -1,7 +1,6 @@
 package io.akkord.actors;
 
 import akka.actor.typed.ActorRef;
-import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.DispatcherSelector;
@@ -29,32 +28,23 @@ import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.actors.membership.DataCentres;
 import io.akkord.actors.membership.LatestWorkers;
-import io.akkord.actors.membership.LeaseKeeper;
 import io.akkord.actors.membership.Members;
 import io.akkord.actors.membership.VersionAnnouncement;
 import io.akkord.actors.membership.WorkerDirectory;
-import io.akkord.actors.membership.WorkerIdentity;
 import io.akkord.actors.membership.WorkerRemoval;
 import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.TransferChannel;
 import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.DirectoryCommand;
 import io.akkord.actors.protocol.GatewayCommand;
-import io.akkord.actors.protocol.LeaseReply;
-import io.akkord.actors.protocol.WorkerCommand;
 import io.akkord.actors.supervisor.AbandonedGraphs;
 import io.akkord.actors.supervisor.Environment;
 import io.akkord.actors.supervisor.IdleSupervisorRetention;
 import io.akkord.actors.supervisor.SupersededEpochs;
 import io.akkord.actors.supervisor.Supervisors;
 import io.akkord.actors.supervisor.UnreadableJournals;
-import io.akkord.actors.worker.WorkerActor;
 import io.akkord.actors.worker.WorkerHost;
-import io.akkord.actors.worker.WorkerMessage;
 import io.akkord.api.GraphId;
-import io.akkord.core.liveness.StuckBody;
-import io.akkord.core.liveness.WorkerDeath;
-import io.akkord.core.liveness.WorkerInfo;
 import io.akkord.core.message.Build;
 import io.akkord.execution.executing.ExecutingFiles;
 import io.akkord.execution.transfer.TransferServer;
@@ -62,12 +52,10 @@ import io.akkord.execution.value.encoded.EncodedValue;
 import io.akkord.persistence.checkpoint.CheckpointStore;
 import io.akkord.persistence.store.GraphIndex;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Akkord's actors on one actor system: those that the node's cluster roles ask for. */
@@ -134,7 +122,8 @@ public final class NodeRuntime implements AutoCloseable {
         host.ifPresent(worker -> worker.sessions().comeFrom(session::forTask, uncommitted::awaitCommit));
         host.ifPresent(worker -> worker.permits().comeFrom(session::newCoordinationClient));
         WorkerRole.Events events = new WorkerRole.Events(registered, orphaned, askedToLeave);
-this.workerRole = host.filter(any -> roles.contains(NodeSettings.WORKER)).map(worker -> new WorkerRole(system, settings, roles, worker, events));
+        this.workerRole = host.filter(any -> roles.contains(NodeSettings.WORKER))
+                .map(worker -> new WorkerRole(system, settings, roles, worker, events));
     }
 
     /**

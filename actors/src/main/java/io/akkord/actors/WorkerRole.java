@@ -3,78 +3,32 @@ package io.akkord.actors;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.Behavior;
-import akka.actor.typed.DispatcherSelector;
-import akka.actor.typed.javadsl.Behaviors;
-import akka.cluster.typed.ClusterSingleton;
-import akka.cluster.typed.ClusterSingletonSettings;
-import akka.cluster.typed.SingletonActor;
-import io.akkord.actors.admin.AdminEndpoint;
-import io.akkord.actors.catalogue.CatalogueKeeper;
-import io.akkord.actors.catalogue.CatalogueSettling;
-import io.akkord.actors.client.ClusterSession;
-import io.akkord.actors.client.GatewaySession;
-import io.akkord.actors.connection.DirectConnections;
-import io.akkord.actors.entity.UncommittedEvents;
-import io.akkord.actors.errand.CheckpointOperations;
-import io.akkord.actors.gateway.CodeReceiver;
-import io.akkord.actors.gateway.Gateway;
-import io.akkord.actors.gateway.OldProtocolResponder;
-import io.akkord.actors.guard.Guard;
-import io.akkord.actors.guard.LocalAccessCheck;
-import io.akkord.actors.index.GraphDirectory;
-import io.akkord.actors.index.GraphPruner;
-import io.akkord.actors.index.JournalIndex;
 import io.akkord.actors.membership.Addresses;
 import io.akkord.actors.membership.ClusterVersions;
-import io.akkord.actors.membership.DataCentres;
-import io.akkord.actors.membership.LatestWorkers;
 import io.akkord.actors.membership.LeaseKeeper;
-import io.akkord.actors.membership.Members;
-import io.akkord.actors.membership.VersionAnnouncement;
-import io.akkord.actors.membership.WorkerDirectory;
 import io.akkord.actors.membership.WorkerIdentity;
-import io.akkord.actors.membership.WorkerRemoval;
 import io.akkord.actors.node.NodeSettings;
-import io.akkord.actors.node.TransferChannel;
-import io.akkord.actors.protocol.CatalogueCommand;
-import io.akkord.actors.protocol.DirectoryCommand;
-import io.akkord.actors.protocol.GatewayCommand;
 import io.akkord.actors.protocol.LeaseReply;
 import io.akkord.actors.protocol.WorkerCommand;
-import io.akkord.actors.supervisor.AbandonedGraphs;
-import io.akkord.actors.supervisor.Environment;
-import io.akkord.actors.supervisor.IdleSupervisorRetention;
-import io.akkord.actors.supervisor.SupersededEpochs;
-import io.akkord.actors.supervisor.Supervisors;
-import io.akkord.actors.supervisor.UnreadableJournals;
 import io.akkord.actors.worker.WorkerActor;
 import io.akkord.actors.worker.WorkerHost;
 import io.akkord.actors.worker.WorkerMessage;
-import io.akkord.api.GraphId;
 import io.akkord.core.liveness.StuckBody;
 import io.akkord.core.liveness.WorkerDeath;
 import io.akkord.core.liveness.WorkerInfo;
-import io.akkord.core.message.Build;
-import io.akkord.execution.executing.ExecutingFiles;
-import io.akkord.execution.transfer.TransferServer;
-import io.akkord.execution.value.encoded.EncodedValue;
-import io.akkord.persistence.checkpoint.CheckpointStore;
-import io.akkord.persistence.store.GraphIndex;
-import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** The actors of a node's worker on one actor system: the worker itself, and the keeper of its leases. */
 final class WorkerRole {
 
     /** The events for which the node waits. */
-    record Events(CompletableFuture<Void> registered, CompletableFuture<Void> orphaned, CompletableFuture<Void> askedToLeave) {}
+    record Events(
+            CompletableFuture<Void> registered,
+            CompletableFuture<Void> orphaned,
+            CompletableFuture<Void> askedToLeave) {}
 
     private final ActorSystem<?> system;
     private final WorkerHost host;
@@ -103,8 +57,15 @@ final class WorkerRole {
                 settings.transfer().host(),
                 host.transferServer().port());
 
-        this.lease = system.systemActorOf(LeaseKeeper.create(info, worker, settings.worker().heartbeat(), settings.worker().orphanAfter(),
-                new KeptWorker(host, worker, events)), "akkord-lease", NodeRuntime.CONTROL);
+        this.lease = system.systemActorOf(
+                LeaseKeeper.create(
+                        info,
+                        worker,
+                        settings.worker().heartbeat(),
+                        settings.worker().orphanAfter(),
+                        new KeptWorker(host, worker, events)),
+                "akkord-lease",
+                NodeRuntime.CONTROL);
         host.leases().askBy(registration -> lease.tell(new LeaseKeeper.Ask(registration)));
     }
 
@@ -113,7 +74,6 @@ final class WorkerRole {
                 Stream.concat(settings.worker().labels().stream(), Stream.of(ClusterVersions.SUPPORTS_NEWEST));
         return Set.copyOf(Stream.concat(roles.stream(), labels).toList());
     }
-
 
     /** Announces that the worker is leaving, and completes the future when it may. */
     void drain(CompletableFuture<Void> mayLeave) {
@@ -130,10 +90,7 @@ final class WorkerRole {
     }
 
     /** What a lease keeper tells and asks. */
-    private record KeptWorker(
-            WorkerHost host,
-            ActorRef<WorkerCommand> worker,
-            Events events)
+    private record KeptWorker(WorkerHost host, ActorRef<WorkerCommand> worker, Events events)
             implements LeaseKeeper.Kept {
 
         @Override
@@ -179,5 +136,4 @@ final class WorkerRole {
             return host.foundDead();
         }
     }
-
 }

@@ -1,6 +1,5 @@
 package io.akkord.actors.admin;
 
-import io.akkord.persistence.store.GraphHistories;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.persistence.query.EventEnvelope;
@@ -16,6 +15,7 @@ import io.akkord.core.supervisor.decision.SchedulerSettings;
 import io.akkord.persistence.chain.JournalRecord;
 import io.akkord.persistence.chain.RecordDecoder;
 import io.akkord.persistence.schema.GraphEventSchema;
+import io.akkord.persistence.store.GraphHistories;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +46,8 @@ public final class JournalExplanations {
      *
      * @param present what the supervisor knows beside them
      */
-    public void explain(String task, long firstEvent, long lastEvent, Optional<String> present, ActorRef<ClientReply> client) {
+    public void explain(
+            String task, long firstEvent, long lastEvent, Optional<String> present, ActorRef<ClientReply> client) {
         if (graph.isTransient()) {
             client.tell(new ClientReply.ResultMissing(
                     "graph " + graph + " has durability none: without a journal nothing can be explained"));

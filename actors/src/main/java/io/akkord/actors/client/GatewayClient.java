@@ -1,6 +1,5 @@
 package io.akkord.actors.client;
 
-import io.akkord.execution.call.CommitBarrier;
 import akka.actor.Address;
 import akka.actor.typed.ActorRef;
 import akka.actor.typed.ActorSystem;
@@ -11,6 +10,7 @@ import io.akkord.actors.protocol.GatewayCommand;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.Results;
+import io.akkord.execution.call.CommitBarrier;
 import io.akkord.execution.coordination.CoordinationClient;
 import java.time.Duration;
 import java.util.List;
@@ -232,7 +232,7 @@ final class GatewayClient implements AutoCloseable {
 
     private CompletionStage<ClientReply> start(Question question) {
         CommitBarrier.await();
-pending.add(question);
+        pending.add(question);
         CompletionStage<ClientReply> answer = question.answer.whenComplete((reply, error) -> pending.remove(question));
         if (ended == null) {
             tryOnce(question);

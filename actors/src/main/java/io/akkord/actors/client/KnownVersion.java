@@ -1,6 +1,5 @@
 package io.akkord.actors.client;
 
-import java.util.concurrent.TimeUnit;
 import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.membership.ClusterVersions;
 import io.akkord.api.ClusterUnavailableException;
@@ -10,6 +9,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntSupplier;
 
 /**
@@ -21,9 +21,9 @@ final class KnownVersion implements IntSupplier {
     private static final Duration ASK_AGAIN_AFTER = Duration.ofSeconds(10);
 
     /** Longer than the timeouts of the requests, which never fire if their actor system has ended. */
-private static final long LONGEST_WAIT_SECONDS = 60;
+    private static final long LONGEST_WAIT_SECONDS = 60;
 
-private final GatewayClient gateway;
+    private final GatewayClient gateway;
     private volatile boolean isNewest;
     private boolean hasAsked;
     private long askedNanos;
@@ -90,6 +90,7 @@ private final GatewayClient gateway;
                         })
                         .toCompletableFuture())
                 .toArray(CompletableFuture<?>[]::new);
-        return CompletableFuture.anyOf(first, CompletableFuture.allOf(all)).orTimeout(LONGEST_WAIT_SECONDS, TimeUnit.SECONDS);
+        return CompletableFuture.anyOf(first, CompletableFuture.allOf(all))
+                .orTimeout(LONGEST_WAIT_SECONDS, TimeUnit.SECONDS);
     }
 }

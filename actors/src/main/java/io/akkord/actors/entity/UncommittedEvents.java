@@ -1,13 +1,13 @@
 package io.akkord.actors.entity;
 
-import io.akkord.api.Results;
-import java.util.concurrent.CancellationException;
 import io.akkord.api.GraphId;
+import io.akkord.api.Results;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.ChainPosition;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,14 +31,14 @@ public final class UncommittedEvents {
     public record Entry(ChainPosition after, List<GraphEvent> events, List<ChainPosition> attempts) {}
 
     /** The commit that a graph owes, and a way to ask its supervisor for it. */
-private record Commit(CompletableFuture<Boolean> succeeded, Runnable request) {}
+    private record Commit(CompletableFuture<Boolean> succeeded, Runnable request) {}
 
-private static final long CLOSING_SECONDS = 5;
+    private static final long CLOSING_SECONDS = 5;
 
     private final Map<GraphId, Entry> entries = new ConcurrentHashMap<>();
 
     private final Map<GraphId, Commit> owed = new ConcurrentHashMap<>();
-private final Consumer<GraphId> worker;
+    private final Consumer<GraphId> worker;
     private int holders;
     private @Nullable CompletableFuture<Void> closing;
 

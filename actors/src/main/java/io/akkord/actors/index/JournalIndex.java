@@ -19,7 +19,9 @@ public final class JournalIndex implements Extension {
                 .config()
                 .getString("akka.persistence.journal.plugin")
                 .endsWith("." + JournalBackend.POSTGRESQL.word());
-        this.index = isInDatabase ? new PostgresIndex(system) : LevelDbJournal.start(system, SameThreadExecutor::releaseFollowers);
+        this.index = isInDatabase
+                ? new PostgresIndex(system)
+                : LevelDbJournal.start(system, SameThreadExecutor::releaseFollowers);
     }
 
     /** The first call starts the journal, and must come before anything of the actor system persists. */

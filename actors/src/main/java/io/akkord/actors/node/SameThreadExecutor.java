@@ -28,7 +28,7 @@ public final class SameThreadExecutor extends AbstractExecutorService {
 
     private static final ThreadLocal<@Nullable Chain> PRESENT = new ThreadLocal<>();
 
-private final ExecutorService pool;
+    private final ExecutorService pool;
 
     private final Set<Chain> chains = ConcurrentHashMap.newKeySet();
 
@@ -75,10 +75,10 @@ private final ExecutorService pool;
         }
 
         boolean belongsTo(SameThreadExecutor executor) {
-return SameThreadExecutor.this.equals(executor);
-}
+            return SameThreadExecutor.this.equals(executor);
+        }
 
-void release() {
+        void release() {
             for (Runnable task = followers.poll(); task != null && !pool.isShutdown(); task = followers.poll()) {
                 pool.execute(new Chain(task));
             }

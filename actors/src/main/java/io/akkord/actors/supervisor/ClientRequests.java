@@ -1,7 +1,7 @@
 package io.akkord.actors.supervisor;
 
-import io.akkord.actors.admin.JournalExplanations;
 import akka.actor.typed.ActorRef;
+import io.akkord.actors.admin.JournalExplanations;
 import io.akkord.actors.connection.DirectConnections;
 import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.node.SpaceGauge;

@@ -1,7 +1,7 @@
 package io.akkord.actors.supervisor;
 
-import akka.actor.typed.ActorRef;
 import akka.actor.Cancellable;
+import akka.actor.typed.ActorRef;
 import akka.actor.typed.javadsl.ActorContext;
 import io.akkord.actors.entity.UncommittedEvents;
 import io.akkord.actors.inline.InlineResults;
@@ -69,8 +69,8 @@ final class CommitGate {
             left.events().forEach(state::apply);
             ahead.hold(left.events());
         } else if (left.attempts().contains(committed)) {
-environment.uncommitted().committed(id);
-} else {
+            environment.uncommitted().committed(id);
+        } else {
             environment.uncommitted().lost(id);
         }
     }
@@ -136,7 +136,7 @@ environment.uncommitted().committed(id);
     void committed(List<GraphEvent> events) {
         ahead.committed();
         attempts.clear();
-environment.uncommitted().committed(id);
+        environment.uncommitted().committed(id);
         endHolding();
         inline.recorded(events, committed.number() + 1);
         committed = journal.head();

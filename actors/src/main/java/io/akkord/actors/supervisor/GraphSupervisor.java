@@ -1,6 +1,5 @@
 package io.akkord.actors.supervisor;
 
-import io.akkord.persistence.leveldb.NewHistoryJournal;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.PostStop;
 import akka.actor.typed.javadsl.ActorContext;
@@ -40,9 +39,8 @@ import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.core.supervisor.state.GraphState;
 import io.akkord.persistence.chain.ChainedJournal;
 import io.akkord.persistence.chain.Damage;
-import io.akkord.persistence.chain.KnownEnds;
+import io.akkord.persistence.leveldb.NewHistoryJournal;
 import io.akkord.persistence.schema.EventSchema;
-import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.persistence.store.GraphHistories;
 import java.util.List;
 import java.util.Objects;
@@ -75,7 +73,7 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
 
     private final InlineResults inline;
     private final JournalMeter meter;
-private final RecoveryCheck check;
+    private final RecoveryCheck check;
     private @Nullable SupervisorShell shell;
     private @Nullable CommitGate gate;
     private Optional<Damage> damage = Optional.empty();
@@ -111,7 +109,7 @@ private final RecoveryCheck check;
         this.entry = new IndexEntry(context, backlog, id, environment.settings(), isNew);
         this.erasure = new GraphErasure(context, id, journal, environment, entry);
         this.meter = new JournalMeter(context.getSystem());
-this.check = new RecoveryCheck(context, environment, id, journal);
+        this.check = new RecoveryCheck(context, environment, id, journal);
     }
 
     public static PersistenceId persistenceId(String graphId) {
@@ -119,10 +117,10 @@ this.check = new RecoveryCheck(context, environment, id, journal);
     }
 
     /**
- * The behavior of one graph's entity.
- *
- * @param isNew whether the journal is known to have nothing of the graph, so that nothing is read
- */
+     * The behavior of one graph's entity.
+     *
+     * @param isNew whether the journal is known to have nothing of the graph, so that nothing is read
+     */
     static Behavior<GraphCommand> create(
             String graphId, Environment environment, EventSchema<GraphEvent> schema, boolean isNew) {
         if (environment.lives().isAside(graphId)) {
@@ -168,11 +166,11 @@ this.check = new RecoveryCheck(context, environment, id, journal);
     }
 
     @Override
-public String journalPluginId() {
-return isNew ? NewHistoryJournal.pluginId(context.getSystem()) : super.journalPluginId();
-}
+    public String journalPluginId() {
+        return isNew ? NewHistoryJournal.pluginId(context.getSystem()) : super.journalPluginId();
+    }
 
-@Override
+    @Override
     public GraphState emptyState() {
         return new GraphState();
     }
@@ -374,13 +372,13 @@ return isNew ? NewHistoryJournal.pluginId(context.getSystem()) : super.journalPl
         journal.identifyBy(state.view()::life);
         Optional<Damage> finding = journal.replayed(lastSequenceNumber(context));
         if (check.isDoubtful()) {
-return;
+            return;
         }
         damage = finding;
         snapshots.recovered(journal.snapshotNumber());
         long latest = environment.lives().latest(id.value());
         if (check.isSuperseded(state.epoch())) {
-return;
+            return;
         }
         if (damage.isEmpty() && state.isPrunable()) {
             erasure.begin(state.view());

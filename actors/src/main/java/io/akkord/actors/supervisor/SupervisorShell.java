@@ -1,9 +1,9 @@
 package io.akkord.actors.supervisor;
 
-import io.akkord.actors.admin.JournalExplanations;
 import akka.actor.typed.javadsl.ActorContext;
 import akka.actor.typed.javadsl.TimerScheduler;
 import io.akkord.actors.admin.GraphReports;
+import io.akkord.actors.admin.JournalExplanations;
 import io.akkord.actors.connection.DirectConnections;
 import io.akkord.actors.errand.ExternalRequests;
 import io.akkord.actors.inline.InlineResults;

@@ -1,6 +1,5 @@
 package io.akkord.actors.worker;
 
-import io.akkord.execution.call.CommitBarrier;
 import io.akkord.actors.membership.AwakeClock;
 import io.akkord.actors.worker.ResultEncoder.Encoded;
 import io.akkord.api.CurrentSession;
@@ -11,6 +10,7 @@ import io.akkord.core.worker.slots.Bundle;
 import io.akkord.core.worker.state.BodyWait;
 import io.akkord.core.worker.state.Outcome;
 import io.akkord.core.worker.state.TaskRow;
+import io.akkord.execution.call.CommitBarrier;
 import io.akkord.execution.call.SuspendedException;
 import io.akkord.execution.call.TracedBody;
 import io.akkord.execution.executing.ExecutingFile;
@@ -94,7 +94,7 @@ public final class BodyRun extends TaskRun {
     @Override
     protected @Nullable Object run() throws Throwable {
         try (CurrentSession bound = CurrentSession.bind(calls::session);
-CommitBarrier barrier = CommitBarrier.bind(() -> host.sessions().awaitCommit(row().graphId()));
+                CommitBarrier barrier = CommitBarrier.bind(() -> host.sessions().awaitCommit(row().graphId()));
                 TaskEnvironment.Binding given = host.environment().bind(blobs);
                 TaskOutput.Binding output = host.monitor().watch(this)) {
             runTasks();

@@ -1,6 +1,5 @@
 package io.akkord.actors.worker;
 
-import java.util.function.Consumer;
 import io.akkord.api.GraphId;
 import io.akkord.api.Session;
 import io.akkord.core.graph.ProgramCode;
@@ -9,6 +8,7 @@ import io.akkord.execution.value.ValueCodec;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 
 /** How the bodies of a worker reach what lies outside their own graphs. Safe for use by several threads. */
 public final class OuterSessions {

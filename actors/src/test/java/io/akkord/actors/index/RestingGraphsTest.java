@@ -1,6 +1,5 @@
 package io.akkord.actors.index;
 
-import io.akkord.actors.supervisor.Supervisors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -22,7 +21,7 @@ import io.akkord.actors.protocol.CatalogueCommand;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.actors.statistics.Statistics;
 import io.akkord.actors.supervisor.AbandonedGraphs;
-import io.akkord.actors.supervisor.GraphSupervisor;
+import io.akkord.actors.supervisor.Supervisors;
 import io.akkord.actors.worker.WorkerHost;
 import io.akkord.api.GraphFilter;
 import io.akkord.api.GraphId;

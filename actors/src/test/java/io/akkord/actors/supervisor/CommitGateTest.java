@@ -1,9 +1,5 @@
 package io.akkord.actors.supervisor;
 
-import java.util.Queue;
-import org.junit.jupiter.params.provider.EnumSource;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import io.akkord.api.SharedVariable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import akka.actor.ActorRef;
@@ -18,13 +14,16 @@ import io.akkord.actors.worker.WorkerHost;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Session;
+import io.akkord.api.SharedVariable;
 import io.akkord.api.Task;
 import io.akkord.persistence.chain.JournalRecord;
 import io.akkord.persistence.store.GraphHistories;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -36,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import scala.jdk.javaapi.CollectionConverters;
 
@@ -101,7 +101,6 @@ public class CommitGateTest {
     private static List<PersistentRepr> written(Object message) {
         return message instanceof JournalProtocol.WriteMessages write
                         && write.messages().head() instanceof AtomicWrite events
-                        
                 ? CollectionConverters.asJava(events.payload())
                 : List.of();
     }
@@ -119,7 +118,10 @@ public class CommitGateTest {
             AtomicInteger commits = new AtomicInteger();
             AtomicInteger messages = new AtomicInteger();
             ObservedMailbox.observer = (receiver, message) -> {
-                commits.addAndGet(written(message).stream().anyMatch(event -> GraphHistories.isGraph(event.persistenceId())) ? 1 : 0);
+                commits.addAndGet(
+                        written(message).stream().anyMatch(event -> GraphHistories.isGraph(event.persistenceId()))
+                                ? 1
+                                : 0);
                 messages.addAndGet(message.getClass().getSimpleName().equals("TimerMsg") ? 0 : 1);
                 return true;
             };
@@ -222,7 +224,8 @@ public class CommitGateTest {
             switch (leak) {
                 case VARIABLE -> variable.set(answer);
                 case SCATTER -> own.scatter(answer);
-                case OTHER_THREAD -> CompletableFuture.runAsync(() -> own.scatter(answer)).join();
+                case OTHER_THREAD -> CompletableFuture.runAsync(() -> own.scatter(answer))
+                        .join();
                 case SESSION_OF_THE_PROGRAM -> node.session().scatter(answer);
             }
         }
@@ -235,9 +238,10 @@ public class CommitGateTest {
         String graph = "leaking-" + leak;
         AtomicLong stored = new AtomicLong();
         Queue<Long> uncommitted = new ConcurrentLinkedQueue<>();
-        
+
         ObservedMailbox.observer = (receiver, message) -> {
-            if (written(message).stream().anyMatch(event -> event.persistenceId().equals(GraphHistories.idOf(graph)))) {
+            if (written(message).stream()
+                    .anyMatch(event -> event.persistenceId().equals(GraphHistories.idOf(graph)))) {
                 stored.addAndGet(count("TasksCompleted", message));
             } else if (count("GraphSubmitted", message) + count("VariableSet", message) > 0) {
                 uncommitted.add(EFFECTS.get() - stored.get());

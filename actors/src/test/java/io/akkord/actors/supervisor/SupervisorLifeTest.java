@@ -117,7 +117,8 @@ class SupervisorLifeTest {
     }
 
     private ActorRef<GraphCommand> supervisor(String id, Duration clientLease, Duration linger) {
-        return kit.spawn(GraphSupervisor.create(id, environment(clientLease, linger), GraphEventSchema.INSTANCE, false));
+        return kit.spawn(
+                GraphSupervisor.create(id, environment(clientLease, linger), GraphEventSchema.INSTANCE, false));
     }
 
     private <T extends ClientReply> T answer(Class<T> type) {
@@ -261,11 +262,22 @@ class SupervisorLifeTest {
         supervisor.tell(new GraphCommand.CancelGraph("it waits for the journal", client.ref()));
         TestProbe<ClientReply> operator = kit.createTestProbe();
         supervisor.tell(new GraphCommand.GetStatus(operator.ref()));
-        assertThat(operator.expectMessageClass(ClientReply.Status.class, PATIENCE).status().state()).isEqualTo(GraphStatus.State.RUNNING);
+        assertThat(operator.expectMessageClass(ClientReply.Status.class, PATIENCE)
+                        .status()
+                        .state())
+                .isEqualTo(GraphStatus.State.RUNNING);
         supervisor.tell(new GraphCommand.DescribeGraph(operator.ref()));
-        assertThat(operator.expectMessageClass(ClientReply.Described.class, PATIENCE).summary().word()).isEqualTo("PAUSED");
+        assertThat(operator.expectMessageClass(ClientReply.Described.class, PATIENCE)
+                        .summary()
+                        .word())
+                .isEqualTo("PAUSED");
         supervisor.tell(new GraphCommand.GetListing(operator.ref()));
-        assertThat(operator.expectMessageClass(ClientReply.Listed.class, PATIENCE).graph().summary().status().state()).isEqualTo(GraphStatus.State.RUNNING);
+        assertThat(operator.expectMessageClass(ClientReply.Listed.class, PATIENCE)
+                        .graph()
+                        .summary()
+                        .status()
+                        .state())
+                .isEqualTo(GraphStatus.State.RUNNING);
         client.expectNoMessage(Duration.ofMillis(300));
         free.set(1L << 40);
         ClientReply reply = answer(ClientReply.class);
@@ -311,7 +323,8 @@ class SupervisorLifeTest {
         IdleSupervisorRetention crowded = new IdleSupervisorRetention(LONG);
         ActorRef<GraphCommand> unfetched =
                 kit.spawn(TransientSupervisor.create("~unfetched", environment(LONG, crowded)));
-        ActorRef<GraphCommand> durable = kit.spawn(GraphSupervisor.create("crowded", environment(LONG, crowded), GraphEventSchema.INSTANCE, false));
+        ActorRef<GraphCommand> durable = kit.spawn(
+                GraphSupervisor.create("crowded", environment(LONG, crowded), GraphEventSchema.INSTANCE, false));
         for (ActorRef<GraphCommand> supervisor : List.of(unfetched, durable)) {
             submit(supervisor, one(), false);
             if (supervisor == durable) {

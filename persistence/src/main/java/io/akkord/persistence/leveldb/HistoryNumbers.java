@@ -1,9 +1,9 @@
 package io.akkord.persistence.leveldb;
 
-import java.util.Arrays;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
@@ -42,7 +42,7 @@ final class HistoryNumbers {
     private long[] counters = new long[0];
 
     private int next = LevelDbKey.FIRST_ID;
-private Runnable beforeSync = () -> {};
+    private Runnable beforeSync = () -> {};
     private final AtomicLong drops = new AtomicLong();
 
     /** @param stored the entries that the database has */
@@ -73,7 +73,9 @@ private Runnable beforeSync = () -> {};
         if (number < counters.length && counters[number] > 0) {
             return counters[number];
         }
-        return LevelDbScan.get(db, LevelDbKey.counter(number).toBytes()).map(stored -> ByteBuffer.wrap(stored).getLong()).orElse(0L);
+        return LevelDbScan.get(db, LevelDbKey.counter(number).toBytes())
+                .map(stored -> ByteBuffer.wrap(stored).getLong())
+                .orElse(0L);
     }
 
     /** To be called before a batch changes the counter of an id, because its commit may fail. */
@@ -104,19 +106,19 @@ private Runnable beforeSync = () -> {};
     }
 
     /** Has an action run before each synced commit. */
-void beforeSync(Runnable action) {
-beforeSync = action;
-}
+    void beforeSync(Runnable action) {
+        beforeSync = action;
+    }
 
-/** Writes a batch together with the entries of new ids, so that no event is ever stored without the entry of its id. */
+    /** Writes a batch together with the entries of new ids, so that no event is ever stored without the entry of its id. */
     void commit(WriteBatch batch, WriteOptions options) {
         unstored.forEach((number, id) -> enter(batch, number, id));
         if (options.sync()) {
-beforeSync.run();
-SYNCS.increment();
-}
-db.write(batch, options);
-unstored.clear();
+            beforeSync.run();
+            SYNCS.increment();
+        }
+        db.write(batch, options);
+        unstored.clear();
     }
 
     private static void enter(WriteBatch batch, int number, String name) {
@@ -134,7 +136,7 @@ unstored.clear();
             int number = Objects.requireNonNull(numbers.get(id));
             batch.delete(LevelDbKey.event(number, event).toBytes());
             invalidateCounter(id);
-batch.delete(LevelDbKey.counter(number).toBytes());
+            batch.delete(LevelDbKey.counter(number).toBytes());
             enter(batch, number, FREE + number);
         });
         commit(batch, options);

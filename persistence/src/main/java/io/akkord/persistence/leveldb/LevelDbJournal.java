@@ -1,8 +1,7 @@
 package io.akkord.persistence.leveldb;
 
-import akka.actor.NoSerializationVerificationNeeded;
-import io.akkord.persistence.store.HistoryChangedException;
 import akka.actor.ActorRef;
+import akka.actor.NoSerializationVerificationNeeded;
 import akka.actor.typed.ActorSystem;
 import akka.japi.pf.ReceiveBuilder;
 import akka.persistence.AtomicWrite;
@@ -16,6 +15,7 @@ import io.akkord.persistence.chain.JournalRecord;
 import io.akkord.persistence.index.IndexedStates;
 import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.GraphIndex;
+import io.akkord.persistence.store.HistoryChangedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -65,7 +65,7 @@ public final class LevelDbJournal extends LeveldbJournal {
 
     private record BeforeSync(Runnable action) implements NoSerializationVerificationNeeded {}
 
-private record Waiting(Seq<AtomicWrite> messages, Promise<Seq<Try<BoxedUnit>>> written) {}
+    private record Waiting(Seq<AtomicWrite> messages, Promise<Seq<Try<BoxedUnit>>> written) {}
 
     private final List<Waiting> waiting = new ArrayList<>();
     private List<AtomicWrite> writing = List.of();
@@ -214,8 +214,8 @@ private record Waiting(Seq<AtomicWrite> messages, Promise<Seq<Try<BoxedUnit>>> w
         return ReceiveBuilder.create()
                 .matchEquals(Write.WHAT_WAITS, write -> writeWaiting())
                 .match(BeforeSync.class, hook -> numbers().beforeSync(hook.action()))
-.match(NewHistoryJournal.Write.class, forwarded -> writeNewHistory(forwarded.write()))
-.match(LevelDbIndex.Job.class, job -> job.runIn(this))
+                .match(NewHistoryJournal.Write.class, forwarded -> writeNewHistory(forwarded.write()))
+                .match(LevelDbIndex.Job.class, job -> job.runIn(this))
                 .build()
                 .onMessage()
                 .orElse(super.receivePluginInternal());
@@ -230,10 +230,10 @@ private record Waiting(Seq<AtomicWrite> messages, Promise<Seq<Try<BoxedUnit>>> w
         List<AtomicWrite> all = new ArrayList<>();
         batch.forEach(each -> all.addAll(CollectionConverters.asJava(each.messages())));
         all.forEach(write -> numbers().invalidateCounter(write.persistenceId()));
-Try<Seq<Try<BoxedUnit>>> written = write(all);
-if (written.isSuccess() && written.get().forall(Try::isSuccess)) {
-all.forEach(write -> numbers().cacheCounter(write.persistenceId(), write.highestSequenceNr()));
-}
+        Try<Seq<Try<BoxedUnit>>> written = write(all);
+        if (written.isSuccess() && written.get().forall(Try::isSuccess)) {
+            all.forEach(write -> numbers().cacheCounter(write.persistenceId(), write.highestSequenceNr()));
+        }
         int from = 0;
         for (Waiting each : batch) {
             int end = from + each.messages().size();

@@ -1,12 +1,12 @@
 package io.akkord.persistence.leveldb;
 
-import akka.actor.NoSerializationVerificationNeeded;
-import com.typesafe.config.ConfigFactory;
 import akka.actor.ActorRef;
+import akka.actor.NoSerializationVerificationNeeded;
 import akka.actor.UntypedAbstractActor;
 import akka.actor.typed.ActorSystem;
 import akka.persistence.JournalProtocol;
 import akka.persistence.Persistence;
+import com.typesafe.config.ConfigFactory;
 import io.akkord.persistence.chain.DirectWrite;
 
 /**
@@ -20,7 +20,8 @@ public final class NewHistoryJournal extends UntypedAbstractActor {
     /** A write of an entity that has not read its history. */
     record Write(DirectWrite write) implements NoSerializationVerificationNeeded {}
 
-    private final ActorRef journal = Persistence.get(context().system()).journalFor(LevelDbJournal.PLUGIN, ConfigFactory.empty());
+    private final ActorRef journal =
+            Persistence.get(context().system()).journalFor(LevelDbJournal.PLUGIN, ConfigFactory.empty());
 
     /** The id of this plugin if the journal is LevelDB, and otherwise the empty id of the default plugin. */
     public static String pluginId(ActorSystem<?> system) {

@@ -92,7 +92,7 @@ record StoredHistories(DB db, HistoryNumbers numbers) {
     void append(WriteBatch batch, Tombstone tombstone) {
         int id = numbers.find(tombstone.history()).orElseGet(() -> numbers.assign(tombstone.history()));
         long number = tombstone.event().sequenceNumber();
-numbers.invalidateCounter(tombstone.history());
+        numbers.invalidateCounter(tombstone.history());
         batch.put(LevelDbKey.event(id, number).toBytes(), StoredMessages.bytes(tombstone.history(), tombstone.event()));
         batch.put(
                 LevelDbKey.counter(id).toBytes(),

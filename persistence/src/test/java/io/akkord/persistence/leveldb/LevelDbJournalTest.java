@@ -1,21 +1,18 @@
 package io.akkord.persistence.leveldb;
 
-import io.akkord.persistence.store.GraphHistories;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import akka.actor.ActorRef;
 import akka.actor.typed.ActorSystem;
 import akka.actor.typed.Behavior;
+import akka.actor.typed.Props;
+import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.persistence.AtomicWrite;
 import akka.persistence.JournalProtocol;
-import akka.persistence.PersistentEnvelope;
-import akka.actor.ActorRef;
-import akka.actor.typed.javadsl.Adapter;
-import akka.actor.typed.Props;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
 import akka.persistence.Persistence;
+import akka.persistence.PersistentEnvelope;
 import akka.persistence.PersistentRepr;
 import akka.persistence.journal.EventSeq;
 import akka.persistence.journal.ReadEventAdapter;
@@ -31,6 +28,7 @@ import com.typesafe.config.ConfigFactory;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
 import io.akkord.persistence.chain.JournalRecord;
+import io.akkord.persistence.store.GraphHistories;
 import io.akkord.persistence.store.GraphIndex;
 import io.akkord.persistence.store.JournalEntry;
 import io.akkord.persistence.store.StoredName;
@@ -38,8 +36,10 @@ import io.akkord.persistence.store.Tombstone;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
@@ -185,8 +185,10 @@ class LevelDbJournalTest {
     }
 
     private static JournalProtocol.WriteMessages firstWrite(String history, byte content, ActorRef entity) {
-        PersistentEnvelope write = AtomicWrite.apply(PersistentRepr.apply(new JournalRecord(new byte[] {content}), 1, history, "", false, null, "writer"));
-        return new JournalProtocol.WriteMessages(CollectionConverters.asScala(List.of(write)).toList(), entity, 1);
+        PersistentEnvelope write = AtomicWrite.apply(
+                PersistentRepr.apply(new JournalRecord(new byte[] {content}), 1, history, "", false, null, "writer"));
+        return new JournalProtocol.WriteMessages(
+                CollectionConverters.asScala(List.of(write)).toList(), entity, 1);
     }
 
     @Test
@@ -209,17 +211,21 @@ class LevelDbJournalTest {
                 return Behaviors.same();
             });
             ActorRef entity = Adapter.toClassic(system.systemActorOf(collecting, "entity", Props.empty()));
-            ActorRef journal = Persistence.get(system).journalFor(NewHistoryJournal.pluginId(system), ConfigFactory.empty());
+            ActorRef journal =
+                    Persistence.get(system).journalFor(NewHistoryJournal.pluginId(system), ConfigFactory.empty());
 
             journal.tell(firstWrite("new", (byte) 1, entity), entity);
             assertThat(syncing.await(PATIENCE_SECONDS, TimeUnit.SECONDS)).isTrue();
             journal.tell(new JournalProtocol.ReplayMessages(1, Long.MAX_VALUE, Long.MAX_VALUE, "new", entity), entity);
-            assertThat(replies.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isEqualTo(new JournalProtocol.RecoverySuccess(0));
+            assertThat(replies.poll(PATIENCE_SECONDS, TimeUnit.SECONDS))
+                    .isEqualTo(new JournalProtocol.RecoverySuccess(0));
             journal.tell(firstWrite("new", (byte) 2, entity), entity);
             synced.complete(null);
 
-            assertThat(replies.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isInstanceOf(JournalProtocol.WriteMessageSuccess.class);
-            assertThat(replies.poll(PATIENCE_SECONDS, TimeUnit.SECONDS)).isInstanceOf(JournalProtocol.WriteMessageRejected.class);
+            assertThat(replies.poll(PATIENCE_SECONDS, TimeUnit.SECONDS))
+                    .isInstanceOf(JournalProtocol.WriteMessageSuccess.class);
+            assertThat(replies.poll(PATIENCE_SECONDS, TimeUnit.SECONDS))
+                    .isInstanceOf(JournalProtocol.WriteMessageRejected.class);
         } finally {
             synced.complete(null);
             end(system);

@@ -20,8 +20,8 @@ final class Remoting {
     /** Whether the system's own actors have ended, and it takes leave of other nodes. */
     static boolean isEnding(ActorSystem<?> system) {
         // A method reference would load Artery's classes also for a system without a port.
-Optional<ArteryTcpTransport> transport = transport(system);
-return transport.isPresent() && transport.get().isShutdown();
+        Optional<ArteryTcpTransport> transport = transport(system);
+        return transport.isPresent() && transport.get().isShutdown();
     }
 
     /**

@@ -45,7 +45,7 @@ public final class BodySession implements Session, RuntimeSession {
     private final Supplier<Session> outerSessions;
 
     private final Runnable awaitCommit = CommitBarrier.ofThisThread();
-private @Nullable Session outer;
+    private @Nullable Session outer;
 
     /**
      * @param task number of the body's task
@@ -59,7 +59,7 @@ private @Nullable Session outer;
     }
 
     private synchronized Session outer() {
-awaitCommit.run();
+        awaitCommit.run();
         if (outer == null) {
             outer = outerSessions.get();
         }

@@ -1,6 +1,5 @@
 package io.akkord.execution.coordination;
 
-import io.akkord.execution.call.CommitBarrier;
 import io.akkord.api.AkkordException;
 import io.akkord.api.ClusterUnavailableException;
 import io.akkord.api.Coordination;
@@ -15,6 +14,7 @@ import io.akkord.core.coordination.Precedence;
 import io.akkord.core.coordination.Reply;
 import io.akkord.core.coordination.Request;
 import io.akkord.core.coordination.Request.Phase;
+import io.akkord.execution.call.CommitBarrier;
 import io.akkord.execution.value.ValueCodec;
 import java.time.Duration;
 import java.util.List;
