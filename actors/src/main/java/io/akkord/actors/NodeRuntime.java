@@ -19,6 +19,7 @@ import io.akkord.actors.errand.CheckpointOperations;
 import io.akkord.actors.gateway.CodeReceiver;
 import io.akkord.actors.gateway.Gateway;
 import io.akkord.actors.gateway.OldProtocolResponder;
+import io.akkord.actors.gateway.RequestBarrier;
 import io.akkord.actors.guard.Guard;
 import io.akkord.actors.guard.LocalAccessCheck;
 import io.akkord.actors.index.GraphDirectory;
@@ -247,7 +248,7 @@ public final class NodeRuntime implements AutoCloseable {
                 Gateway.create(catalogue, directory, code, index, () -> askedToLeave.complete(null));
         String name = Addresses.gateway(own.protocol());
         if (Addresses.isAlone(system)) {
-            return system.systemActorOf(behavior, name, ACTORS);
+            return system.systemActorOf(RequestBarrier.before(behavior, uncommitted), name, ACTORS);
         }
         ActorRef<GatewayCommand> gateway = system.systemActorOf(behavior, "akkord-inner-gateway", ACTORS);
         system.systemActorOf(Guard.create(inspection, gateway, catalogue), name, ACTORS);

@@ -4,6 +4,7 @@ import io.akkord.api.GraphId;
 import io.akkord.api.Results;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.ChainPosition;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the held events of supervisors that have stopped, usually because a commit failed. The worker of this process has acted on
- * them, so the next supervisor of the graph commits them first. It also lets a task wait for the events that its graph
- * holds, and a node that closes wait for those of all living supervisors. Safe for use by several threads.
+ * them, so the next supervisor of the graph commits them first. It also lets tasks, requests and a node that closes wait for
+ * the commit of held events. Safe for use by several threads.
  */
 public final class UncommittedEvents {
 
@@ -38,7 +39,12 @@ public final class UncommittedEvents {
     private final Map<GraphId, Entry> entries = new ConcurrentHashMap<>();
 
     private final Map<GraphId, Commit> owed = new ConcurrentHashMap<>();
+
+    /** The owed commits that may contain results of impure tasks, and that {@link #commitResults} has not asked for yet. */
+    private final Map<GraphId, Commit> unrequested = new ConcurrentHashMap<>();
+
     private final Consumer<GraphId> worker;
+    private CompletableFuture<Void> requested = CompletableFuture.allOf();
     private int holders;
     private @Nullable CompletableFuture<Void> closing;
 
@@ -51,6 +57,11 @@ public final class UncommittedEvents {
     public void lost(GraphId graph) {
         worker.accept(graph);
         settle(graph, false);
+    }
+
+    /** No supervisor can continue the graph, so any events that its last one has left are lost. */
+    public void abandon(GraphId graph) {
+        remove(graph).ifPresent(left -> lost(graph));
     }
 
     /** The graph was deleted. */
@@ -67,6 +78,7 @@ public final class UncommittedEvents {
     private void settle(GraphId graph, boolean succeeded) {
         Commit commit = owed.remove(graph);
         if (commit != null) {
+            unrequested.remove(graph, commit);
             commit.succeeded().complete(succeeded);
         }
     }
@@ -87,17 +99,36 @@ public final class UncommittedEvents {
         }
     }
 
+    /** Has all results that are held now committed. Completes when each of them is committed or lost. */
+    public synchronized CompletionStage<Void> commitResults() {
+        if (!unrequested.isEmpty()) {
+            List<CompletableFuture<?>> awaited = new ArrayList<>();
+            awaited.add(requested);
+            for (Commit commit : unrequested.values()) {
+                commit.request().run();
+                awaited.add(commit.succeeded());
+            }
+            unrequested.clear();
+            requested = CompletableFuture.allOf(awaited.toArray(CompletableFuture<?>[]::new));
+        }
+        return requested;
+    }
+
     /**
      * Counts a supervisor that begins to hold events; false if it may not, because the node closes.
      *
+     * @param isNew whether the graph has committed nothing yet, in which case only pure tasks have run
      * @param request asks it to commit them now
      */
-    public synchronized boolean beginHolding(GraphId graph, Runnable request) {
+    public synchronized boolean beginHolding(GraphId graph, boolean isNew, Runnable request) {
         if (closing != null) {
             return false;
         }
         holders++;
-        owed.putIfAbsent(graph, new Commit(new CompletableFuture<>(), request));
+        Commit commit = owed.computeIfAbsent(graph, any -> new Commit(new CompletableFuture<>(), request));
+        if (!isNew) {
+            unrequested.put(graph, commit);
+        }
         return true;
     }
 

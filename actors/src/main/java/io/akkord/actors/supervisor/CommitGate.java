@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class CommitGate {
 
-    /** The events have been held for long enough, or a task waits for their commit. */
+    /** The events have been held for long enough, or a request waits for their commit. */
     record Due() implements GraphCommand.Local {}
 
     private final ActorContext<GraphCommand> context;
@@ -123,7 +123,7 @@ final class CommitGate {
 
     private boolean beginHolding() {
         ActorRef<GraphCommand> self = context.getSelf();
-        return environment.uncommitted().beginHolding(id, () -> self.tell(new Due()));
+        return environment.uncommitted().beginHolding(id, committedEvent == 0, () -> self.tell(new Due()));
     }
 
     /** The decision as it has to be committed. */

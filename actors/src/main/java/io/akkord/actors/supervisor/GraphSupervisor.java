@@ -365,15 +365,21 @@ public final class GraphSupervisor extends EventSourcedBehavior<GraphCommand, Gr
                 .build();
     }
 
-    /** Where it returns early, the next command ends this life, and the one after it begins another. */
+    /** If it starts no shell and finds no damage, the next command ends this life, and the one after it begins another. */
     private void onRecovered(GraphState state) {
         backlog.end();
         meter.replayed();
         journal.identifyBy(state.view()::life);
         Optional<Damage> finding = journal.replayed(lastSequenceNumber(context));
-        if (check.isDoubtful()) {
-            return;
+        if (!check.isDoubtful()) {
+            continueFrom(state, finding);
+            if (gate == null) {
+                environment.uncommitted().abandon(id);
+            }
         }
+    }
+
+    private void continueFrom(GraphState state, Optional<Damage> finding) {
         damage = finding;
         snapshots.recovered(journal.snapshotNumber());
         long latest = environment.lives().latest(id.value());

@@ -111,6 +111,26 @@ public class CommitGateTest {
                 .count();
     }
 
+    /** A watcher hears of the end at once, even if the supervisor was replaced meanwhile. */
+    private static GraphStatus endOf(GraphHandle<?> graph) {
+        CompletableFuture<GraphStatus> end = new CompletableFuture<>();
+        graph.onProgress(status -> {
+            if (status.state().isFinal()) {
+                end.complete(status);
+            }
+        });
+        return Patience.get(end);
+    }
+
+    private static void reportFailureOf(Object message) {
+        JournalProtocol.WriteMessages write = (JournalProtocol.WriteMessages) message;
+        write.persistentActor()
+                .tell(
+                        new JournalProtocol.WriteMessageFailure(
+                                written(message).get(0), new IOException("injected"), write.actorInstanceId()),
+                        ActorRef.noSender());
+    }
+
     /** Timers add messages, and a stalled machine adds commits, so the least of several samples counts. */
     private static Cost costOf(IntSupplier work) {
         Cost least = new Cost(Integer.MAX_VALUE, Integer.MAX_VALUE);
@@ -186,25 +206,14 @@ public class CommitGateTest {
             if (count("TasksCompleted", message) < 2 || hasFailed.getAndSet(true)) {
                 return true;
             }
-            JournalProtocol.WriteMessages write = (JournalProtocol.WriteMessages) message;
-            write.persistentActor()
-                    .tell(
-                            new JournalProtocol.WriteMessageFailure(
-                                    written(message).get(0), new IOException("injected"), write.actorInstanceId()),
-                            ActorRef.noSender());
+            reportFailureOf(message);
             return isWrittenAnyway;
         };
 
-        GraphHandle<Integer> graph = node.session().submit("failing-" + isWrittenAnyway, chain(SAMPLES));
-        CompletableFuture<GraphStatus> end = new CompletableFuture<>();
-        graph.onProgress(status -> {
-            if (status.state().isFinal()) {
-                end.complete(status);
-            }
-        });
+        GraphStatus end = endOf(node.session().submit("failing-" + isWrittenAnyway, chain(SAMPLES)));
 
-        assertThat(Patience.get(end).state()).isEqualTo(GraphStatus.State.COMPLETED);
-        assertThat(Patience.get(end).epoch()).isEqualTo(2);
+        assertThat(end.state()).isEqualTo(GraphStatus.State.COMPLETED);
+        assertThat(end.epoch()).isEqualTo(2);
         assertThat(EFFECTS).hasValue(SAMPLES);
     }
 
@@ -213,7 +222,13 @@ public class CommitGateTest {
         VARIABLE,
         SCATTER,
         OTHER_THREAD,
-        SESSION_OF_THE_PROGRAM
+        SESSION_OF_THE_PROGRAM,
+        VARIABLE_IN_OTHER_THREAD,
+        SESSION_OF_THE_PROGRAM_IN_OTHER_THREAD
+    }
+
+    private static void inOtherThread(Runnable action) {
+        CompletableFuture.runAsync(action).join();
     }
 
     public static int leaking(Leak leak) {
@@ -224,8 +239,10 @@ public class CommitGateTest {
             switch (leak) {
                 case VARIABLE -> variable.set(answer);
                 case SCATTER -> own.scatter(answer);
-                case OTHER_THREAD -> CompletableFuture.runAsync(() -> own.scatter(answer))
-                        .join();
+                case OTHER_THREAD -> inOtherThread(() -> own.scatter(answer));
+                case VARIABLE_IN_OTHER_THREAD -> inOtherThread(() -> variable.set(answer));
+                case SESSION_OF_THE_PROGRAM_IN_OTHER_THREAD -> inOtherThread(
+                        () -> node.session().scatter(answer));
                 case SESSION_OF_THE_PROGRAM -> node.session().scatter(answer);
             }
         }
@@ -235,13 +252,30 @@ public class CommitGateTest {
     @ParameterizedTest
     @EnumSource
     void aPureBodyPassesOnNoAnswerThatTheJournalDoesNotHave(Leak leak) {
-        String graph = "leaking-" + leak;
+        assertThat(uncommittedAtEachLeak(leak, false)).hasSize(SAMPLES).containsOnly(0L);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"VARIABLE", "VARIABLE_IN_OTHER_THREAD"})
+    void aRequestWaitsForTheNextSupervisorIfTheCommitFails(Leak leak) {
+        assertThat(uncommittedAtEachLeak(leak, true)).hasSize(SAMPLES).containsOnly(0L);
+        assertThat(EFFECTS).hasValue(SAMPLES);
+    }
+
+    /** For each time that the body stores an answer elsewhere, the number of its effects that the journal lacks. */
+    private static Queue<Long> uncommittedAtEachLeak(Leak leak, boolean failsOnce) {
+        String graph = "leaking-" + leak + "-" + failsOnce;
+        AtomicBoolean mustFail = new AtomicBoolean(failsOnce);
         AtomicLong stored = new AtomicLong();
         Queue<Long> uncommitted = new ConcurrentLinkedQueue<>();
 
         ObservedMailbox.observer = (receiver, message) -> {
             if (written(message).stream()
                     .anyMatch(event -> event.persistenceId().equals(GraphHistories.idOf(graph)))) {
+                if (stored.get() + count("TasksCompleted", message) > STEPS && mustFail.getAndSet(false)) {
+                    reportFailureOf(message);
+                    return false;
+                }
                 stored.addAndGet(count("TasksCompleted", message));
             } else if (count("GraphSubmitted", message) + count("VariableSet", message) > 0) {
                 uncommitted.add(EFFECTS.get() - stored.get());
@@ -249,9 +283,10 @@ public class CommitGateTest {
             return true;
         };
 
-        node.session().compute(graph, Task.call(CommitGateTest::leaking, leak));
-
-        assertThat(uncommitted).hasSize(SAMPLES).containsOnly(0L);
+        GraphHandle<Integer> handle = node.session().submit(graph, Task.call(CommitGateTest::leaking, leak));
+        assertThat(endOf(handle).state()).isEqualTo(GraphStatus.State.COMPLETED);
+        assertThat(mustFail).isFalse();
+        return uncommitted;
     }
 
     @Test

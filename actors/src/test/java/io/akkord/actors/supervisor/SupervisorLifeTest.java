@@ -27,10 +27,12 @@ import io.akkord.actors.protocol.DirectoryCommand;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.actors.protocol.RemoteMessages;
 import io.akkord.actors.protocol.Understanding;
+import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
 import io.akkord.api.Task;
 import io.akkord.core.space.SpaceLimits;
 import io.akkord.core.supervisor.event.GraphEvent;
+import io.akkord.persistence.chain.ChainPosition;
 import io.akkord.persistence.schema.EventSchema;
 import io.akkord.persistence.schema.GraphEventSchema;
 import io.akkord.persistence.schema.StoredBody;
@@ -42,6 +44,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -89,6 +92,8 @@ class SupervisorLifeTest {
     }
 
     private final AtomicLong free = new AtomicLong(1L << 40);
+    private final List<GraphId> discarded = new CopyOnWriteArrayList<>();
+    private final UncommittedEvents uncommitted = new UncommittedEvents(discarded::add);
 
     private Environment environment(Duration clientLease, Duration linger) {
         return environment(clientLease, new IdleSupervisorRetention(linger));
@@ -109,7 +114,7 @@ class SupervisorLifeTest {
                 lingering,
                 new UnreadableJournals(),
                 new SupersededEpochs(),
-                new UncommittedEvents(graph -> {}),
+                uncommitted,
                 AbandonedGraphs.thatGoOn(),
                 new SpaceGauge(free::get, "the test", new SpaceLimits(256 << 20, 64 << 20)),
                 TestEnvironments.chores(kit.system(), settings),
@@ -167,6 +172,19 @@ class SupervisorLifeTest {
         awaitEnd(supervisor);
         assertThat(filesOf("nobodys")).allMatch(file -> file.toString().endsWith(".mark"));
         assertThat(status(supervisor("nobodys", LONG, SHORT)).epoch()).isZero();
+    }
+
+    @Test
+    void theWorkerDropsAGraphWhoseHistoryNoLongerEndsBeforeItsHeldEvents() {
+        GraphId id = new GraphId("overtaken");
+        uncommitted.beginHolding(id, false, () -> {});
+        uncommitted.put(
+                id, new UncommittedEvents.Entry(new ChainPosition(5, 1), List.of(), List.of(new ChainPosition(6, 2))));
+
+        status(supervisor(id.value(), LONG, SHORT));
+
+        assertThat(discarded).containsExactly(id);
+        assertThat(uncommitted.commitResults()).isCompleted();
     }
 
     @Test

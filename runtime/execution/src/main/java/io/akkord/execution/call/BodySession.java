@@ -44,7 +44,6 @@ public final class BodySession implements Session, RuntimeSession {
     private final Actions actions;
     private final Supplier<Session> outerSessions;
 
-    private final Runnable awaitCommit = CommitBarrier.ofThisThread();
     private @Nullable Session outer;
 
     /**
@@ -59,7 +58,7 @@ public final class BodySession implements Session, RuntimeSession {
     }
 
     private synchronized Session outer() {
-        awaitCommit.run();
+
         if (outer == null) {
             outer = outerSessions.get();
         }

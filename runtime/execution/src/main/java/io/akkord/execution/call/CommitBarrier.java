@@ -25,11 +25,6 @@ public final class CommitBarrier implements AutoCloseable {
         BOUND.get().run();
     }
 
-    /** The wait of this thread, for other threads that act for its task. */
-    static Runnable ofThisThread() {
-        return BOUND.get();
-    }
-
     @Override
     public void close() {
         BOUND.set(before);

@@ -1,0 +1,108 @@
+package io.akkord.actors.gateway;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import akka.actor.testkit.typed.javadsl.BehaviorTestKit;
+import akka.actor.testkit.typed.javadsl.TestInbox;
+import akka.actor.typed.ActorRef;
+import akka.actor.typed.javadsl.Behaviors;
+import io.akkord.actors.entity.UncommittedEvents;
+import io.akkord.actors.protocol.ClientReply;
+import io.akkord.actors.protocol.GatewayCommand;
+import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.api.GraphId;
+import io.akkord.persistence.chain.ChainPosition;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RequestBarrierTest {
+
+    private static final GraphId FIRST = new GraphId("first");
+    private static final GraphId SECOND = new GraphId("second");
+
+    private final ActorRef<ClientReply> client = TestInbox.<ClientReply>create().getRef();
+    private final List<GraphId> askedToCommit = new ArrayList<>();
+    private final List<GatewayCommand> passed = new ArrayList<>();
+    private final UncommittedEvents uncommitted = new UncommittedEvents(graph -> {});
+    private final BehaviorTestKit<GatewayCommand> barrier = BehaviorTestKit.create(RequestBarrier.before(
+            Behaviors.receiveMessage(request -> {
+                passed.add(request);
+                return Behaviors.same();
+            }),
+            uncommitted));
+
+    private void hold(GraphId graph, boolean isNew) {
+        uncommitted.beginHolding(graph, isNew, () -> askedToCommit.add(graph));
+    }
+
+    private GatewayCommand write(String reason) {
+        return new GatewayCommand.ToGraph("other", new GraphCommand.CancelGraph(reason, client));
+    }
+
+    private GatewayCommand read() {
+        return new GatewayCommand.ToGraph("other", new GraphCommand.GetStatus(client));
+    }
+
+    private List<GatewayCommand> passed() {
+        barrier.selfInbox().getAllReceived().forEach(barrier::run);
+        return passed;
+    }
+
+    @Test
+    void requestsWaitForAllHeldResultsAndKeepTheirOrder() {
+        List<GatewayCommand> requests = List.of(write("a"), read(), write("b"));
+        hold(FIRST, false);
+        hold(SECOND, false);
+
+        requests.forEach(barrier::run);
+        uncommitted.committed(SECOND);
+        assertThat(passed()).isEmpty();
+        uncommitted.committed(FIRST);
+
+        assertThat(passed()).isEqualTo(requests);
+        assertThat(askedToCommit).containsExactlyInAnyOrder(FIRST, SECOND);
+    }
+
+    @Test
+    void aRequestDoesNotWaitForResultsThatCameAfterIt() {
+        hold(FIRST, false);
+        barrier.run(write("early"));
+        hold(SECOND, false);
+        barrier.run(write("late"));
+
+        uncommitted.committed(FIRST);
+
+        assertThat(passed()).containsExactly(write("early"));
+    }
+
+    @Test
+    void aStatusQueryCausesNoCommitOfAnotherGraph() {
+        hold(FIRST, false);
+
+        barrier.run(read());
+
+        assertThat(passed()).containsExactly(read());
+        assertThat(askedToCommit).isEmpty();
+    }
+
+    @Test
+    void aNewPureGraphDelaysNoRequest() {
+        hold(FIRST, true);
+
+        barrier.run(write("a"));
+
+        assertThat(passed()).containsExactly(write("a"));
+    }
+
+    @Test
+    void aGraphThatCannotContinueDoesNotBlockTheSession() {
+        hold(FIRST, false);
+        uncommitted.put(FIRST, new UncommittedEvents.Entry(new ChainPosition(1, 1), List.of(), List.of()));
+        barrier.run(write("a"));
+
+        uncommitted.abandon(FIRST);
+
+        assertThat(passed()).containsExactly(write("a"));
+    }
+}
