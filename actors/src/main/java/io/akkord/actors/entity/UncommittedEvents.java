@@ -4,7 +4,6 @@ import io.akkord.api.GraphId;
 import io.akkord.api.Results;
 import io.akkord.core.supervisor.event.GraphEvent;
 import io.akkord.persistence.chain.ChainPosition;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +43,7 @@ public final class UncommittedEvents {
     private final Map<GraphId, Commit> unrequested = new ConcurrentHashMap<>();
 
     private final Consumer<GraphId> worker;
-    private CompletableFuture<Void> requested = CompletableFuture.allOf();
+    private CompletableFuture<Boolean> requested = CompletableFuture.completedFuture(true);
     private int holders;
     private @Nullable CompletableFuture<Void> closing;
 
@@ -99,19 +98,22 @@ public final class UncommittedEvents {
         }
     }
 
-    /** Has all results that are held now committed. Completes when each of them is committed or lost. */
-    public synchronized CompletionStage<Void> commitResults() {
-        if (!unrequested.isEmpty()) {
-            List<CompletableFuture<?>> awaited = new ArrayList<>();
-            awaited.add(requested);
-            for (Commit commit : unrequested.values()) {
-                commit.request().run();
-                awaited.add(commit.succeeded());
-            }
-            unrequested.clear();
-            requested = CompletableFuture.allOf(awaited.toArray(CompletableFuture<?>[]::new));
+    /** Has all results that are held now committed. Completes when that is over, with false if one of them is lost. */
+    public synchronized CompletionStage<Boolean> commitResults() {
+        if (requested.isDone()) {
+            requested = CompletableFuture.completedFuture(true);
         }
+        for (Commit commit : unrequested.values()) {
+            commit.request().run();
+            requested = requested.thenCombine(commit.succeeded(), Boolean::logicalAnd);
+        }
+        unrequested.clear();
         return requested;
+    }
+
+    /** The graphs whose held events wait for a new supervisor. */
+    public List<GraphId> unattended() {
+        return List.copyOf(entries.keySet());
     }
 
     /**

@@ -6,29 +6,45 @@ import akka.actor.typed.BehaviorInterceptor;
 import akka.actor.typed.TypedActorContext;
 import akka.actor.typed.javadsl.Behaviors;
 import io.akkord.actors.entity.UncommittedEvents;
+import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GatewayCommand;
 import io.akkord.actors.protocol.GraphCommand;
+import io.akkord.actors.supervisor.RefusingReplies;
+import io.akkord.core.coordination.Ask;
+import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * Delays the requests of a local session until the results that pure tasks may already have seen are committed. Such a task can hand a
- * result to any thread, so every request that may store something waits. Requests keep their order.
+ * result to any thread, so every request that may store something waits. These keep their order, and so do all requests to one graph.
  */
 public final class RequestBarrier extends BehaviorInterceptor<GatewayCommand, GatewayCommand> {
 
     /** By then the sender has repeated the request or given up, so requests do not pile up while the journal is unavailable. */
     private static final long DROP_AFTER_SECONDS = 10;
 
-    /** @param mayPass completes with false if the request is to be dropped */
-    private record Delayed(GatewayCommand request, CompletableFuture<Boolean> mayPass) {}
+    private static final Duration WAKE_INTERVAL = Duration.ofSeconds(1);
+
+    private enum Verdict {
+        PASS,
+        REFUSE,
+        DROP
+    }
+
+    private record Delayed(GatewayCommand request, CompletableFuture<Verdict> verdict) {}
 
     private record Settled() implements GatewayCommand.Local {}
 
     private final UncommittedEvents uncommitted;
     private final Queue<Delayed> delayed = new ArrayDeque<>();
+    private final Map<String, Integer> delayedByGraph = new HashMap<>();
+    private long nextWakeNanos = System.nanoTime();
 
     private RequestBarrier(UncommittedEvents uncommitted) {
         super(GatewayCommand.class);
@@ -42,38 +58,82 @@ public final class RequestBarrier extends BehaviorInterceptor<GatewayCommand, Ga
 
     @Override
     public Behavior<GatewayCommand> aroundReceive(
-            TypedActorContext<GatewayCommand> context, GatewayCommand command, ReceiveTarget<GatewayCommand> gateway) {
-        if (!(command instanceof Settled)) {
-            delayed.add(
-                    new Delayed(command, permission(command, context.asJava().getSelf())));
+            TypedActorContext<GatewayCommand> context, GatewayCommand command, ReceiveTarget<GatewayCommand> target) {
+        if (mayOvertake(command)) {
+            return target.apply(context, command);
         }
-        while (!delayed.isEmpty() && delayed.element().mayPass().isDone()) {
-            Delayed next = delayed.remove();
-            if (next.mayPass().join()) {
-                gateway.apply(context, next.request());
-            }
+        if (!(command instanceof Settled)) {
+            delay(command, context.asJava().getSelf());
+        }
+        Consumer<GatewayCommand> gateway = request -> target.apply(context, request);
+        while (!delayed.isEmpty() && delayed.element().verdict().isDone()) {
+            release(delayed.remove(), gateway);
+        }
+        if (!delayed.isEmpty() && System.nanoTime() - nextWakeNanos >= 0) {
+            nextWakeNanos = System.nanoTime() + WAKE_INTERVAL.toNanos();
+            // The only request that would start the next supervisor of a graph may be among the delayed ones.
+            GraphCommand wake =
+                    new GraphCommand.WakeGraph(context.asJava().getSystem().ignoreRef());
+            uncommitted.unattended().forEach(graph -> gateway.accept(new GatewayCommand.ToGraph(graph.value(), wake)));
         }
         return Behaviors.same();
     }
 
-    private CompletableFuture<Boolean> permission(GatewayCommand request, ActorRef<GatewayCommand> self) {
-        if (isFrequentRead(request)) {
-            return CompletableFuture.completedFuture(true);
+    /** The frequent reads, the renewal of leases and the permits of limits carry no value. */
+    private boolean mayOvertake(GatewayCommand request) {
+        if (request instanceof GatewayCommand.Coordinate coordinate) {
+            return coordinate.request().entries().stream()
+                    .flatMap(entry -> entry.ask().stream())
+                    .allMatch(ask -> ask.kind() == Ask.Kind.PERMIT);
         }
-        CompletableFuture<Boolean> mayPass =
-                uncommitted.commitResults().thenApply(committed -> true).toCompletableFuture();
-        if (!mayPass.isDone()) {
-            CompletableFuture<Void> unused = mayPass.completeOnTimeout(false, DROP_AFTER_SECONDS, TimeUnit.SECONDS)
-                    .thenRun(() -> self.tell(new Settled()));
-        }
-        return mayPass;
+        return request instanceof GatewayCommand.ToGraph to
+                ? isRead(to.command()) && !delayedByGraph.containsKey(to.graph())
+                : request instanceof GatewayCommand.ListAll || request instanceof GatewayCommand.ListIds;
     }
 
-    /** Watching one graph must not cost other graphs additional commits. */
-    private static boolean isFrequentRead(GatewayCommand request) {
-        return request instanceof GatewayCommand.ToGraph to
-                && (to.command() instanceof GraphCommand.GetResult
-                        || to.command() instanceof GraphCommand.GetStatus
-                        || to.command() instanceof GraphCommand.WatchGraph);
+    private static boolean isRead(GraphCommand command) {
+        return command instanceof GraphCommand.GetResult
+                || command instanceof GraphCommand.GetStatus
+                || command instanceof GraphCommand.WatchGraph;
+    }
+
+    private void delay(GatewayCommand request, ActorRef<GatewayCommand> self) {
+        CompletableFuture<Verdict> verdict = uncommitted
+                .commitResults()
+                .thenApply(isCommitted -> isCommitted ? Verdict.PASS : Verdict.REFUSE)
+                .toCompletableFuture();
+        if (!verdict.isDone()) {
+            CompletableFuture<Void> unused = verdict.completeOnTimeout(
+                            Verdict.DROP, DROP_AFTER_SECONDS, TimeUnit.SECONDS)
+                    .thenRun(() -> self.tell(new Settled()));
+        }
+        delayed.add(new Delayed(request, verdict));
+        if (request instanceof GatewayCommand.ToGraph to) {
+            delayedByGraph.merge(to.graph(), 1, Integer::sum);
+        }
+    }
+
+    private void release(Delayed next, Consumer<GatewayCommand> gateway) {
+        if (next.request() instanceof GatewayCommand.ToGraph to) {
+            delayedByGraph.computeIfPresent(to.graph(), (graph, count) -> count == 1 ? null : count - 1);
+        }
+        Verdict verdict = next.verdict().join();
+        if (verdict == Verdict.PASS) {
+            gateway.accept(next.request());
+        } else if (verdict == Verdict.REFUSE) {
+            refuse(next.request());
+        }
+    }
+
+    /** The other kinds of request carry no value, and their senders repeat them. */
+    private static void refuse(GatewayCommand request) {
+        ClientReply reply = new ClientReply.Damaged(
+                "this request may depend on a result that could not be committed, because"
+                        + " the history of its graph is damaged or was continued by another program; see the log, and try again");
+        if (request instanceof GatewayCommand.ToGraph to) {
+            RefusingReplies.answer(to.graph(), to.command(), reply);
+        } else if (request instanceof GatewayCommand.Coordinate coordinate) {
+            coordinate.replyTo().tell(reply);
+        }
     }
 }

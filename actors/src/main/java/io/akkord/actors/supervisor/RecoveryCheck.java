@@ -54,9 +54,6 @@ record RecoveryCheck(
     /** The journal plugin itself could not read; the supervisor ends, and the next one says so for a while. */
     void onUnreadable(Throwable failure) {
         context.getLog().error("the journal of graph {} cannot be read", id, failure);
-        if (!UnreadableJournals.isPassing(failure)) {
-            environment.uncommitted().abandon(id);
-        }
         environment
                 .unreadable()
                 .add(

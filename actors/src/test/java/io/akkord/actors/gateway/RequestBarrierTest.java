@@ -11,9 +11,11 @@ import io.akkord.actors.protocol.ClientReply;
 import io.akkord.actors.protocol.GatewayCommand;
 import io.akkord.actors.protocol.GraphCommand;
 import io.akkord.api.GraphId;
+import io.akkord.core.coordination.Request;
 import io.akkord.persistence.chain.ChainPosition;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class RequestBarrierTest {
@@ -21,7 +23,8 @@ class RequestBarrierTest {
     private static final GraphId FIRST = new GraphId("first");
     private static final GraphId SECOND = new GraphId("second");
 
-    private final ActorRef<ClientReply> client = TestInbox.<ClientReply>create().getRef();
+    private final TestInbox<ClientReply> replies = TestInbox.create();
+    private final ActorRef<ClientReply> client = replies.getRef();
     private final List<GraphId> askedToCommit = new ArrayList<>();
     private final List<GatewayCommand> passed = new ArrayList<>();
     private final UncommittedEvents uncommitted = new UncommittedEvents(graph -> {});
@@ -34,6 +37,10 @@ class RequestBarrierTest {
 
     private void hold(GraphId graph, boolean isNew) {
         uncommitted.beginHolding(graph, isNew, () -> askedToCommit.add(graph));
+    }
+
+    private void stopSupervisorOf(GraphId graph) {
+        uncommitted.put(graph, new UncommittedEvents.Entry(new ChainPosition(1, 1), List.of(), List.of()));
     }
 
     private GatewayCommand write(String reason) {
@@ -96,13 +103,40 @@ class RequestBarrierTest {
     }
 
     @Test
-    void aGraphThatCannotContinueDoesNotBlockTheSession() {
+    void aStalledCommitDelaysNeitherLeasesNorReadsOfOtherGraphs() {
+        GatewayCommand read = new GatewayCommand.ToGraph("third", new GraphCommand.GetStatus(client));
+        Request.Entry lock = new Request.Entry(1, Request.Phase.BEGUN, Optional.empty());
+        GatewayCommand renewal = new GatewayCommand.Coordinate(new Request("owner", 1, 1, 0, List.of(lock)), client);
         hold(FIRST, false);
-        uncommitted.put(FIRST, new UncommittedEvents.Entry(new ChainPosition(1, 1), List.of(), List.of()));
+
+        List.of(write("a"), read, renewal).forEach(barrier::run);
+
+        assertThat(passed()).containsExactly(read, renewal);
+    }
+
+    @Test
+    void aDelayedRequestWakesTheGraphWhoseSupervisorHasStopped() {
+        hold(FIRST, false);
+        stopSupervisorOf(FIRST);
+
         barrier.run(write("a"));
 
-        uncommitted.abandon(FIRST);
+        assertThat(passed()).singleElement().isInstanceOfSatisfying(GatewayCommand.ToGraph.class, to -> {
+            assertThat(to.graph()).isEqualTo(FIRST.value());
+            assertThat(to.command()).isInstanceOf(GraphCommand.WakeGraph.class);
+        });
+    }
 
-        assertThat(passed()).containsExactly(write("a"));
+    @Test
+    void aLostResultFailsTheRequestsThatWaitedForItAndNoLaterOnes() {
+        hold(FIRST, false);
+        barrier.run(write("early"));
+        stopSupervisorOf(FIRST);
+
+        uncommitted.abandon(FIRST);
+        barrier.run(write("late"));
+
+        assertThat(passed()).containsExactly(write("late"));
+        assertThat(replies.getAllReceived()).singleElement().isInstanceOf(ClientReply.Damaged.class);
     }
 }
