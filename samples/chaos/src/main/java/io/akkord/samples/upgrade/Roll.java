@@ -99,6 +99,10 @@ final class Roll {
     /** Ends a newer node by the former build's command, and starts a former one. */
     private void drain(Node node) throws Exception {
         upgrade.operator().require(upgrade.former(), "drain", address(node), "--cluster", cluster.addresses());
+        // The command returns when the lease has ended, a moment before the process has left the cluster.
+        while (cluster.process(node).isAlive()) {
+            upgrade.deadline().pause(100);
+        }
         start(node, upgrade.former());
     }
 
