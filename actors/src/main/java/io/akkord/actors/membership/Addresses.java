@@ -2,9 +2,12 @@ package io.akkord.actors.membership;
 
 import akka.actor.Address;
 import akka.actor.typed.ActorSystem;
+import akka.actor.typed.javadsl.Adapter;
 import akka.cluster.UniqueAddress;
 import akka.cluster.typed.Cluster;
 import io.akkord.core.message.Build;
+import java.time.Duration;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.stream.StreamSupport;
 
@@ -57,6 +60,14 @@ public final class Addresses {
         return address -> address.hasLocalScope()
                 || StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
                         .anyMatch(member -> member.address().equals(address));
+    }
+
+    /**
+     * Fails unless the actor system at an address answers. A plain {@code Identify} does not show that, because Akka itself answers
+     * "not found" when it drops a message for a node that it cannot reach.
+     */
+    public static CompletionStage<?> ping(ActorSystem<?> system, Address node, Duration timeout) {
+        return Adapter.toClassic(system).actorSelection(node + "/system").resolveOne(timeout);
     }
 
     /** Path of one of our actors on a node. */

@@ -92,6 +92,9 @@ public final class VersionAnnouncement {
     public static CompletionStage<Optional<ActorPath>> find(ActorSystem<?> system, Address node, String name) {
         ActorSelection place = Adapter.toClassic(system).actorSelection(Addresses.path(node, name));
         return Patterns.ask(place, new Identify(name), PATIENCE)
-                .thenApply(answer -> ((ActorIdentity) answer).getActorRef().map(akka.actor.ActorRef::path));
+                .thenApply(answer -> ((ActorIdentity) answer).getActorRef().map(akka.actor.ActorRef::path))
+                .thenCompose(found -> found.isPresent()
+                        ? CompletableFuture.completedStage(found)
+                        : Addresses.ping(system, node, PATIENCE).thenApply(alive -> found));
     }
 }

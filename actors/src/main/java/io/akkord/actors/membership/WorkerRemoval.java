@@ -1,19 +1,16 @@
 package io.akkord.actors.membership;
 
 import akka.actor.Address;
-import akka.actor.Identify;
 import akka.actor.typed.ActorRefResolver;
 import akka.actor.typed.Behavior;
 import akka.actor.typed.javadsl.AbstractBehavior;
 import akka.actor.typed.javadsl.ActorContext;
-import akka.actor.typed.javadsl.Adapter;
 import akka.actor.typed.javadsl.Behaviors;
 import akka.actor.typed.javadsl.Receive;
 import akka.cluster.Member;
 import akka.cluster.MemberStatus;
 import akka.cluster.typed.Cluster;
 import akka.cluster.typed.Down;
-import akka.pattern.Patterns;
 import io.akkord.actors.protocol.RemovalCommand;
 import io.akkord.core.liveness.AbsentNodes;
 import io.akkord.core.liveness.WorkerInfo;
@@ -133,10 +130,7 @@ public final class WorkerRemoval extends AbstractBehavior<RemovalCommand> {
     private void ask(String node, Address address) {
         getContext()
                 .pipeToSelf(
-                        Patterns.ask(
-                                Adapter.toClassic(getContext().getSystem()).actorSelection(address + "/system"),
-                                new Identify(node),
-                                ANSWER_WITHIN),
+                        Addresses.ping(getContext().getSystem(), address, ANSWER_WITHIN),
                         (answer, failure) -> failure == null ? new Answered(node) : new Silent());
     }
 

@@ -1,11 +1,8 @@
 package io.akkord.cluster.check;
 
-import akka.actor.ActorSelection;
 import akka.actor.Address;
-import akka.actor.Identify;
 import akka.actor.typed.ActorSystem;
-import akka.actor.typed.javadsl.Adapter;
-import akka.pattern.Patterns;
+import io.akkord.actors.membership.Addresses;
 import io.akkord.cluster.settings.HostPort;
 import io.akkord.cluster.settings.Units;
 import java.time.Duration;
@@ -25,9 +22,9 @@ public final class ReverseConnectionCheck {
     public static Finding check(ActorSystem<?> system, ProbeResult visit, Duration patience) {
         HostPort at = visit.coordinator();
         Address there = new Address(system.address().protocol(), system.name(), at.host(), at.port());
-        ActorSelection guardian = Adapter.toClassic(system).actorSelection(there + "/user");
+
         String own = system.address().hostPort().replaceFirst(".*@", "");
-        return ask(guardian, patience)
+        return ask(system, there, patience)
                 .thenApply(answer -> Check.WAY_BACK.ok(at + " reaches " + own))
                 .exceptionally(silence -> Check.WAY_BACK.failed(at + " lets this program in, but its answer has not"
                         + " reached " + own + " in " + Units.show(patience)
@@ -41,9 +38,9 @@ public final class ReverseConnectionCheck {
                 .join();
     }
 
-    private static CompletionStage<Object> ask(ActorSelection actor, Duration patience) {
+    private static CompletionStage<?> ask(ActorSystem<?> system, Address node, Duration patience) {
         try {
-            return Patterns.ask(actor, new Identify(""), patience);
+            return Addresses.ping(system, node, patience);
         } catch (IllegalStateException ended) {
             return CompletableFuture.failedStage(ended);
         }
