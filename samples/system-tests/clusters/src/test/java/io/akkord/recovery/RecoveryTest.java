@@ -30,8 +30,8 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class RecoveryTest {
 
-    /** More than the tasks that all gates hold together. */
-    private static final int SLOTS = 24;
+    /** More than the 24 tasks that all gates hold together. */
+    private static final int SLOTS = 32;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     static Path directory;

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -99,9 +100,18 @@ final class Round {
     /** Also returns if the program has ended, which it only does by failing. */
     private void awaitArrival(Feature feature) {
         while (!gate(feature).hasArrived() && !programs.get(feature).isDone()) {
-            assertThat(Instant.now()).as("%s has not reached its gate", feature).isBefore(deadline);
+            assertThat(Instant.now())
+                    .withFailMessage(
+                            () -> "these have not reached their gates: " + missing() + "\n" + ClusterDump.of(cluster))
+                    .isBefore(deadline);
             LockSupport.parkNanos(10_000_000);
         }
+    }
+
+    private List<Feature> missing() {
+        return programs.keySet().stream()
+                .filter(feature -> !gate(feature).hasArrived())
+                .toList();
     }
 
     private void awaitLossOfWorker() {
