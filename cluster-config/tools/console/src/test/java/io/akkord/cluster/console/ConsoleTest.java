@@ -106,10 +106,8 @@ class ConsoleTest {
             for (ConsoleServer own :
                     List.of(ConsoleServer.of(node.akkord()), ConsoleServer.withFullAccess(node.akkord()))) {
                 try (own) {
-                    valuesInProgram.add(get(own.address()
-                                    .resolve("/api/values?graph=rows&task=7&"
-                                            + own.address().getQuery()))
-                            .body());
+                    awaitRead(own, "rows");
+                    valuesInProgram.add(get(own, "values?graph=rows&task=7").body());
                 }
             }
         }
@@ -141,21 +139,25 @@ class ConsoleTest {
     }
 
     private static HttpResponse<String> get(String question) throws Exception {
-        return get(server.address()
-                .resolve("/api/" + question + "&" + server.address().getQuery()));
+        return get(server, question);
+    }
+
+    private static HttpResponse<String> get(ConsoleServer from, String question) throws Exception {
+        return get(
+                from.address().resolve("/api/" + question + "&" + from.address().getQuery()));
     }
 
     /** As a page does. */
-    private static void awaitRead(String graph) throws Exception {
-        for (HttpResponse<String> run = get("run?graph=" + graph);
+    private static void awaitRead(ConsoleServer from, String graph) throws Exception {
+        for (HttpResponse<String> run = get(from, "run?graph=" + graph);
                 !run.body().contains("\"behind\":false");
-                run = get("run?graph=" + graph)) {
+                run = get(from, "run?graph=" + graph)) {
             assertThat(run.statusCode()).as(run.body()).isIn(200, 503);
         }
     }
 
     private static ObjectNode answer(String question) throws Exception {
-        awaitRead("rows");
+        awaitRead(server, "rows");
         return (ObjectNode) JSON.readTree(get(question).body());
     }
 
@@ -198,14 +200,14 @@ class ConsoleTest {
     @Test
     void aForecastIsThatOfTheCommandAndOfAFailedGraphThereIsNone() throws Exception {
         assertThat(answer("forecast?graph=rows").get("refused").asText()).contains("Only a completed run");
-        awaitRead("sound");
+        awaitRead(server, "sound");
         assertThat(JSON.readTree(get("forecast?graph=sound&workers=4").body()))
                 .isEqualTo(printed("simulate from-journal sound --workers 4"));
     }
 
     @Test
     void valuesAreShownBoundedAndWithoutSecrets() throws Exception {
-        awaitRead("long");
+        awaitRead(server, "long");
         List<String> texts = JSON.readTree(get("values?graph=long").body()).findValuesAsText("text");
 
         assertThat(texts.get(0)).startsWith("\"adaada").endsWith("(shortened)").hasSizeLessThan(4_100);
@@ -217,7 +219,7 @@ class ConsoleTest {
 
     @Test
     void eventsNameTheirTasksAndKeepLongNumbersAsText() throws Exception {
-        awaitRead("long");
+        awaitRead(server, "long");
         JsonNode page = JSON.readTree(get("events?graph=long").body());
 
         assertThat(page.findValuesAsText("key")).containsOnly("ConsoleTest.repeat..String.strip#0");
@@ -254,7 +256,7 @@ class ConsoleTest {
         assertThat(get(server.address().resolve("/")).body())
                 .doesNotContain(server.address().getQuery().substring(4));
         assertThat(get("moment?graph=~").statusCode()).isEqualTo(400);
-        awaitRead("rows");
+        awaitRead(server, "rows");
         assertThat(get("task?graph=rows&task=row-400").body()).contains("Maybe you mean");
     }
 
