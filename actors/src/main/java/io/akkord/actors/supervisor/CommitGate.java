@@ -71,6 +71,7 @@ final class CommitGate {
         } else if (left.attempts().contains(committed)) {
             environment.uncommitted().committed(id);
         } else {
+            context.getLog().warn("graph {}: its history has changed, so its uncommitted results are dropped", id);
             environment.uncommitted().lost(id);
         }
     }

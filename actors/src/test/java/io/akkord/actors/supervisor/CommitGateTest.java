@@ -10,6 +10,7 @@ import io.akkord.actors.node.NodeSettings;
 import io.akkord.actors.node.Patience;
 import io.akkord.actors.node.TestNode;
 import io.akkord.actors.node.TestSettings;
+import io.akkord.actors.single.Conditions;
 import io.akkord.actors.worker.WorkerHost;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphStatus;
@@ -113,13 +114,7 @@ public class CommitGateTest {
 
     /** A watcher hears of the end at once, even if the supervisor was replaced meanwhile. */
     private static GraphStatus endOf(GraphHandle<?> graph) {
-        CompletableFuture<GraphStatus> end = new CompletableFuture<>();
-        graph.onProgress(status -> {
-            if (status.state().isFinal()) {
-                end.complete(status);
-            }
-        });
-        return Patience.get(end);
+        return Conditions.until(graph, status -> status.state().isFinal());
     }
 
     private static void reportFailureOf(Object message) {

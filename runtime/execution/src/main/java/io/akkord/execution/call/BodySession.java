@@ -58,7 +58,6 @@ public final class BodySession implements Session, RuntimeSession {
     }
 
     private synchronized Session outer() {
-
         if (outer == null) {
             outer = outerSessions.get();
         }
