@@ -35,7 +35,7 @@ final class QueryErrors {
                     "^Permission Error: Cannot access \\w+ (\".*\") - file system operations are disabled.*",
                     "this function cannot read $1; name files after FROM, or in read_csv, read_json or read_parquet"),
             new Rewrite(
-                    "^Invalid Input Error: Parameter count mismatch.*",
+                    "^Invalid Input Error: Values were not provided for the following parameters.*",
                     "the query has ? or \\$1 for a value; write {0}, {1} and so on"),
             new Rewrite(
                     "^Catalog Error: Table Function with name getvariable .*",

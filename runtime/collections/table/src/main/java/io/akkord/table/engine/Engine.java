@@ -3,6 +3,7 @@ package io.akkord.table.engine;
 import io.akkord.api.TaskEnvironment;
 import java.io.File;
 import java.nio.file.Path;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -16,19 +17,20 @@ import org.duckdb.DuckDBConnection;
 import org.duckdb.DuckDBDriver;
 
 /**
- * An instance of DuckDB whose settings are locked. It has no threads of its own: each caller computes in its own, and so always in
- * the same order.
+ * An instance of DuckDB whose settings are locked. It has no threads of its own: each statement computes, reads and writes in
+ * one thread, and so always in the same order.
  */
 final class Engine implements AutoCloseable {
-    private static final String URL = "jdbc:duckdb:;threads=1;async_threads=1"
+    private static final String URL = "jdbc:duckdb:;threads=1;async_threads=0"
             + ";autoinstall_known_extensions=false;autoload_known_extensions=false;allow_community_extensions=false";
 
     /**
      * The setup that leaves only those optimizers that are right whatever rows the tables have, since a planner is shown none. The
-     * others have their turn in each task.
+     * others have their turn in each task. The depth limit is DuckDB's default, with room for the planner's own subqueries.
      */
     static final String PLANNING =
             """
+        SET GLOBAL max_expression_depth = 1020;
         SET VARIABLE unwanted = (SELECT string_agg(name) FROM duckdb_optimizers() WHERE name NOT IN (
           'expression_rewriter', 'filter_pullup', 'filter_pushdown', 'cte_inlining', 'cte_filter_pusher', 'deliminator', 'join_order',
           'outer_join_simplification', 'unused_columns', 'duplicate_groups', 'common_aggregate'));
@@ -37,9 +39,13 @@ final class Engine implements AutoCloseable {
     private final DuckDBConnection first;
     private final Path temporary;
     private final Set<String> registered = new HashSet<>();
+    private final Answers answers = new Answers();
+    private final String version;
+    private volatile boolean isSuspect;
     private long onDisk;
 
-    private Engine(DuckDBConnection first, Path temporary) {
+    private Engine(DuckDBConnection first, Path temporary) throws SQLException {
+        this.version = versionOf(first);
         this.first = first;
         this.temporary = temporary;
     }
@@ -61,6 +67,8 @@ final class Engine implements AutoCloseable {
                     "SET enable_external_file_cache = false",
                     "SET GLOBAL TimeZone = 'UTC'",
                     "SET GLOBAL Calendar = 'gregorian'",
+                    // A task wraps further subqueries around what the planner has accepted.
+                    "SET GLOBAL max_expression_depth = 1200",
                     setup,
                     "SET enable_external_access = false",
                     "SET lock_configuration = true");
@@ -84,6 +92,27 @@ final class Engine implements AutoCloseable {
         return "SET allowed_directories = [" + Sql.list(folders, Sql::text) + "]";
     }
 
+    private static String versionOf(DuckDBConnection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet row = statement.executeQuery("SELECT version()")) {
+            row.next();
+            return row.getString(1);
+        }
+    }
+
+    Answers answers() {
+        return answers;
+    }
+
+    String version() {
+        return version;
+    }
+
+    /** Notes that a statement has failed, so that {@link #isUsable} tries one. */
+    void suspect() {
+        isSuspect = true;
+    }
+
     private void execute(String... statements) throws SQLException {
         try (Statement statement = first.createStatement()) {
             for (String sql : statements) {
@@ -95,8 +124,11 @@ final class Engine implements AutoCloseable {
     /** After a fatal error DuckDB refuses every statement. For one thread at a time. */
     boolean isUsable() {
         try {
-            execute("SELECT 1");
-            return true;
+            if (isSuspect) {
+                isSuspect = false;
+                execute("SELECT 1");
+            }
+            return !first.isClosed();
         } catch (SQLException e) {
             return EngineErrors.isOutOfMemory(e);
         }

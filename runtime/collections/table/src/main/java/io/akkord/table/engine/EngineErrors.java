@@ -2,6 +2,7 @@ package io.akkord.table.engine;
 
 import io.akkord.api.TaskEnvironment;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -12,8 +13,25 @@ final class EngineErrors {
     private static final Pattern DRIVER =
             Pattern.compile("^Invalid Input Error: Attempting to execute an unsuccessful.*\\nError: ");
     private static final Pattern FORBIDDEN = Pattern.compile("^Permission Error: Cannot access \\w+ (\".*\")");
+    private static final Pattern DEPTH = Pattern.compile("^\\w+ Error: (Max expression|Maximum tree) depth");
 
     private EngineErrors() {}
+
+    static String stalled(Duration limit) {
+        return "DuckDB has neither computed nor read anything for " + limit.toSeconds()
+                + " s, so the statement was cancelled; unless a mounted file system hangs, this is a deadlock in"
+                + " DuckDB, which another form of the query may avoid";
+    }
+
+    /** Returns the cause of another thread's failure, or throws it if it is unchecked. */
+    static SQLException unwrap(Exception wrapper) {
+        if (wrapper.getCause() instanceof RuntimeException failure) {
+            throw failure;
+        } else if (wrapper.getCause() instanceof Error error) {
+            throw error;
+        }
+        return wrapper.getCause() instanceof SQLException failure ? failure : new SQLException(wrapper);
+    }
 
     static boolean isOutOfMemory(SQLException error) {
         return text(error).startsWith("Out of Memory Error");
@@ -34,6 +52,8 @@ final class EngineErrors {
         } else if (hasFiles && forbidden.find()) {
             text = "SQL may not reach " + forbidden.group(1) + " on this worker; add its folder to akkord.files.allow,"
                     + " as by akkord node --allow-files";
+        } else if (DEPTH.matcher(line).find()) {
+            text = DeepStack.TOO_DEEP;
         } else if (line.startsWith("INTERRUPT Error")) {
             text = INTERRUPTED;
         }

@@ -8,12 +8,15 @@ import io.akkord.table.schema.TableException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
@@ -31,33 +34,50 @@ public final class Workspace implements AutoCloseable {
 
     private static final String THROWN_INSIDE = "Java code has failed inside the statement";
 
+    private static final Duration STALL_LIMIT = Duration.ofMinutes(1);
+
     private final TaskEnvironment environment = TaskEnvironment.current();
     private final boolean hasFiles;
     private final Engine engine;
-    private final StatementWatchdog watch;
+    private final Engines engines = Engines.of(environment);
+    private final Duration stallLimit;
     private final DuckDBConnection connection;
     private final List<Path> files = new ArrayList<>();
     private final List<Closeable> checks = new ArrayList<>();
 
+    /** The statements that have given the connection its variables, macros and settings, with their parameters. */
+    private final List<String> state = new ArrayList<>();
+
     private @Nullable TableException thrownInside;
+    private @Nullable Execution latest;
+    private long spilled;
     private long produced = RowCount.NONE;
 
-    private Workspace(String setup, boolean hasFiles) throws SQLException {
-        Engines engines = Engines.of(environment);
+    Workspace(String setup, boolean hasFiles, Duration stallLimit) throws SQLException {
         this.engine = engines.get(setup);
         this.hasFiles = hasFiles;
         this.connection = engine.connect();
-        this.watch = new StatementWatchdog(engine, engines.watcher());
+        this.stallLimit = stallLimit;
     }
 
     /** In the worker's instance. */
     public static Workspace open() throws SQLException {
-        return new Workspace(Engine.allowingFiles(TaskEnvironment.current()), true);
+        return new Workspace(Engine.allowingFiles(TaskEnvironment.current()), true, STALL_LIMIT);
     }
 
     /** In an instance that reaches no file, and draws no conclusions from rows. */
     public static Workspace forPlanning() throws SQLException {
-        return new Workspace(Engine.PLANNING, false);
+        return new Workspace(Engine.PLANNING, false, STALL_LIMIT);
+    }
+
+    /** For a function that the engine calls: runs the user's code in the thread of the task, which has its context. */
+    public static void inTaskThread(Runnable function) {
+        Execution.callBack(function);
+    }
+
+    /** Returns the version of DuckDB. */
+    public String version() {
+        return engine.version();
     }
 
     /** For appenders and functions; statements go through {@link #execute} and {@link #query}. */
@@ -103,8 +123,9 @@ public final class Workspace implements AutoCloseable {
 
     /** Runs one statement, and says how many rows it wrote. An interrupt stops it, and stays set. */
     public long execute(String sql, @Nullable Object... parameters) throws SQLException {
-        try (PreparedStatement statement = prepare(sql, parameters)) {
-            statement.execute();
+        state.add(sql);
+        state.add(Arrays.deepToString(parameters));
+        try (Statement statement = run(sql, parameters)) {
             return statement.getLargeUpdateCount();
         } catch (SQLException e) {
             throw failure(e);
@@ -112,8 +133,11 @@ public final class Workspace implements AutoCloseable {
     }
 
     public <T> List<T> query(String sql, RowReader<T> reader, @Nullable Object... parameters) throws SQLException {
-        try (PreparedStatement statement = prepare(sql, parameters);
-                ResultSet rows = statement.executeQuery()) {
+        try (Statement statement = run(sql, parameters);
+                ResultSet rows = statement.getResultSet()) {
+            if (rows == null) {
+                throw new SQLException("the statement is no query");
+            }
             List<T> all = new ArrayList<>();
             while (rows.next()) {
                 all.add(reader.read(rows));
@@ -134,38 +158,59 @@ public final class Workspace implements AutoCloseable {
         return List.copyOf(query("DESCRIBE " + select, row -> new Column(row.getString(1), row.getString(2))));
     }
 
+    /**
+     * Asks unless the answer is in the worker's cache. It may depend only on the key and on the statements that this
+     * workspace has {@linkplain #execute executed}, not on files, time or chance.
+     */
+    public List<String> cached(String key, Supplier<List<String>> question) {
+        List<String> whole = new ArrayList<>(state);
+        whole.add(key);
+        return engine.answers().get(whole, question);
+    }
+
     /** About how many bytes the engine has moved to disk meanwhile. Of tasks that run side by side, any one counts each byte. */
     public long spilledBytes() {
-        return watch.spilledBytes();
+        spilled += engine.newlySpilled();
+        return spilled;
     }
 
     private SQLException failure(SQLException error) {
+        engine.suspect();
         if (thrownInside != null && String.valueOf(error.getMessage()).contains(THROWN_INSIDE)) {
             throw thrownInside;
         }
         return EngineErrors.readable(error, environment, hasFiles);
     }
 
-    private PreparedStatement prepare(String sql, @Nullable Object[] parameters) throws SQLException {
-        PreparedStatement statement = connection.prepareStatement(sql);
-        for (int i = 0; i < parameters.length; i++) {
-            statement.setObject(i + 1, parameters[i]);
+    private Statement run(String sql, @Nullable Object[] parameters) throws SQLException {
+        if (Thread.currentThread().isInterrupted() || (latest != null && !latest.hasEnded())) {
+            throw new SQLException(EngineErrors.INTERRUPTED);
         }
-        watch.begin(statement);
-        return statement;
+        latest = Execution.start(connection, sql, parameters);
+        return latest.await(stallLimit, () -> {
+            spilled += engine.newlySpilled();
+            return !engines.isClosed();
+        });
     }
 
     @Override
     public void close() throws SQLException, IOException {
-        watch.close();
         environment.spilled(spilledBytes());
+        if (latest == null || latest.hasEnded()) {
+            release();
+        } else {
+            latest.closeWhenEnded(this::release);
+        }
+        for (Closeable check : checks) {
+            check.close();
+        }
+    }
+
+    private void release() throws SQLException {
         try {
             connection.close();
         } finally {
             files.forEach(ScratchFolder::delete);
-        }
-        for (Closeable check : checks) {
-            check.close();
         }
     }
 }

@@ -66,7 +66,8 @@ final class BoundFunction {
                 }
                 builder.withName(stub)
                         .withReturnType(result.engine())
-                        .withVectorizedFunction((in, out) -> named(name).apply(in, out))
+                        .withVectorizedFunction((in, out) ->
+                                Workspace.inTaskThread(() -> named(name).apply(in, out)))
                         .register(workspace.connection());
             }
         });

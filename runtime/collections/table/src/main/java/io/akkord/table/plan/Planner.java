@@ -1,6 +1,7 @@
 package io.akkord.table.plan;
 
 import io.akkord.table.engine.Binding;
+import io.akkord.table.engine.DeepStack;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
 import io.akkord.table.internal.scan.Pushdown;
@@ -64,6 +65,10 @@ public final class Planner {
 
     /** @throws SQLException if the engine refuses the query */
     public static Answer plan(Request request, List<TableSource.Listing> listings) throws SQLException, IOException {
+        return DeepStack.call(() -> answer(request, listings));
+    }
+
+    private static Answer answer(Request request, List<TableSource.Listing> listings) throws SQLException, IOException {
         try (Workspace workspace = Workspace.forPlanning();
                 Listings sources = new Listings(listings)) {
             workspace.execute("SET VARIABLE partition = 0");
@@ -133,7 +138,7 @@ public final class Planner {
                         .toList(),
                 result.facts(),
                 List.copyOf(remarks),
-                workspace.text("SELECT version()"));
+                workspace.version());
     }
 
     private void addSource(int index, TableFacts facts, int partitions, int pathColumns) {

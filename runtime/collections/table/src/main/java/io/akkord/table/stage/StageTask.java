@@ -102,7 +102,7 @@ public record StageTask<R>(Stage stage, List<Binding> bindings, String engine, S
     }
 
     private void prepare(Workspace workspace, int task) throws SQLException {
-        String version = workspace.text("SELECT version()");
+        String version = workspace.version();
         if (stage.buckets() > 0 && !version.equals(engine)) {
             throw new TableException("the query was planned with DuckDB " + engine + " and this worker has " + version
                     + ", which may divide rows differently; give all workers the same, and start the query anew");

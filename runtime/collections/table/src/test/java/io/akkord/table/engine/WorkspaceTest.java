@@ -10,10 +10,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardWatchEventKinds;
 import java.nio.file.WatchService;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.duckdb.DuckDBColumnType;
+import org.duckdb.DuckDBFunctions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -89,6 +94,63 @@ class WorkspaceTest {
     void theEndOfTheWorkerStopsAStatementThatRuns() throws Exception {
         assertStoppedBy(thread -> worker.close());
         assertThatThrownBy(Workspace::open).hasMessageContaining("has ended");
+    }
+
+    @Test
+    void aDeadlockedStatementFailsAndSaysSo() throws Exception {
+        try (Workspace workspace = new Workspace(Engine.allowingFiles(environment), true, Duration.ofMillis(500))) {
+            assertThatThrownBy(() -> workspace.text(
+                            "FROM (FROM range(99) WHERE hash(range) = 1) a ASOF FULL JOIN range(99) b ON a.range >= b.range"))
+                    .hasMessageContaining("deadlock");
+        }
+    }
+
+    @Test
+    void anInterruptFreesTheTaskEvenIfTheStatementIgnoresIt() throws Exception {
+        Thread task = Thread.currentThread();
+        Semaphore released = new Semaphore(0);
+        try (Workspace workspace = Workspace.open()) {
+            define(workspace, () -> {
+                task.interrupt();
+                released.acquireUninterruptibly();
+            });
+            assertThatThrownBy(() -> workspace.text("SELECT probe(range) FROM range(2)"))
+                    .hasMessage(EngineErrors.INTERRUPTED);
+        } finally {
+            released.release();
+        }
+        assertThat(Thread.interrupted()).isTrue();
+    }
+
+    @Test
+    void aJavaFunctionRunsInTheThreadOfItsTaskWhichWatchesNothingMeanwhile() throws Exception {
+        List<Thread> callers = new ArrayList<>();
+        try (Workspace workspace = Workspace.open()) {
+            define(workspace, () -> Workspace.inTaskThread(() -> callers.add(Thread.currentThread())));
+            workspace.text("SELECT probe(range) FROM range(2)");
+        }
+        assertThat(callers).containsOnly(Thread.currentThread());
+    }
+
+    private static void define(Workspace workspace, Runnable body) throws Exception {
+        DuckDBFunctions.scalarFunction()
+                .withName("probe")
+                .withParameter(DuckDBColumnType.BIGINT)
+                .withReturnType(DuckDBColumnType.BIGINT)
+                .withVectorizedFunction((in, out) -> body.run())
+                .register(workspace.connection());
+    }
+
+    @Test
+    void aCachedAnswerServesOnlyWorkspacesInTheSameState() throws Exception {
+        List<String> answers = new ArrayList<>();
+        for (int value : List.of(1, 2, 1)) {
+            try (Workspace workspace = Workspace.open()) {
+                workspace.execute("SET VARIABLE a = ?", value);
+                answers.addAll(workspace.cached("question", () -> List.of("answer " + answers.size())));
+            }
+        }
+        assertThat(answers).containsExactly("answer 0", "answer 1", "answer 0");
     }
 
     private void assertStoppedBy(Consumer<Thread> stop) throws Exception {

@@ -72,8 +72,25 @@ public record Join(Kind kind, boolean isAsOf, Expression condition, List<Key> ke
     }
 
     String sql(String left, String right) {
+        if (isAsOf && !mayBroadcastRight()) {
+            return outerAsOf(left, right);
+        }
         String words = kind == Kind.SINGLE || kind == Kind.MARK ? "JOIN BY (TYPE " + kind + ")" : kind + " JOIN";
         return "(" + left + "\n" + (isAsOf ? "ASOF " : "") + words + " " + right + " ON " + condition.sql() + ")";
+    }
+
+    /**
+     * DuckDB's own right or full ASOF join deadlocks if no left row arrives. So an inner or left one finds the number of
+     * each row's partner, and an ordinary outer join adds the right rows.
+     */
+    private String outerAsOf(String left, String right) {
+        return """
+                (WITH asof_right AS MATERIALIZED (SELECT *, row_number() OVER () AS asof_row FROM %s)
+                SELECT * EXCLUDE (asof_partner, asof_row)
+                FROM (SELECT asof_left.*, asof_row AS asof_partner FROM (FROM %s) asof_left
+                ASOF %s JOIN asof_right ON %s)
+                %s JOIN asof_right ON asof_partner = asof_row)"""
+                .formatted(right, left, kind == Kind.FULL ? Kind.LEFT : Kind.INNER, condition.sql(), kind);
     }
 
     /** How many rows are expected, if the fewer keys of one side are all among those of the other. */

@@ -1,29 +1,47 @@
 package io.akkord.table.plan.syntax;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.StreamWriteConstraints;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
+import java.io.UncheckedIOException;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Asks the engine about its SQL. What it cannot answer is {@link NotDistributable}. */
 public final class Dialect {
-    private static final ObjectMapper JSON = new ObjectMapper();
+    /** The engine limits the depth of a query, and each of its levels takes several of JSON. */
+    private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNestingDepth(Integer.MAX_VALUE)
+                    .build())
+            .streamWriteConstraints(StreamWriteConstraints.builder()
+                    .maxNestingDepth(Integer.MAX_VALUE)
+                    .build())
+            .build());
+
     private static final Set<String> OPERATORS = Set.of("+", "-", "*", "/", "%", "||");
     private static final String SELECT =
             """
         {"statements": [{"node": {"type": "SELECT_NODE", "cte_map": {}, "from_table": {"type": "EMPTY"},
           "aggregate_handling": "STANDARD_HANDLING", "select_list": [%s]}}]}""";
 
-    /** Names of functions by a condition on the engine's list of them, which takes longer to make than most plans. */
-    private static final Map<String, Set<String>> FUNCTIONS = new ConcurrentHashMap<>();
+    private static final String FUNCTIONS =
+            """
+        SELECT DISTINCT if(function_type = 'aggregate', 'aggregate ', 'volatile ') || function_name FROM duckdb_functions()
+        WHERE function_type = 'aggregate' OR stability = 'VOLATILE' AND function_name <> 'error' OR function_name = 'age'""";
+
+    /** The engine's list of functions takes longer to make than most plans. */
+    private static final AtomicReference<Set<String>> KINDS_AND_NAMES = new AtomicReference<>(Set.of());
 
     private final Workspace workspace;
 
@@ -33,13 +51,23 @@ public final class Dialect {
 
     /** The tree of the engine's own plan for a query: names resolved, casts written out, subqueries turned into joins. */
     public JsonNode plan(String select) {
+        return parse(explain(select));
+    }
+
+    /** Returns that plan as SQL. It holds the value of {@code now()}, so it is never cached. */
+    public String explain(String select) {
         String sql = ask("EXPLAIN (SQL) " + select, 2).get(0);
         // Its printer cuts a text at the first, and the second may stand for bytes that were no text.
         NotDistributable.when(
                 sql.contains("\0") || sql.contains("\uFFFD"), "a text with the character U+0000 or U+FFFD");
+        return sql;
+    }
+
+    /** Returns the tree of what {@link #explain} gave. */
+    public JsonNode parse(String sql) {
         try {
             JsonNode parsed = JSON.readTree(
-                    ask("SELECT json_serialize_sql(?::VARCHAR)", 1, sql).get(0));
+                    askOnce("SELECT json_serialize_sql(?::VARCHAR)", 1, sql).get(0));
             NotDistributable.when(
                     parsed.path("error").asBoolean(),
                     parsed.path("error_message").asText());
@@ -47,7 +75,7 @@ public final class Dialect {
             tidy(query);
             return query;
         } catch (JsonProcessingException e) {
-            throw new NotDistributable("too many levels");
+            throw new NotDistributable("a plan that cannot be read");
         }
     }
 
@@ -82,33 +110,43 @@ public final class Dialect {
     }
 
     String print(List<JsonNode> expressions) {
-        return ask(
-                        "SELECT json_deserialize_sql(?::JSON)",
-                        1,
-                        SELECT.formatted(Sql.list(expressions, JsonNode::toString)))
+        return askOnce("SELECT json_deserialize_sql(?::JSON)", 1, SELECT.formatted(Sql.list(expressions, Dialect::json)))
                 .get(0)
                 .substring("SELECT ".length());
     }
 
+    private static String json(JsonNode tree) {
+        try {
+            return JSON.writeValueAsString(tree);
+        } catch (JsonProcessingException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** The types of the columns of a query. */
     public List<String> types(String select) {
-        return ask("DESCRIBE " + select, 2);
+        return askOnce("DESCRIBE " + select, 2);
     }
 
     public boolean isAggregate(JsonNode node) {
         return Trees.type(node).equals("GROUPING_FUNCTION")
-                || functions("function_type = 'aggregate'").contains(Trees.function(node));
+                || calls("aggregate ", node);
     }
 
     boolean isVolatile(JsonNode node) {
-        return functions("stability = 'VOLATILE' AND function_name <> 'error' OR function_name = 'age'")
-                .contains(Trees.function(node));
+        return calls("volatile ", node);
     }
 
-    private Set<String> functions(String condition) {
-        return FUNCTIONS.computeIfAbsent(
-                condition,
-                any -> Set.copyOf(ask("SELECT function_name FROM duckdb_functions() WHERE " + condition, 1)));
+    private boolean calls(String kind, JsonNode node) {
+        String name = Trees.function(node);
+        return !name.isEmpty()
+                && KINDS_AND_NAMES
+                        .updateAndGet(known -> known.isEmpty() ? Set.copyOf(ask(FUNCTIONS, 1)) : known)
+                        .contains(kind + name);
+    }
+
+    private List<String> askOnce(String sql, int column, Object... parameters) {
+        return workspace.cached(sql + Arrays.toString(parameters), () -> ask(sql, column, parameters));
     }
 
     private List<String> ask(String sql, int column, Object... parameters) {

@@ -3,6 +3,7 @@ package io.akkord.table.source.sql;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.akkord.api.Task;
 import io.akkord.storage.Storage;
+import io.akkord.table.engine.DeepStack;
 import io.akkord.table.engine.Workspace;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.source.TableSource;
@@ -45,14 +46,19 @@ public record FileReferences(String sql, List<Named> tables) {
             throws IOException, SQLException {
         SqlText text = new SqlText(sql);
         FileFinder finder = new FileFinder(text, directory, virtualColumns);
-        finder.visit(parse(text), knownTables);
-        return new FileReferences(text.toString(), finder.tables());
+        return DeepStack.call(() -> {
+            finder.visit(parse(text), knownTables);
+            return new FileReferences(text.toString(), finder.tables());
+        });
     }
 
     private static JsonNode parse(SqlText text) throws IOException, SQLException {
         JsonNode tree;
         try (Workspace workspace = Workspace.open()) {
             tree = FileFinder.JSON.readTree(workspace.text("SELECT json_serialize_sql(?::VARCHAR)", text.toString()));
+        }
+        if (tree.path("error_message").asText().startsWith("Max expression depth")) {
+            throw new TableException(DeepStack.TOO_DEEP);
         }
         if (tree.path("error_type").asText().equals("parser")) {
             throw new TableException(
