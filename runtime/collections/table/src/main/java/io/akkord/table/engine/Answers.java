@@ -4,7 +4,6 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A cache of what an engine has answered, which drops the least recently used entries. Safe for use by several threads. */
@@ -15,10 +14,10 @@ final class Answers {
     private final Map<List<String>, List<String>> entries = new LinkedHashMap<>(16, 0.75f, true);
     private long characters;
 
-    List<String> get(List<String> key, Supplier<List<String>> question) {
+    <E extends Exception> List<String> get(List<String> key, Workspace.Question<E> question) throws E {
         List<String> answer = find(key);
         if (answer == null) {
-            answer = List.copyOf(question.get());
+            answer = List.copyOf(question.ask());
             add(key, answer);
         }
         return answer;

@@ -65,6 +65,9 @@ final class Engine implements AutoCloseable {
                     "SET temp_directory = " + Sql.text(temporary),
                     "SET memory_limit = '" + environment.workingMemory() + "B'",
                     "SET enable_external_file_cache = false",
+                    // For database files: shredding would sort the keys of a variant, and a sync is of no use in scratch.
+                    "SET variant_minimum_shredding_size = -1",
+                    "SET fsync_mode = 'none'",
                     "SET GLOBAL TimeZone = 'UTC'",
                     "SET GLOBAL Calendar = 'gregorian'",
                     // A task wraps further subqueries around what the planner has accepted.

@@ -6,10 +6,16 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Rows between two tasks, as a Parquet file with the columns {@code c0}, {@code c1} and so on. */
+/**
+ * Rows between two tasks, as a file with the columns {@code c0}, {@code c1} and so on.
+ *
+ * @param parquet a {@link DatabaseFile} instead, if the types need one
+ */
 public record Rows(Blob parquet, long count) implements Partition {
     /** Encodings of the second version make whole numbers smaller than Snappy does, in less time than none. */
     private static final String FORMAT =
@@ -47,24 +53,42 @@ public record Rows(Blob parquet, long count) implements Partition {
     /** One query for many, in their order. */
     public static String open(List<Rows> all, Workspace workspace, List<Column> columns) throws IOException {
         List<Path> files = new ArrayList<>();
+        Set<Path> databases = new HashSet<>();
+        boolean mayHaveDatabases = DatabaseFile.isNeededFor(columns);
         for (Rows rows : all) {
             if (rows.count > 0) {
-                Path file = workspace.newFile(".parquet");
+                Path file = workspace.newFile(".rows");
                 rows.parquet.copyTo(file);
                 files.add(file);
+                if (mayHaveDatabases && DatabaseFile.isOne(rows.parquet)) {
+                    databases.add(file);
+                }
             }
         }
-        return read(files, columns);
+        return read(files, databases, columns);
     }
 
-    /** Returns a query that gives the rows of such files in their order, with the types that they had. */
+    private static String read(List<Path> files, Set<Path> databases, List<Column> columns) {
+        if (Collections.disjoint(databases, files)) {
+            return read(files, columns);
+        }
+        return databases.containsAll(files)
+                ? typed(DatabaseFile.scan(files), columns)
+                : Sql.unionAll(files.stream()
+                        .map(file -> read(List.of(file), databases, columns))
+                        .toList());
+    }
+
+    /** Returns a query that gives the rows of such Parquet files in their order, with the types that they had. */
     public static String read(List<Path> files, List<Column> columns) {
+        boolean mayDiffer = files.size() > 1 && columns.stream().anyMatch(column -> StoredTypes.mayDiffer(column.type()));
+        String options = "hive_partitioning = false" + (mayDiffer ? ", union_by_name = true" : "");
         return files.isEmpty()
                 ? Sql.empty(columns)
-                : "SELECT "
-                        + Sql.list(
-                                columns.size(),
-                                i -> Sql.cast("c" + i, columns.get(i).type()) + " AS c" + i) + " FROM read_parquet(["
-                        + Sql.list(files, Sql::text) + "], hive_partitioning = false)";
+                : typed("read_parquet([" + Sql.list(files, Sql::text) + "], " + options + ")", columns);
+    }
+
+    private static String typed(String scan, List<Column> columns) {
+        return "SELECT " + Sql.list(columns.size(), i -> Sql.cast("c" + i, columns.get(i).type()) + " AS c" + i) + " FROM " + scan;
     }
 }

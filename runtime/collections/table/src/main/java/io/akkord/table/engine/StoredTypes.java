@@ -12,15 +12,22 @@ final class StoredTypes {
             + "|\\b(ENUM\\((?:'[^']*+'|[, ])*+\\)|U?HUGEINT|BIGNUM|INTERVAL|BIT|TIME WITH TIME ZONE|TIME_NS|TIMESTAMPTZ_NS|TIMESTAMP_M?S)"
             + ENDS_TYPE);
 
+    /** Parquet's variants have fewer types and sort their keys, and its groups need a field. */
+    private static final Pattern IMPOSSIBLE =
+            Pattern.compile(NAME + "|'[^']*+'|\\b(VARIANT|STRUCT)" + ENDS_TYPE);
+
     private StoredTypes() {}
 
     static String of(String type) {
-        return CHANGED.matcher(type).replaceAll(found -> {
-            String changed = found.group(1);
-            if (changed == null) {
-                return "$0";
-            }
-            return changed.equals("HUGEINT") ? "DECIMAL(38,0)" : "VARCHAR";
-        });
+        return CHANGED.matcher(type).replaceAll(found -> found.group(1) == null ? "$0" : "VARCHAR");
+    }
+
+    static boolean lacksParquetForm(String type) {
+        return IMPOSSIBLE.matcher(type).results().anyMatch(found -> found.group(1) != null);
+    }
+
+    /** Earlier releases stored a HUGEINT as a DECIMAL(38,0), so the files of one table may differ. */
+    static boolean mayDiffer(String type) {
+        return type.contains("HUGEINT");
     }
 }

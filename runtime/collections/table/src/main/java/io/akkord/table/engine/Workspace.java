@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
-import java.util.function.Supplier;
 import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +31,11 @@ public final class Workspace implements AutoCloseable {
         void run() throws SQLException;
     }
 
+    /** Asks the engine for texts. */
+    public interface Question<E extends Exception> {
+        List<String> ask() throws E;
+    }
+
     private static final String THROWN_INSIDE = "Java code has failed inside the statement";
 
     private static final Duration STALL_LIMIT = Duration.ofMinutes(1);
@@ -43,6 +47,7 @@ public final class Workspace implements AutoCloseable {
     private final Duration stallLimit;
     private final DuckDBConnection connection;
     private final List<Path> files = new ArrayList<>();
+    private final List<String> databases = new ArrayList<>();
     private final List<Closeable> checks = new ArrayList<>();
 
     /** The statements that have given the connection its variables, macros and settings, with their parameters. */
@@ -90,6 +95,13 @@ public final class Workspace implements AutoCloseable {
         Path file = environment.scratch().resolve(UUID.randomUUID() + ending);
         files.add(file);
         return file;
+    }
+
+    /** Returns a quoted name under which a database may be attached. It is detached with this workspace at the latest. */
+    String newDatabaseName() {
+        String name = Sql.name(UUID.randomUUID().toString());
+        databases.add(name);
+        return name;
     }
 
     /** Counts rows that a {@link Sink} has taken, and returns their number. */
@@ -162,7 +174,7 @@ public final class Workspace implements AutoCloseable {
      * Asks unless the answer is in the worker's cache. It may depend only on the key and on the statements that this
      * workspace has {@linkplain #execute executed}, not on files, time or chance.
      */
-    public List<String> cached(String key, Supplier<List<String>> question) {
+    public <E extends Exception> List<String> cached(String key, Question<E> question) throws E {
         List<String> whole = new ArrayList<>(state);
         whole.add(key);
         return engine.answers().get(whole, question);
@@ -207,8 +219,12 @@ public final class Workspace implements AutoCloseable {
     }
 
     private void release() throws SQLException {
-        try {
-            connection.close();
+        try (connection) {
+            for (String database : databases) {
+                try (Statement statement = connection.createStatement()) {
+                    statement.execute("DETACH DATABASE IF EXISTS " + database);
+                }
+            }
         } finally {
             files.forEach(ScratchFolder::delete);
         }

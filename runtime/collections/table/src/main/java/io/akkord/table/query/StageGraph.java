@@ -3,12 +3,14 @@ package io.akkord.table.query;
 import io.akkord.api.Parts;
 import io.akkord.api.Task;
 import io.akkord.table.engine.Binding;
+import io.akkord.table.engine.DatabaseFile;
 import io.akkord.table.engine.Partition;
 import io.akkord.table.engine.Rows;
 import io.akkord.table.engine.Sink;
 import io.akkord.table.internal.shuffle.Scatter;
 import io.akkord.table.stage.Buckets;
 import io.akkord.table.stage.Input;
+import io.akkord.table.stage.Lossless;
 import io.akkord.table.stage.Origin;
 import io.akkord.table.stage.Plan;
 import io.akkord.table.stage.Stage;
@@ -49,13 +51,19 @@ final class StageGraph {
     }
 
     private <R> List<Task<R>> tasks(Stage stage, Sink<R> sink) {
-        return settled(stage, calls(stage, sink));
+        Sink<R> lossless = Lossless.sinkFor(stage, sink);
+        IntFunction<Task<R>> newest = calls(stage, lossless);
+        return settled(
+                stage,
+                lossless instanceof Lossless
+                        ? task -> newest.apply(task).superseding(() -> calls(stage, sink).apply(task))
+                        : newest);
     }
 
     private List<Task<Parts<Partition>>> writers(Stage stage) {
         IntFunction<Task<Parts<Partition>>> asFiles = calls(stage, new Buckets(stage.buckets()));
-        if (stage.buckets() <= MOST_BUCKETS_AS_FILES) {
-            return settled(stage, asFiles);
+        if (stage.buckets() <= MOST_BUCKETS_AS_FILES || DatabaseFile.isNeededFor(stage.columns())) {
+            return tasks(stage, new Buckets(stage.buckets()));
         }
         IntFunction<Task<Parts<Partition>>> scattered = calls(stage, new Scatter(stage.buckets()));
         return settled(stage, task -> scattered.apply(task).superseding(() -> asFiles.apply(task)));

@@ -24,13 +24,18 @@ public record Buckets(int count) implements Sink<Parts<Partition>> {
     @Override
     public Parts<Partition> take(Workspace workspace, String select, List<Column> columns, int partition)
             throws SQLException, IOException {
+        return split(workspace, select, columns, new Rows.Keep());
+    }
+
+    <P> Parts<P> split(Workspace workspace, String select, List<Column> columns, Sink<P> each)
+            throws SQLException, IOException {
         int last = columns.size() - 1;
         String bucket = Sql.name(columns.get(last).name());
         String order = count > MOST_SCANS ? " ORDER BY " + bucket + ", row_number() OVER ()" : "";
         workspace.execute("CREATE TEMP TABLE unsplit AS FROM (" + select + ")" + order);
-        List<Partition> buckets = new ArrayList<>();
+        List<P> buckets = new ArrayList<>();
         for (int number = 0; number < count; number++) {
-            buckets.add(Rows.of(workspace, "FROM unsplit WHERE " + bucket + " = " + number, columns.subList(0, last)));
+            buckets.add(each.take(workspace, "FROM unsplit WHERE " + bucket + " = " + number, columns.subList(0, last), number));
         }
         return Parts.of(buckets);
     }

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -107,7 +108,9 @@ public record StageTask<R>(Stage stage, List<Binding> bindings, String engine, S
             throw new TableException("the query was planned with DuckDB " + engine + " and this worker has " + version
                     + ", which may divide rows differently; give all workers the same, and start the query anew");
         }
-        workspace.execute("SET VARIABLE partition = " + task);
+        if (!bindings.isEmpty() || stage.select().toLowerCase(Locale.ROOT).contains("getvariable")) {
+            workspace.execute("SET VARIABLE partition = " + task);
+        }
         for (Binding binding : bindings) {
             binding.bind(workspace);
         }

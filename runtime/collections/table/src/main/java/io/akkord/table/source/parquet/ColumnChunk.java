@@ -9,10 +9,11 @@ import java.util.Optional;
  * The values of one leaf column in one row group.
  *
  * @param metadata as the footer has it
+ * @param plainBytes without compression, but still encoded
  * @param distinct how many different values its dictionary seems to have; 0 without one
  * @param min of whole numbers, which dates and most decimals are; the least long if it is unknown
  */
-record ColumnChunk(Struct metadata, Range data, long plainBytes, long distinct, long min, long max) {
+record ColumnChunk(Struct metadata, Range data, long plainBytes, long decodedBytes, long distinct, long min, long max) {
     private static final int FILE_OFFSET = 2;
     private static final int META_DATA = 3;
 
@@ -55,6 +56,7 @@ record ColumnChunk(Struct metadata, Range data, long plainBytes, long distinct, 
                 meta,
                 new Range(start, start + meta.i64(TOTAL_COMPRESSED_SIZE)),
                 meta.i64(TOTAL_UNCOMPRESSED_SIZE),
+                DecodedSize.of(meta, statistics, meta.i64(TOTAL_UNCOMPRESSED_SIZE), start < pages),
                 statistics
                         .map(known -> known.i64(DISTINCT_COUNT))
                         .filter(count -> count > 0)

@@ -19,7 +19,7 @@ final class ColumnSummary {
         min = Math.min(min, chunk.min());
         max = Math.max(max, chunk.max());
         spans += (double) chunk.max() - (double) chunk.min();
-        bytes += chunk.plainBytes();
+        bytes += chunk.decodedBytes();
         // A dictionary whose entries hardly repeat says nothing about other row groups.
         if (chunk.distinct() > 0 && chunk.distinct() <= rows / 2) {
             largestDictionary = Math.max(largestDictionary, chunk.distinct());

@@ -37,9 +37,17 @@ record Footer(ByteBuffer tail, Struct metadata, SchemaNode root, List<RowGroup> 
     private static final int COLUMNS = 1;
     private static final int NUM_ROWS = 3;
 
+    /** A task seldom needs all columns, so a partition may decode to so many times its nominal size. */
+    private static final int MOST_EXPANSION = 3;
+
     record RowGroup(long firstRow, long rows, List<ColumnChunk> chunks) {
         long bytes() {
             return chunks.stream().mapToLong(ColumnChunk::plainBytes).sum();
+        }
+
+        /** How many bytes of a partition it takes. */
+        long weight() {
+            return Math.max(bytes(), chunks.stream().mapToLong(ColumnChunk::decodedBytes).sum() / MOST_EXPANSION);
         }
 
         long endRow() {
@@ -65,6 +73,11 @@ record Footer(ByteBuffer tail, Struct metadata, SchemaNode root, List<RowGroup> 
     /** Files for which this is equal have the same columns. */
     List<Object> schemaKey() {
         return List.of(metadata.encoded(SCHEMA), durationScales());
+    }
+
+    /** Returns all that the engine derives the columns from, which is the footer without its rows. */
+    String withoutRows() {
+        return new String(StructBuilder.copyOf(metadata, NUM_ROWS, ROW_GROUPS).toBytes(), StandardCharsets.ISO_8859_1);
     }
 
     /** By the numbers of the leaves that are durations, the decimal places of a second that they count. */

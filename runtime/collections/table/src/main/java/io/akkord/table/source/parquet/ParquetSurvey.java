@@ -51,14 +51,14 @@ final class ParquetSurvey {
         for (List<Footer.RowGroup> wanted : footer.runs(
                 group -> selection.mayInclude(rows + group.firstRow(), column -> bounds(column, own, group)))) {
             wanted.forEach(group -> summarize(group, own));
-            for (List<Footer.RowGroup> run : PartitionPacking.pack(wanted, Footer.RowGroup::bytes, partitionBytes)) {
+            for (List<Footer.RowGroup> run : PartitionPacking.pack(wanted, Footer.RowGroup::weight, partitionBytes)) {
                 cuts.add(new Cut(
                         file,
                         own,
                         run.get(0).firstRow(),
                         run.get(run.size() - 1).endRow(),
                         run.size() == footer.rowGroups().size(),
-                        run.stream().mapToLong(Footer.RowGroup::bytes).sum()));
+                        run.stream().mapToLong(Footer.RowGroup::weight).sum()));
             }
         }
     }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A column of one Parquet file, or a part of one.
@@ -26,21 +27,29 @@ record StoredField(
     /** Asks the engine for the columns of a file. */
     static List<StoredField> describe(Workspace workspace, StoredFile file, Footer footer, Decoding decoding)
             throws IOException {
+        List<String> described =
+                workspace.cached(decoding + footer.withoutRows(), () -> namesAndTypes(workspace, file, footer, decoding));
+        int count = described.size() / 2;
+        List<String> names = ColumnNames.unique(described.subList(0, count));
+        Map<Integer, Integer> durations = footer.durationScales();
+        return IntStream.range(0, count)
+                .mapToObj(i -> of(
+                        names.get(i),
+                        SqlType.parse(described.get(count + i)),
+                        footer.root().children().get(i),
+                        durations))
+                .toList();
+    }
+
+    /** Returns the names of all columns, followed by their types. */
+    private static List<String> namesAndTypes(Workspace workspace, StoredFile file, Footer footer, Decoding decoding)
+            throws IOException {
         LocalParquet local = new LocalParquet(workspace);
         Path empty = local.copy(new LocalParquet.Excerpt(file, footer, List.of(), new BitSet(), new BitSet()));
         local.fetch();
         try {
             List<Column> columns = workspace.describe("FROM " + decoding.scan(List.of(empty)));
-            List<String> names =
-                    ColumnNames.unique(columns.stream().map(Column::name).toList());
-            Map<Integer, Integer> durations = footer.durationScales();
-            return IntStream.range(0, columns.size())
-                    .mapToObj(i -> of(
-                            names.get(i),
-                            SqlType.parse(columns.get(i).type()),
-                            footer.root().children().get(i),
-                            durations))
-                    .toList();
+            return Stream.concat(columns.stream().map(Column::name), columns.stream().map(Column::type)).toList();
         } catch (SQLException e) {
             throw ParquetPartition.unreadable(file, e);
         }

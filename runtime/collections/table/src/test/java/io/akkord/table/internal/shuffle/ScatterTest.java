@@ -23,8 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ScatterTest {
     @Test
     void theLeastAndGreatestValuesOfEachTypeArriveUnchanged() throws Exception {
-        assertExchanged("SELECT * EXCLUDE (medium_enum, large_enum, empty_struct) REPLACE (hugeint // 2 AS hugeint)"
-                + " FROM test_all_types(), range(7)");
+        assertExchanged("SELECT * EXCLUDE (medium_enum, large_enum, empty_struct) FROM test_all_types(), range(7)");
     }
 
     @ParameterizedTest
