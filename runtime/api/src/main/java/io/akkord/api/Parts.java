@@ -2,6 +2,7 @@ package io.akkord.api;
 
 import io.akkord.api.internal.ExchangeInputs;
 import io.akkord.api.internal.ExchangeProducers;
+import io.akkord.api.internal.FirstParts;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -117,6 +118,21 @@ public final class Parts<T> {
         }
         boolean readsExchange = lists.stream().anyMatch(list -> list.inputs() instanceof ExchangeInputs);
         return gathering(readsExchange ? new ExchangeInputs(inputs, Task::selecting) : List.copyOf(inputs));
+    }
+
+    /**
+     * Like {@link Task#flatMap}, but the operation is given only the first part of each result, such as its statistics. Its second
+     * argument holds a task for each whole result. The tasks that it returns may read those, so the other parts stay where they are
+     * until their readers are known. The limit of 256 KiB applies to the returned tasks after compression.
+     */
+    public static <T, R> Task<R> flatMap(
+            Operation2<List<T>, List<Task<Parts<T>>>, Task<R>> next, List<Task<Parts<T>>> producers) {
+        return Task.of(
+                Task.Kind.GROW,
+                Optional.of(next),
+                new FirstParts(producers.stream()
+                        .map(producer -> Task.part(producer, 0))
+                        .toList()));
     }
 
     private static <T> Task<List<T>> gathering(List<Task<?>> inputs) {

@@ -87,15 +87,17 @@ public record OperationSpec(
          * A barrier behind its inputs, the producers, whose results it does not read. An input that names a part of it stands for that part of
          * each producer.
          */
-        EXCHANGE;
+        EXCHANGE,
+        /** As {@link #GROW}, but each input names a part. The returned tasks refer to the whole results. */
+        GROW_FROM_PARTS;
 
         /** Whether tasks of this kind return tasks. */
         public boolean grows() {
-            return this == GROW || this == RECOVER || this == ON_CANCEL;
+            return this == GROW || this == GROW_FROM_PARTS || this == RECOVER || this == ON_CANCEL;
         }
 
-        /** Whether all that a task of this kind reads are whole results of tasks, to which it can refer later. */
-        public boolean readsWholeTasks() {
+        /** Whether all that a task of this kind reads are results of tasks, to which it can refer later. */
+        public boolean refersToInputs() {
             return grows() || chooses();
         }
 

@@ -140,7 +140,8 @@ public final class SegmentCheck {
         }
         for (int i = 0; i < segment.taskCount() && parts.length > 0; i++) {
             OperationSpec spec = operation(segment.operations()[i]);
-            boolean grows = spec != null && spec.kind().readsWholeTasks();
+            boolean grows =
+                    spec != null && spec.kind().refersToInputs() && spec.kind() != OperationSpec.Kind.GROW_FROM_PARTS;
             require(!grows || segment.partsOf(i).length == 0, "a task that returns tasks reads a part: ", i);
         }
     }

@@ -77,7 +77,9 @@ public final class SegmentCodec {
     }
 
     private static int versionOf(OperationSpec row) {
-        if (row.kind().chooses() || row.kind() == OperationSpec.Kind.EXCHANGE) {
+        if (row.kind().chooses()
+                || row.kind() == OperationSpec.Kind.EXCHANGE
+                || row.kind() == OperationSpec.Kind.GROW_FROM_PARTS) {
             return VERSION;
         }
         if (row.kind() == OperationSpec.Kind.AWAIT) {

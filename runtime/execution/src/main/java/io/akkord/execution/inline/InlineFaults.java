@@ -24,7 +24,7 @@ public final class InlineFaults {
     boolean losesAttempt(CompiledGraph graph, int task, int restarts) {
         Predicate<String> keys = doomed;
         return switch (graph.operation(task).kind()) {
-            case CALL, FOLD, FUSED, GROW -> now.getAndSet(false)
+            case CALL, FOLD, FUSED, GROW, GROW_FROM_PARTS -> now.getAndSet(false)
                     || (keys != null && restarts == 0 && keys.test(graph.key(task)));
             default -> false;
         };

@@ -11,6 +11,7 @@ import io.akkord.execution.operation.OperationEncoder;
 import io.akkord.execution.value.ValueCodec;
 import java.util.Map;
 import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,6 +42,33 @@ record GrowingBody(TaskBody call, ValueCodec codec, IntSupplier version) impleme
         }
     }
 
+    /** The body of a {@link io.akkord.api.Parts#flatMap}. A placeholder stands for each whole result. */
+    record FromParts(GrowingBody body) implements TaskBody {
+        @Override
+        public byte[] run(byte[] literals, @Nullable Object[] parts) throws Throwable {
+            Object[] wholes = Stream.generate(Object::new).limit(parts.length).toArray();
+            Object[] arguments = {
+                Bodies.gather(parts), Stream.of(wholes).map(Task::literal).toList()
+            };
+            return withinLimit(Growth.compressed(body.encode(body.call.run(new byte[0], arguments), wholes)));
+        }
+
+        @Override
+        public boolean sharesInputs() {
+            return body.sharesInputs();
+        }
+
+        @Override
+        public boolean sharesResult() {
+            return true;
+        }
+
+        @Override
+        public boolean grows() {
+            return true;
+        }
+    }
+
     @Override
     public byte[] run(byte[] literals, @Nullable Object[] inputs) throws Throwable {
         Input[] given = new Input[inputs.length];
@@ -64,16 +92,24 @@ record GrowingBody(TaskBody call, ValueCodec codec, IntSupplier version) impleme
     }
 
     private byte[] compile(@Nullable Object returned, Input[] given) {
+        return withinLimit(encode(
+                returned, Stream.of(given).map(input -> input.toReferTo(codec)).toArray()));
+    }
+
+    private byte[] encode(@Nullable Object returned, @Nullable Object[] referable) {
         if (!(returned instanceof Task<?> task)) {
             throw new GraphRejectedException(
                     "the operation of a flatMap, a recover or an onCancel returned null; return a task, such as Task.literal(value)");
         }
         GraphCompiler compiler =
                 new GraphCompiler(new OperationEncoder(codec, ProgramCode.NONE, version), GraphOptions.DEFAULT);
-        for (Input input : given) {
-            compiler.refer(input.toReferTo(codec));
+        for (Object value : referable) {
+            compiler.refer(value);
         }
-        byte[] growth = SegmentCodec.encode(compiler.extend(Map.of(STAND_IN, task)));
+        return SegmentCodec.encode(compiler.extend(Map.of(STAND_IN, task)));
+    }
+
+    private static byte[] withinLimit(byte[] growth) {
         if (growth.length > Growth.MOST_BYTES) {
             throw new GraphRejectedException(
                     "the tasks that were returned take " + growth.length + " bytes, and at most "

@@ -132,6 +132,7 @@ public final class TaskBodies {
             case AWAIT -> new AwaitingBody(codec, stored);
             case FUSED -> new Bodies.Fused(steps(spec), codec);
             case GROW -> growing(spec);
+            case GROW_FROM_PARTS -> new GrowingBody.FromParts(growing(spec));
             case FIRST, WITHIN -> new ChoiceBodies.First();
             case RECOVER, ON_CANCEL -> new ChoiceBodies.Handling(() -> growing(spec), codec);
         };

@@ -7,6 +7,7 @@ import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.OpenGraph;
+import io.akkord.api.Parts;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.api.TaskFailedException;
@@ -169,6 +170,30 @@ class GrowingGraphsTest {
     void aLargeLiteralIsPassedOnLikeAResult() {
         assertThat(session.compute(Task.literal(numbers(1_000_000)).flatMap(GrowingGraphsTest::countAll)))
                 .isEqualTo(1_000_000);
+    }
+
+    static Parts<Integer> labelled(int number) {
+        return Parts.of(List.of(number % 2, number));
+    }
+
+    static Task<Integer> sumOfTheOdd(List<Integer> labels, List<Task<Parts<Integer>>> results) {
+        return Task.reduce(
+                IntStream.range(0, labels.size())
+                        .filter(i -> labels.get(i) == 1)
+                        .mapToObj(i -> Task.part(results.get(i), 1))
+                        .toList(),
+                8,
+                Integer::sum);
+    }
+
+    @Test
+    void theFirstPartsOfResultsDecideWhichOtherPartsAreRead() {
+        List<Task<Parts<Integer>>> producers = IntStream.range(0, 100)
+                .mapToObj(i -> Task.call(GrowingGraphsTest::labelled, i))
+                .toList();
+
+        assertThat(session.compute(Parts.flatMap(GrowingGraphsTest::sumOfTheOdd, producers)))
+                .isEqualTo(2500);
     }
 
     static Task<Integer> nothing(int n) {

@@ -50,7 +50,7 @@ final class LiteralInlining {
     private static BitSet readAsTasks(Drafts drafts, OperationTable operations) {
         BitSet read = new BitSet();
         for (int row = 0; row < drafts.size(); row++) {
-            if (operations.kind(drafts.operation(row)).readsWholeTasks() || drafts.isOfExchange(row)) {
+            if (operations.kind(drafts.operation(row)).refersToInputs() || drafts.isOfExchange(row)) {
                 IntStream.range(drafts.start(row), drafts.end(row))
                         .map(drafts::rowOfArgument)
                         .filter(input -> input >= 0)

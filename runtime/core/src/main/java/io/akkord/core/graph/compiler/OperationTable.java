@@ -5,6 +5,7 @@ import io.akkord.api.Operation;
 import io.akkord.api.Task;
 import io.akkord.api.internal.Choice;
 import io.akkord.api.internal.ExchangeProducers;
+import io.akkord.api.internal.FirstParts;
 import io.akkord.core.graph.ClusterVersion;
 import io.akkord.core.graph.OperationSpec;
 import java.util.ArrayList;
@@ -49,7 +50,7 @@ final class OperationTable {
         return switch (task.kind()) {
             case CALL -> rowOf(task, called);
             case FOLD -> rowOf(task, folded);
-            case GROW -> rowOf(task, growing);
+            case GROW -> task.inputs() instanceof FirstParts ? rowOfGrowingFromParts(task) : rowOf(task, growing);
             case METHOD, ANSWER -> intern(encoder.operation(task.operation().orElseThrow(), task.kind()));
             case GATHER -> task.inputs() instanceof ExchangeProducers
                     ? intern(OperationSpec.EXCHANGING)
@@ -68,6 +69,14 @@ final class OperationTable {
         return intern(task.operation()
                 .map(handler -> encoder.operation(handler, Task.Kind.GROW).withKind(kind))
                 .orElseGet(() -> OperationSpec.choosing(kind)));
+    }
+
+    private int rowOfGrowingFromParts(Task<?> task) {
+        if (encoder.clusterVersion() < ClusterVersion.CHECKED_REPLAY) {
+            throw new GraphRejectedException(ClusterVersion.lacking("Parts.flatMap"));
+        }
+        return intern(encoder.operation(task.operation().orElseThrow(), Task.Kind.GROW)
+                .withKind(OperationSpec.Kind.GROW_FROM_PARTS));
     }
 
     private int rowOfGathering() {

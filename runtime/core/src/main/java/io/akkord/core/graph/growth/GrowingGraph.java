@@ -100,7 +100,7 @@ public final class GrowingGraph implements Vertices {
     }
 
     private static boolean isGrowing(OperationSpec spec) {
-        return spec.kind().readsWholeTasks();
+        return spec.kind().refersToInputs();
     }
 
     private void requireNewKeys(List<String> keys) {

@@ -3,6 +3,12 @@ package io.akkord.core.graph.growth;
 import io.akkord.core.graph.GraphSegment;
 import io.akkord.core.graph.SegmentCodec;
 import io.akkord.core.packed.PackedReader;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.zip.DeflaterInputStream;
+import java.util.zip.InflaterInputStream;
 
 /**
  * The tasks that a task has returned, as its result: a segment of their own, whose only output stands for the result. Its first
@@ -19,7 +25,32 @@ public final class Growth {
     /** How {@code ValueCodec} marks an array of bytes; its length follows. */
     private static final int BYTES = 0x10;
 
+    /** The first byte of a zlib stream. No version of {@link SegmentCodec} has this number. */
+    private static final int ZLIB = 0x78;
+
+    private static final int MOST_INFLATED_BYTES = 64 << 20;
+
     private Growth() {}
+
+    /** Compresses an encoded segment. Only kinds of tasks that no earlier release knows may return this form. */
+    public static byte[] compressed(byte[] segment) {
+        try (InputStream in = new DeflaterInputStream(new ByteArrayInputStream(segment))) {
+            return segment.length > MOST_INFLATED_BYTES ? segment : in.readAllBytes();
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+
+    private static byte[] inflated(byte[] stored) {
+        if (stored.length == 0 || stored[0] != ZLIB) {
+            return stored;
+        }
+        try (InputStream in = new InflaterInputStream(new ByteArrayInputStream(stored))) {
+            return in.readNBytes(MOST_INFLATED_BYTES);
+        } catch (IOException damaged) {
+            throw new IllegalArgumentException("the compressed tasks are damaged", damaged);
+        }
+    }
 
     /**
      * The segment in an encoded result.
@@ -32,7 +63,7 @@ public final class Growth {
         if (in.oneByte() != BYTES) {
             throw new IllegalArgumentException("what a growing task has returned are no tasks");
         }
-        return standingAlone(in.bytes(), inputs);
+        return standingAlone(inflated(in.bytes()), inputs);
     }
 
     /** The segment of a call, which reads nothing of the graph. */
