@@ -2,7 +2,7 @@ package io.akkord.table;
 
 import io.akkord.api.GraphId;
 import io.akkord.table.engine.Partition;
-import io.akkord.table.engine.Rows;
+import io.akkord.table.query.Outputs;
 import io.akkord.table.query.Query;
 import io.akkord.table.query.Relation;
 import io.akkord.table.source.TableFacts;
@@ -22,8 +22,7 @@ public final class CachedTable extends Table implements AutoCloseable {
     }
 
     static CachedTable of(Runner runner, Query query) {
-        KeptPartitions<Partition> stored =
-                KeptPartitions.published(runner, query.partitions(new Rows.Keep()), Extent::ofRows);
+        KeptPartitions<Partition> stored = KeptPartitions.published(runner, query, new Outputs.KeptRows());
         long rows = stored.extents().stream().mapToLong(Extent::rows).sum();
         TableFacts expected = query.facts();
         return new CachedTable(

@@ -1,6 +1,7 @@
 package io.akkord.table;
 
 import io.akkord.api.Task;
+import io.akkord.table.query.Outputs;
 import io.akkord.table.query.Query;
 import io.akkord.table.schema.Column;
 import io.akkord.table.value.Batch;
@@ -20,10 +21,10 @@ record FirstRows(List<Column> columns, List<Row> rows) {
         Query query = table.plan();
         Batch.Fetch first = new Batch.Fetch(rows, table.runner.resultBytes());
         List<Task<Batch>> partitions = query.partitions(first);
-        if (partitions.size() > 1 && sources(partitions.subList(0, 1)) == sources(partitions)) {
+        if (query.adapts() || (partitions.size() > 1 && sources(partitions.subList(0, 1)) == sources(partitions))) {
             // All is read anyway. With the limit in the plan it is read once, and a sort keeps only its best rows.
             query = table.runner.step("limit").plan(table.limit(rows).relation);
-            partitions = List.of(Batch.joined(query.partitions(first)));
+            partitions = List.of(query.run(new Outputs.Fetched(first)));
         }
         List<Row> found = new ArrayList<>();
         Batch.Size size = new Batch.Size(0, first.bytes());

@@ -4,13 +4,13 @@ import io.akkord.api.AkkordException;
 import io.akkord.api.Awaited;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
-import io.akkord.api.Operation1;
 import io.akkord.api.Results;
 import io.akkord.api.Task;
 import io.akkord.api.internal.QueryLabel;
 import io.akkord.table.engine.Partition;
-import io.akkord.table.engine.Rows;
+import io.akkord.table.query.Outputs;
 import io.akkord.table.query.Query;
+import io.akkord.table.stage.Output;
 import io.akkord.table.value.Batch;
 import io.akkord.table.value.Extent;
 import java.util.ArrayList;
@@ -29,29 +29,23 @@ record KeptPartitions<R>(Runner runner, GraphId graph, List<Extent> extents) {
     private static final long SLICE_BYTES = 8 << 20;
 
     /** Kept until it is deleted. */
-    static <R> KeptPartitions<R> published(Runner runner, List<Task<R>> results, Operation1<R, Extent> measure) {
-        Task<List<Extent>> all = runner.labels().running().during(() -> runner.session()
-                .publish(nameOf(runner), checkpointed(results, measure)));
+    static <R> KeptPartitions<R> published(Runner runner, Query query, Output<R, List<Extent>> output) {
+        Task<List<Extent>> all =
+                runner.labels().running().during(() -> runner.session().publish(nameOf(runner), query.run(output)));
         return awaited(runner, ((Awaited.Result) all.awaited().orElseThrow()).graph(), () -> runner.labels()
                 .step("fetch")
                 .during(() -> runner.session().compute(all)));
     }
 
     /** Kept as long as any graph that has ended, so nothing stays for good of a program that dies. */
-    static <R> KeptPartitions<R> temporary(Runner runner, List<Task<R>> results, Operation1<R, Extent> measure) {
-        GraphHandle<List<Extent>> graph = runner.labels().running().during(() -> runner.session()
-                .submit(nameOf(runner), checkpointed(results, measure)));
+    static <R> KeptPartitions<R> temporary(Runner runner, Query query, Output<R, List<Extent>> output) {
+        GraphHandle<List<Extent>> graph =
+                runner.labels().running().during(() -> runner.session().submit(nameOf(runner), query.run(output)));
         return awaited(runner, graph.id(), graph::await);
     }
 
     private static String nameOf(Runner runner) {
         return runner.name().orElseGet(() -> "table-" + UUID.randomUUID());
-    }
-
-    private static <R> Task<List<Extent>> checkpointed(List<Task<R>> results, Operation1<R, Extent> measure) {
-        return Task.gather(IntStream.range(0, results.size())
-                .mapToObj(i -> results.get(i).withKey(key(i)).checkpointed().map(measure))
-                .toList());
     }
 
     private static <R> KeptPartitions<R> awaited(Runner runner, GraphId graph, Supplier<List<Extent>> end) {
@@ -67,20 +61,16 @@ record KeptPartitions<R>(Runner runner, GraphId graph, List<Extent> extents) {
         }
     }
 
-    private static String key(int partition) {
-        return "partition-" + partition;
-    }
-
     List<Task<R>> results() {
         return IntStream.range(0, extents.size())
-                .mapToObj(i -> Task.<R>of(graph, key(i)))
+                .mapToObj(i -> Task.<R>of(graph, Outputs.key(i)))
                 .toList();
     }
 
     /** One result for this program. No graph is needed for that, and no worker holds it. */
     @SuppressWarnings("unchecked") // its task gave it
     R fetch(int partition) {
-        return (R) Results.await(runner.session().attach(graph).result(key(partition)));
+        return (R) Results.await(runner.session().attach(graph).result(Outputs.key(partition)));
     }
 
     /** Deletes it unless a user has named it, also in a thread that was interrupted. */
@@ -99,7 +89,7 @@ record KeptPartitions<R>(Runner runner, GraphId graph, List<Extent> extents) {
 
     /** The values of all rows of a query, of which one slice is in memory at a time. */
     static Stream<List<@Nullable Object>> rows(Runner runner, Query query) {
-        KeptPartitions<Partition> stored = temporary(runner, query.partitions(new Rows.Keep()), Extent::ofRows);
+        KeptPartitions<Partition> stored = temporary(runner, query, new Outputs.KeptRows());
         List<Task<Partition>> partitions = stored.results();
         List<Task<Batch>> slices = new ArrayList<>();
         for (int i = 0; i < partitions.size(); i++) {

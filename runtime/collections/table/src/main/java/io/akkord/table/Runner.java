@@ -60,16 +60,20 @@ record Runner(
     }
 
     Query plan(Relation relation) {
+        return plan(relation, true);
+    }
+
+    private Query plan(Relation relation, boolean adapts) {
         Query query = reported(
                 labels.planning(relation),
-                () -> Query.plan(session, relation, partitionBytes, step("plan").name()));
+                () -> Query.plan(session, relation, partitionBytes, step("plan").name(), adapts));
         notices.planned(query);
         return query;
     }
 
     /** Plans an action that reads rows, and reports those that it will skip. */
-    Query planReading(Relation relation) {
-        Query query = plan(relation);
+    Query planReading(Relation relation, boolean adapts) {
+        Query query = plan(relation, adapts);
         skippedBy(query).forEach(source -> source.reports().forEach(notices::warn));
         return query;
     }

@@ -1,11 +1,13 @@
 package io.akkord.table;
 
+import io.akkord.api.internal.RuntimeSession;
 import io.akkord.bag.Bag;
 import io.akkord.bag.Bags;
 import io.akkord.table.query.Query;
 import io.akkord.table.query.Relation;
 import io.akkord.table.query.SkippedRows;
 import io.akkord.table.schema.Column;
+import io.akkord.table.schema.TableException;
 import io.akkord.table.value.Names;
 import io.akkord.table.value.ToJava;
 import java.util.List;
@@ -65,6 +67,20 @@ public abstract sealed class TableActions permits Table {
     /** Sources and stages, with their expected rows and bytes and their SQL. */
     public String explain() {
         return runner.unnamed().plan(relation).explain();
+    }
+
+    /**
+     * Runs the query, drops its rows, and returns the plan that it has ended with. Each stage shows its real rows, bytes and time, and how
+     * they were distributed over its tasks.
+     */
+    public String explainAnalyze() {
+        if (!RuntimeSession.of(runner.session()).hasNewestVersion()) {
+            throw new TableException(
+                    "explain analyze needs the newest cluster version; finish the upgrade and raise the version");
+        }
+        Runner unnamed = runner.unnamed();
+        Query query = unnamed.planReading(relation, true);
+        return query.explain(unnamed.compute(query.analysis()));
     }
 
     public long count() {
@@ -144,7 +160,7 @@ public abstract sealed class TableActions permits Table {
     }
 
     Query plan() {
-        return runner.planReading(relation);
+        return runner.planReading(relation, true);
     }
 
     @SuppressWarnings({"unchecked", "NullAway"

@@ -21,7 +21,7 @@ public final class TableArrays {
      * {@link Table#cache} a table that is costly. NULL, and a number that the type does not hold, fail that computation.
      */
     public static Chunked matrix(Table table, DType type) {
-        Query query = table.plan();
+        Query query = table.tasks().query();
         for (Column column : query.columns()) {
             boolean fits = type == DType.BOOLEAN
                     ? column.type().equals("BOOLEAN")

@@ -1,6 +1,7 @@
 package io.akkord.table;
 
 import io.akkord.api.Task;
+import io.akkord.table.query.Outputs;
 import io.akkord.table.query.Query;
 import io.akkord.table.value.Batch;
 import io.akkord.table.value.Names;
@@ -30,17 +31,17 @@ public final class TableTasks {
 
     /** The records of each partition, as in {@link Table#toList}, in their order. */
     public <T> List<Task<List<T>>> partitions(Class<T> type) {
-        Query query = table.plan();
+        Query query = query();
         return query.partitions(RecordSink.of(type, query.columns()));
     }
 
-    /** For libraries, which read the partitions in ways of their own. */
+    /** For libraries, which read the partitions in ways of their own. Their number is fixed, so the plan does not adapt. */
     public Query query() {
-        return table.plan();
+        return table.runner.planReading(table.relation, false);
     }
 
     Task<Batch> fetch(Query query) {
-        return Batch.joined(query.partitions(new Batch.Fetch(Long.MAX_VALUE, table.runner.resultBytes())));
+        return query.run(new Outputs.Fetched(new Batch.Fetch(Long.MAX_VALUE, table.runner.resultBytes())));
     }
 
     /** For workers. */

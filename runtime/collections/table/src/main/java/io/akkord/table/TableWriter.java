@@ -7,9 +7,9 @@ import io.akkord.storage.OutputFolder;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.storage.TableFormats;
-import io.akkord.table.engine.Rows;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.query.ColumnUse;
+import io.akkord.table.query.Outputs;
 import io.akkord.table.query.Query;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.OutputFormat;
@@ -95,9 +95,7 @@ public final class TableWriter {
                 format,
                 spelled);
         return OutputFolder.commit(
-                Task.literal(sink.folder()),
-                List.of(Task.combine(
-                        PartSink::atLeastOne, sink, query.columns(), Task.gather(query.partitions(sink)))));
+                Task.literal(sink.folder()), List.of(query.run(new Outputs.Folder(sink, query.columns()))));
     }
 
     /** Writes one file, {@linkplain OutputFormat#ofName by its ending}, from this program: see {@link #to}. A {@code .json} file is one array. */
@@ -147,21 +145,18 @@ public final class TableWriter {
         List<Task<FilePiece>> pieces = query.partitions(new FilePiece.Writer(format));
         OutputFile file = new OutputFile(
                 format, query.columns(), isJsonArray, escapesFormulas ? CsvOutput.Target.SPREADSHEET : target);
-        if (pieces.size() == 1 || format == OutputFormat.PARQUET) {
+        boolean isOnePiece = !query.adapts() && pieces.size() == 1;
+        if (isOnePiece || format == OutputFormat.PARQUET) {
             FilePiece whole = table.runner.compute(
-                    pieces.size() == 1
-                            ? pieces.get(0)
-                            : Task.combine(
-                                    FilePiece::parquet,
-                                    query.columns(),
-                                    Task.gather(query.partitions(new Rows.Keep()))));
+                    isOnePiece ? pieces.get(0) : query.run(new Outputs.OneParquet(query.columns())));
             file.write(List.of(whole.bytes()::open), out, table.runner.notices()::warn);
             return whole.rows();
         }
-        KeptPartitions<FilePiece> stored = KeptPartitions.temporary(table.runner, pieces, FilePiece::extent);
+        KeptPartitions<FilePiece> stored =
+                KeptPartitions.temporary(table.runner, query, new Outputs.KeptText(new FilePiece.Writer(format)));
         try {
             file.write(
-                    IntStream.range(0, pieces.size())
+                    IntStream.range(0, stored.extents().size())
                             .<CsvOutput.Bytes>mapToObj(
                                     i -> () -> stored.fetch(i).bytes().open())
                             .toList(),

@@ -7,6 +7,7 @@ import io.akkord.execution.allow.AllowList;
 import io.akkord.execution.allow.NotAllowedException;
 import io.akkord.execution.value.ValueCodec;
 import io.akkord.execution.value.type.UndecodableException;
+import io.akkord.table.stage.MeasuredTask;
 import io.akkord.table.stage.StageTask;
 import java.util.List;
 import java.util.Optional;
@@ -19,11 +20,12 @@ public final class TableStages implements Stages {
 
     @Override
     public Optional<String> describe(OperationSpec operation) {
-        if (!operation.className().equals(StageTask.class.getName())) {
+        if (!List.of(StageTask.class.getName(), MeasuredTask.class.getName()).contains(operation.className())) {
             return Optional.empty();
         }
         try {
-            return codec.decode(operation.captured()) instanceof StageTask<?> task
+            Object decoded = codec.decode(operation.captured());
+            return (decoded instanceof MeasuredTask measured ? measured.task() : decoded) instanceof StageTask<?> task
                     ? Optional.of("-- " + task.stage().summary() + "\n"
                             + Redaction.text(task.stage().select()))
                     : Optional.empty();

@@ -1,5 +1,6 @@
 package io.akkord.table.engine;
 
+import io.akkord.api.internal.RowCount;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
 import java.io.IOException;
@@ -26,6 +27,11 @@ public interface Partition {
      */
     default Partition keeping(Predicate<List<String>> wanted, List<Column> columns) {
         return this;
+    }
+
+    /** Returns the number of rows, or {@link RowCount#NONE} if they would have to be read for that. */
+    default long count() {
+        return RowCount.NONE;
     }
 
     /** After a statement that read this partition, among others, has failed: what is wrong with it, if anything. */

@@ -1,11 +1,14 @@
 package io.akkord.table.plan;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.akkord.api.internal.Added;
 import io.akkord.table.engine.Binding;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
 import io.akkord.table.internal.scan.Pushdown;
 import io.akkord.table.plan.exchange.Determinism;
 import io.akkord.table.plan.exchange.Fragment;
+import io.akkord.table.plan.exchange.Measurements;
 import io.akkord.table.plan.exchange.Stages;
 import io.akkord.table.plan.exchange.StoredTable;
 import io.akkord.table.plan.exchange.Verbatim;
@@ -30,6 +33,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Makes the plan of one query. All selects between stored tables are given to the engine as one, so that it sees through them. */
@@ -40,11 +44,19 @@ public final class Planner {
      */
     public record Request(List<Definition> definitions, List<Binding> bindings, long partitionBytes) {}
 
-    /** A plan, with the partitions that it was made for. */
-    public record Answer(Plan plan, List<TableSource.Listing> listings) {}
+    /**
+     * A plan, with the partitions that it was made for.
+     *
+     * @param adaptation empty if the plan is final
+     */
+    public record Answer(Plan plan, List<TableSource.Listing> listings, @Added Optional<Adaptation> adaptation) {
+        public Answer(Plan plan, List<TableSource.Listing> listings) {
+            this(plan, listings, Optional.empty());
+        }
+    }
 
     /** A query over stored tables, by their names in it. */
-    private record Text(String sql, Map<String, StoredTable> tables) {}
+    private record Text(int definition, String sql, Map<String, StoredTable> tables) {}
 
     private final List<Definition> definitions;
     private final Workspace workspace;
@@ -55,37 +67,86 @@ public final class Planner {
     private final Map<Integer, StoredTable> stored = new HashMap<>();
     private final List<String> remarks = new ArrayList<>();
 
-    private Planner(Request request, Workspace workspace) {
+    private final Map<Integer, String> enginePlans = new TreeMap<>();
+    private final Measurements measurements;
+
+    private Planner(Request request, Workspace workspace, Measurements measurements) {
+        this.measurements = measurements;
         this.definitions = request.definitions();
         this.workspace = workspace;
         this.dialect = new Dialect(workspace);
-        this.stages = new Stages(dialect, request.partitionBytes());
+        this.stages = new Stages(dialect, request.partitionBytes(), measurements);
     }
 
-    /** @throws SQLException if the engine refuses the query */
+    /**
+     * Makes a final plan from estimates.
+     *
+     * @throws SQLException if the engine refuses the query
+     */
     public static Answer plan(Request request, List<TableSource.Listing> listings) throws SQLException, IOException {
+        return answer(request, listings, Measurements::never);
+    }
+
+    /** Makes a plan that asks for real sizes where a wrong estimate would be costly. */
+    public static Answer planAdaptively(Request request, List<TableSource.Listing> listings)
+            throws SQLException, IOException {
+        Answer answer = answer(request, listings, () -> Measurements.of(Map.of()));
+        return answer.adaptation().isEmpty() || Adaptation.isPossible(answer.plan()) ? answer : plan(request, listings);
+    }
+
+    /** Plans a query again from what was recorded of its first plan. No source is looked at. */
+    public static Plan replan(Request request, Adaptation adaptation, Measurements measurements)
+            throws SQLException, IOException {
+        try (Workspace workspace = Workspace.forPlanning()) {
+            bind(request, workspace);
+            Planner planner = new Planner(request, workspace, measurements);
+            planner.enginePlans.putAll(adaptation.enginePlans());
+            return planner.plan(adaptation.sources());
+        }
+    }
+
+    private static void bind(Request request, Workspace workspace) throws SQLException {
+        workspace.execute("SET VARIABLE partition = 0");
+        for (Binding binding : request.bindings()) {
+            binding.bind(workspace);
+        }
+    }
+
+    private static Answer answer(
+            Request request, List<TableSource.Listing> listings, Supplier<Measurements> measurements)
+            throws SQLException, IOException {
         try (Workspace workspace = Workspace.forPlanning();
                 Listings sources = new Listings(listings)) {
-            workspace.execute("SET VARIABLE partition = 0");
-            for (Binding binding : request.bindings()) {
-                binding.bind(workspace);
-            }
+            bind(request, workspace);
             sources.openDeferred(request.partitionBytes());
-            Optional<Plan> plan = Optional.empty();
-            while (plan.isEmpty()) {
-                plan = new Planner(request, workspace).planUnlessListingsChange(sources);
-            }
+            Planner planner;
+            Optional<Plan> plan;
+            do {
+                planner = new Planner(request, workspace, measurements.get());
+                plan = planner.planUnlessListingsChange(sources);
+            } while (plan.isEmpty());
             IntStream unaffected = UnknownColumns.unused(
-                            sources.current(), probed -> new Planner(request, workspace).plan(probed))
+                            sources.current(), probed -> new Planner(request, workspace, Measurements.never())
+                                    .plan(Adaptation.Source.of(probed)))
                     .map(listing -> request.definitions().indexOf(new Definition.Listed(listing)));
-            return new Answer(plan.get().readingOnlyKnownColumnsOf(unaffected), sources.current());
+            return new Answer(
+                    plan.get().readingOnlyKnownColumnsOf(unaffected),
+                    sources.current(),
+                    planner.adaptation(sources.current()));
         }
+    }
+
+    private Optional<Adaptation> adaptation(List<TableSource.Listing> listings) {
+        int planned = stages.all().size();
+        return Optional.of(measurements.finalStagesOf(planned))
+                .filter(count -> count < planned)
+                .map(count -> new Adaptation(Adaptation.Source.of(listings), enginePlans, count));
     }
 
     private Optional<Plan> planUnlessListingsChange(Listings sources) throws SQLException, IOException {
         Plan plan;
         try {
-            plan = plan(sources.current());
+            plan = plan(Adaptation.Source.of(sources.current()));
         } catch (SQLException refused) {
             // Files that were not looked at may have the types that the query expects.
             if (sources.cover(listing -> Pushdown.EVERYTHING)) {
@@ -108,14 +169,16 @@ public final class Planner {
                 : input;
     }
 
-    private Plan plan(List<TableSource.Listing> listings) throws SQLException {
+    private Plan plan(List<Adaptation.Source> sources) throws SQLException {
         for (int index = 0; index < definitions.size(); index++) {
             Definition definition = definitions.get(index);
             if (definition instanceof Definition.Listed listed) {
-                TableSource.Listing listing = listings.get(listed.listing());
-                addSource(index, listing.facts(), listing.partitions().size(), listing.pathColumns());
+                addSource(index, sources.get(listed.listing()), true);
             } else if (definition instanceof Definition.Computed computed) {
-                addSource(index, computed.facts(), computed.partitions(), 0);
+                addSource(
+                        index,
+                        new Adaptation.Source(computed.facts(), computed.partitions(), 0),
+                        computed.facts().isCheapToRead());
             } else if (definition instanceof Definition.EachPartition each) {
                 stored.put(index, eachPartition(each));
             }
@@ -136,13 +199,15 @@ public final class Planner {
                 workspace.text("SELECT version()"));
     }
 
-    private void addSource(int index, TableFacts facts, int partitions, int pathColumns) {
+    private void addSource(int index, Adaptation.Source source, boolean isSizeKnown) {
+        TableFacts facts = source.facts();
         stored.put(
                 index,
                 new StoredTable(
-                        new Origin(false, index, partitions, facts.columns(), pathColumns),
+                        new Origin(false, index, source.partitions(), facts.columns(), source.pathColumns()),
                         facts,
-                        Determinism.SAME_ORDER));
+                        Determinism.SAME_ORDER,
+                        isSizeKnown ? (double) facts.rows() : Double.POSITIVE_INFINITY));
     }
 
     private StoredTable eachPartition(Definition.EachPartition each) throws SQLException {
@@ -162,8 +227,7 @@ public final class Planner {
     private StoredTable distribute(Text text, List<Column> columns, Function<Fragment, StoredTable> end) {
         int before = stages.all().size();
         try {
-            return end.apply(new QueryWalk(dialect, stages, standIns, scans, Map.of())
-                    .walk(dialect.plan(withStandIns(text)), true));
+            return end.apply(new QueryWalk(dialect, stages, standIns, scans, Map.of()).walk(enginePlan(text), true));
         } catch (NotDistributable cause) {
             stages.keepFirst(before);
             remarks.add("stage " + (before + 1) + " is one task, as the query has " + cause.getMessage());
@@ -174,6 +238,11 @@ public final class Planner {
                             inputs.add(new Verbatim.Named(name, table.facts().columns(), stages.scan(table))));
             return end.apply(new Verbatim(stages.fields()).inOneTask(text.sql(), columns, inputs));
         }
+    }
+
+    private JsonNode enginePlan(Text text) {
+        String select = withStandIns(text);
+        return dialect.parse(enginePlans.computeIfAbsent(text.definition(), any -> dialect.explain(select)));
     }
 
     private String withStandIns(Text text) {
@@ -200,7 +269,7 @@ public final class Planner {
                 tables.put(name(index), Objects.requireNonNull(stored.get(index)));
             }
         }
-        return new Text(Sql.with(List.copyOf(selects), all(result)), tables);
+        return new Text(result, Sql.with(List.copyOf(selects), all(result)), tables);
     }
 
     private static String name(int definition) {

@@ -41,15 +41,21 @@ final class Definitions {
         return List.copyOf(bindings);
     }
 
+    Planner.Request request(long partitionBytes) {
+        return new Planner.Request(List.copyOf(all), bindings(), partitionBytes);
+    }
+
     /** Lists the sources, and plans. */
-    Task<Planner.Answer> planning(long partitionBytes) {
+    Task<Planner.Answer> planning(long partitionBytes, boolean adapts) {
         List<Task<TableSource.Listing>> listings = sources.keySet().stream()
                 .map(source -> source.list(partitionBytes))
                 .toList();
-        return Task.combine(
-                Planner::plan,
-                Task.literal(new Planner.Request(List.copyOf(all), bindings(), partitionBytes)),
-                Task.gather(listings));
+        Task<Planner.Request> request = Task.literal(request(partitionBytes));
+        Task<Planner.Answer> once = Task.combine(Planner::plan, request, Task.gather(listings));
+        return adapts
+                ? Task.combine(Planner::planAdaptively, request, Task.gather(listings))
+                        .superseding(() -> once)
+                : once;
     }
 
     List<SourceUse> uses(Planner.Answer answer) {

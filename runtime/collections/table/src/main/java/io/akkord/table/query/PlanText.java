@@ -4,16 +4,25 @@ import io.akkord.table.source.TableFacts;
 import io.akkord.table.stage.Input;
 import io.akkord.table.stage.Origin;
 import io.akkord.table.stage.Plan;
+import io.akkord.table.stage.Slice;
 import io.akkord.table.stage.Stage;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A plan for people. */
-record PlanText(Plan plan, Map<Integer, Relation.Computed> leaves) {
+/**
+ * A plan for people.
+ *
+ * @param finalStages the stages after so many may change when real sizes are known
+ * @param profiles by stage; empty unless the query has run
+ */
+record PlanText(
+        Plan plan, Map<Integer, Relation.Computed> leaves, int finalStages, Map<Integer, StageProfile> profiles) {
     private static final int INDENT = 2;
 
     String text() {
@@ -35,7 +44,13 @@ record PlanText(Plan plan, Map<Integer, Relation.Computed> leaves) {
 
     private String stage(int index) {
         Stage stage = plan.stages().get(index);
-        return "\nstage " + (index + 1) + ": " + stage.summary() + "\n"
+        String note =
+                index == finalStages ? "\nThe following stages are planned again when the real sizes are known.\n" : "";
+        return note + "\nstage " + (index + 1) + ": " + stage.summary() + "\n"
+                + Optional.ofNullable(profiles.get(index))
+                        .map(StageProfile::text)
+                        .orElse("")
+                        .indent(INDENT)
                 + (stage.inputs().stream().map(this::input).collect(Collectors.joining()) + stage.select())
                         .indent(INDENT);
     }
@@ -45,7 +60,9 @@ record PlanText(Plan plan, Map<Integer, Relation.Computed> leaves) {
         String share =
                 switch (input.share()) {
                     case PARTITION -> "a partition";
-                    case BUCKET -> "a bucket";
+                    case BUCKET -> input.slices()
+                            .map(slices -> share(slices, origin))
+                            .orElse("a bucket");
                     case ALL -> "all";
                 };
         String name = origin.isStage()
@@ -54,6 +71,16 @@ record PlanText(Plan plan, Map<Integer, Relation.Computed> leaves) {
         String files = input.pathConditions().isEmpty() || input.selection().isPresent()
                 ? ""
                 : ", only files with " + String.join(" AND ", input.pathConditions());
-        return "-- " + input.name() + " is " + share + " of " + name + files + "\n";
+        return "-- " + input.name() + " is " + share + " of " + name + files
+                + (input.keyFilters().isPresent() ? ", pruned by the keys of a join" : "") + "\n";
+    }
+
+    private static String share(List<Slice> slices, Origin origin) {
+        if (slices.stream().allMatch(slice -> slice.writers() == origin.partitions())) {
+            return "one or more buckets";
+        }
+        return slices.stream().allMatch(slice -> slice.writers() == 1 && slice.bucketCount() > 1)
+                ? "a partition"
+                : "one or more buckets, or a split of a skewed bucket,";
     }
 }

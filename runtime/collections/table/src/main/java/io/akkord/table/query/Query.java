@@ -3,10 +3,12 @@ package io.akkord.table.query;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.table.engine.Sink;
+import io.akkord.table.plan.Adaptation;
 import io.akkord.table.plan.Planner;
 import io.akkord.table.schema.Column;
 import io.akkord.table.source.TableFacts;
 import io.akkord.table.source.TableSource;
+import io.akkord.table.stage.Output;
 import io.akkord.table.stage.Plan;
 import java.util.List;
 import java.util.Map;
@@ -14,12 +16,16 @@ import java.util.Optional;
 
 /** A relation with its plan. */
 public final class Query {
+    private final Planner.Request request;
+    private final Planner.Answer answer;
     private final Plan plan;
     private final Map<Integer, Relation.Computed> leaves;
     private final StageGraph graph;
     private final List<SourceUse> sources;
 
-    private Query(Definitions definitions, Planner.Answer answer) {
+    private Query(Definitions definitions, long partitionBytes, Planner.Answer answer) {
+        this.request = definitions.request(partitionBytes);
+        this.answer = answer;
         this.plan = answer.plan();
         this.sources = definitions.uses(answer);
         this.leaves = definitions.leaves(answer);
@@ -33,10 +39,18 @@ public final class Query {
      * @param name of the graph that plans; the same relation under the same name gets the same plan, and so the same tasks
      */
     public static Query plan(Session session, Relation relation, long partitionBytes, Optional<String> name) {
+        return plan(session, relation, partitionBytes, name, false);
+    }
+
+    /** @param adapts whether {@link #run} may plan again with the real sizes of the first stages */
+    public static Query plan(
+            Session session, Relation relation, long partitionBytes, Optional<String> name, boolean adapts) {
         Definitions definitions = new Definitions(relation);
-        Task<Planner.Answer> planning = definitions.planning(partitionBytes);
+        Task<Planner.Answer> planning = definitions.planning(partitionBytes, adapts);
         return new Query(
-                definitions, name.isPresent() ? session.compute(name.get(), planning) : session.compute(planning));
+                definitions,
+                partitionBytes,
+                name.isPresent() ? session.compute(name.get(), planning) : session.compute(planning));
     }
 
     public List<Column> columns() {
@@ -55,10 +69,41 @@ public final class Query {
 
     /** Sources, guesses, stages, expected rows and bytes, and SQL texts. */
     public String explain() {
-        return new PlanText(plan, leaves).text();
+        return new PlanText(plan, leaves, finalStages(), Map.of()).text();
     }
 
-    /** What a sink makes of each partition of the result, in the order of the rows. */
+    /** As {@link #explain()}, for the plan that has run, with its real rows, bytes and times. */
+    public String explain(Replanning.Analysis analysis) {
+        return new PlanText(analysis.plan(), leaves, Integer.MAX_VALUE, analysis.profiles()).text();
+    }
+
+    /** Runs all stages to measure them, and drops the rows. */
+    public Task<Replanning.Analysis> analysis() {
+        return measured(Optional.empty());
+    }
+
+    /** Whether the later stages, and so the number of partitions, depend on what the first stages give. */
+    public boolean adapts() {
+        return answer.adaptation().isPresent();
+    }
+
+    /** The result of an action. */
+    public <P, R> Task<R> run(Output<P, R> output) {
+        return adapts() ? measured(Optional.of(output)) : output.of(partitions(output.sink()));
+    }
+
+    @SuppressWarnings("unchecked") // The output decides the type.
+    private <R> Task<R> measured(Optional<Output<?, ?>> output) {
+        return (Task<R>) Replanning.start(output, QueryContext.graph(request, answer, leaves), plan, finalStages());
+    }
+
+    private int finalStages() {
+        return answer.adaptation()
+                .map(Adaptation::finalStages)
+                .orElse(plan.stages().size());
+    }
+
+    /** What a sink makes of each partition of the result, in the order of the rows. These tasks do not adapt. */
     public <R> List<Task<R>> partitions(Sink<R> sink) {
         return graph.into(sink);
     }

@@ -52,6 +52,14 @@ final class StageGraph {
         return settled(stage, calls(stage, sink));
     }
 
+    /** How the tasks of a stage store their rows for later stages, in the newest format. */
+    static Sink<?> sinkOf(Stage stage) {
+        if (stage.buckets() == 0) {
+            return new Rows.Keep();
+        }
+        return stage.buckets() <= MOST_BUCKETS_AS_FILES ? new Buckets(stage.buckets()) : new Scatter(stage.buckets());
+    }
+
     private List<Task<Parts<Partition>>> writers(Stage stage) {
         IntFunction<Task<Parts<Partition>>> asFiles = calls(stage, new Buckets(stage.buckets()));
         if (stage.buckets() <= MOST_BUCKETS_AS_FILES) {
@@ -72,7 +80,7 @@ final class StageGraph {
     }
 
     /** The call itself stays pure: so it is one with the list of its inputs, which is never a result. */
-    private static <R> List<Task<R>> settled(Stage stage, IntFunction<Task<R>> calls) {
+    static <R> List<Task<R>> settled(Stage stage, IntFunction<Task<R>> calls) {
         return IntStream.range(0, stage.tasks())
                 .mapToObj(calls)
                 .map(task -> stage.mayVary() ? task.map(StageTask::<R>settle).impure() : task)

@@ -1,5 +1,6 @@
 package io.akkord.table.stage;
 
+import io.akkord.api.internal.Added;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
 import io.akkord.table.internal.scan.Selection;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * A table in the query of a stage. For tasks that are not among its readers it is empty: so each side of a union has tasks of its own.
@@ -17,6 +19,8 @@ import java.util.function.Predicate;
  * @param picks its columns
  * @param pathConditions that the query has on columns from paths; a file that fails one is not read. Stored plans
  *     cannot gain a component, so an input without such columns keeps its {@link #selection} here
+ * @param slices what each reader gets of an exchange, if that is not the bucket with its own number
+ * @param keyFilters like the path conditions, but they compare with the join keys of other inputs of the stage
  */
 public record Input(
         String name,
@@ -25,7 +29,20 @@ public record Input(
         List<String> pathConditions,
         Share share,
         int firstReader,
-        int readers) {
+        int readers,
+        @Added Optional<List<Slice>> slices,
+        @Added Optional<List<String>> keyFilters) {
+
+    public Input(
+            String name,
+            Origin origin,
+            List<Pick> picks,
+            List<String> pathConditions,
+            Share share,
+            int firstReader,
+            int readers) {
+        this(name, origin, picks, pathConditions, share, firstReader, readers, Optional.empty(), Optional.empty());
+    }
     /** What the n-th reader gets. */
     public enum Share {
         /** The n-th partition. */
@@ -44,17 +61,23 @@ public record Input(
         if (task < firstReader || task >= firstReader + readers) {
             return 0;
         }
+        if (slices.isPresent()) {
+            return slices.get().get(task - firstReader).pieces();
+        }
         return share == Share.PARTITION ? 1 : origin.partitions();
     }
 
     /** The same, read whole by each of so many tasks. */
     public Input wholeFor(int tasks) {
-        return new Input(name, origin, picks, pathConditions, Share.ALL, 0, tasks);
+        if (share == Share.BUCKET) {
+            throw new IllegalStateException("an exchange cannot be read whole");
+        }
+        return new Input(name, origin, picks, pathConditions, Share.ALL, 0, tasks, Optional.empty(), keyFilters);
     }
 
     /** The same, with so many other tasks before its readers. */
     public Input behind(int tasks) {
-        return new Input(name, origin, picks, pathConditions, share, firstReader + tasks, readers);
+        return new Input(name, origin, picks, pathConditions, share, firstReader + tasks, readers, slices, keyFilters);
     }
 
     /** What the query calls those of its columns whose values are from paths. */
@@ -66,7 +89,19 @@ public record Input(
     }
 
     public Input withPathConditions(List<String> conditions) {
-        return new Input(name, origin, picks, conditions, share, firstReader, readers);
+        return new Input(name, origin, picks, conditions, share, firstReader, readers, slices, keyFilters);
+    }
+
+    /** The same exchange with one reader for each slice. */
+    public Input inSlices(List<Slice> each) {
+        return new Input(
+                name, origin, picks, pathConditions, share, firstReader, each.size(), Optional.of(each), keyFilters);
+    }
+
+    public Input withKeyFilter(String condition) {
+        List<String> all = Stream.concat(keyFilters.orElse(List.of()).stream(), Stream.of(condition))
+                .toList();
+        return new Input(name, origin, picks, pathConditions, share, firstReader, readers, slices, Optional.of(all));
     }
 
     public Input withSelection(Selection selection) {
@@ -83,25 +118,38 @@ public record Input(
 
     /** Tests the values in the path of a file against the conditions, of which there must be some. */
     public Predicate<List<String>> wantedPaths(Workspace workspace) {
+        return wantedPaths(workspace, List.of(), pathConditions);
+    }
+
+    /**
+     * The same for the key filters.
+     *
+     * @param tables the definitions of the inputs that have none
+     */
+    Predicate<List<String>> pathsWithPartners(Workspace workspace, List<String> tables) {
+        return wantedPaths(workspace, tables, keyFilters.orElseThrow());
+    }
+
+    private Predicate<List<String>> wantedPaths(Workspace workspace, List<String> tables, List<String> conditions) {
         Map<List<String>, Boolean> known = new HashMap<>();
-        return path -> known.computeIfAbsent(path, values -> mayMeet(values, workspace));
+        return path -> known.computeIfAbsent(path, values -> mayMeet(meeting(values, tables, conditions), workspace));
     }
 
     /** Whether a condition that fails here fails the query is for the query to find: another one may guard it. */
-    private boolean mayMeet(List<String> pathValues, Workspace workspace) {
+    private static boolean mayMeet(String query, Workspace workspace) {
         try {
-            return !workspace.query(meeting(pathValues), row -> true).isEmpty();
+            return !workspace.query(query, row -> true).isEmpty();
         } catch (SQLException | TableException undecided) {
             return true;
         }
     }
 
     /** A query that has a row if a file with these values in its path meets the conditions. */
-    private String meeting(List<String> pathValues) {
+    private String meeting(List<String> pathValues, List<String> tables, List<String> conditions) {
         String row = "SELECT " + "NULL, ".repeat(origin.ownColumns()) + String.join(", ", pathValues);
         return Sql.with(
-                List.of(define(row)),
-                "SELECT true FROM " + Sql.name(name) + " WHERE (" + String.join(") AND (", pathConditions) + ")");
+                Stream.concat(tables.stream(), Stream.of(define(row))).toList(),
+                "SELECT true FROM " + Sql.name(name) + " WHERE (" + String.join(") AND (", conditions) + ")");
     }
 
     /** Its entry in a WITH clause, given a query with the columns of the origin. */

@@ -1,8 +1,10 @@
 package io.akkord.table.stage;
 
 import io.akkord.table.schema.Column;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 
 /**
@@ -26,6 +28,12 @@ public record Stage(
 
     public Stage withInputs(UnaryOperator<Input> change) {
         return new Stage(select, columns, inputs.stream().map(change).toList(), tasks, buckets, mayVary, estimate);
+    }
+
+    /** Identifies the stage in several plans of one query, whichever files they leave out. */
+    public String fingerprint() {
+        String text = withInputs(input -> input.withPathConditions(List.of())).toString();
+        return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
     /** For people. */

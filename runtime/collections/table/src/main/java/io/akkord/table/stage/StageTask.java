@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -34,10 +35,10 @@ public record StageTask<R>(Stage stage, List<Binding> bindings, String engine, S
         }
 
         Given withoutUnwantedFiles(Workspace workspace) {
-            if (input.pathConditions().isEmpty()) {
-                return this;
-            }
-            Predicate<List<String>> wanted = input.wantedPaths(workspace);
+            return input.pathConditions().isEmpty() ? this : keeping(input.wantedPaths(workspace));
+        }
+
+        Given keeping(Predicate<List<String>> wanted) {
             return new Given(
                     input,
                     pieces.stream()
@@ -75,10 +76,7 @@ public record StageTask<R>(Stage stage, List<Binding> bindings, String engine, S
                     .map(given -> given.withoutUnwantedFiles(workspace))
                     .toList();
             try {
-                List<String> tables = new ArrayList<>();
-                for (Given given : inputs) {
-                    tables.add(given.input().define(given.open(workspace)));
-                }
+                List<String> tables = define(inputs, workspace);
                 workspace.takeProduced();
                 R result = sink.take(workspace, Sql.with(tables, stage.select()), stage.columns(), task);
                 RowCount.report(workspace.takeProduced());
@@ -88,6 +86,24 @@ public record StageTask<R>(Stage stage, List<Binding> bindings, String engine, S
                 throw failure;
             }
         }
+    }
+
+    /** Inputs with key filters are opened last, because their filters read the others. */
+    private static List<String> define(List<Given> inputs, Workspace workspace) throws SQLException, IOException {
+        Map<Boolean, List<Given>> byFilter = inputs.stream()
+                .collect(Collectors.partitioningBy(
+                        given -> given.input().keyFilters().isPresent()));
+        List<String> tables = new ArrayList<>();
+        for (Given given : byFilter.getOrDefault(false, List.of())) {
+            tables.add(given.input().define(given.open(workspace)));
+        }
+        List<String> unfiltered = List.copyOf(tables);
+        for (Given given : byFilter.getOrDefault(true, List.of())) {
+            tables.add(given.input()
+                    .define(given.keeping(given.input().pathsWithPartners(workspace, unfiltered))
+                            .open(workspace)));
+        }
+        return tables;
     }
 
     private List<Given> divide(List<Partition> pieces, int task) {

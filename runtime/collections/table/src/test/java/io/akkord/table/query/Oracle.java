@@ -12,6 +12,7 @@ import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
 import io.akkord.table.schema.Column;
 import io.akkord.table.source.TableFacts;
+import io.akkord.table.stage.Output;
 import io.trino.tpch.CustomerGenerator;
 import io.trino.tpch.Distributions;
 import io.trino.tpch.LineItemGenerator;
@@ -56,6 +57,14 @@ final class Oracle implements AutoCloseable {
                             : "#%d::VARCHAR")
                     .formatted(i + 1));
             return workspace.query("SELECT [" + values + "]::VARCHAR FROM (" + select + "\n)", row -> row.getString(1));
+        }
+    }
+
+    /** The texts of all partitions. */
+    public record AllTexts(Sink<List<String>> sink) implements Output<List<String>, List<List<String>>> {
+        @Override
+        public Task<List<List<String>>> of(List<Task<List<String>>> partitions) {
+            return Task.gather(partitions);
         }
     }
 
@@ -124,11 +133,15 @@ final class Oracle implements AutoCloseable {
     }
 
     Query plan(Relation relation, Layout layout) {
-        return Query.plan(session, relation, layout.partitionBytes(), Optional.empty());
+        return Query.plan(session, relation, layout.partitionBytes(), Optional.empty(), true);
     }
 
     List<List<String>> partitions(Query query) {
-        return session.compute(query.partitions(new Texts()));
+        return session.compute(query.run(new AllTexts(new Texts())));
+    }
+
+    Replanning.Analysis analyze(String sql, Layout layout) throws Exception {
+        return session.compute(plan(select(sql, layout), layout).analysis());
     }
 
     List<String> rows(Query query) {

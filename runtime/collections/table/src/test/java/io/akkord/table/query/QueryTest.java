@@ -138,7 +138,7 @@ class QueryTest {
     @Test
     void aTaskReadsTwoWideExchanges() throws Exception {
         assertThat(oracle.compare("from large a full join large b on a.k = b.skewed", WIDE, false))
-                .contains("exchanged in 34 buckets");
+                .contains("exchanged in 32 buckets");
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Collects rows by bucket. A full buffer becomes a block in one spill file, so the memory does not grow with the rows. */
@@ -25,6 +26,7 @@ final class BucketBuffers implements Closeable {
     private final Blocks blocks = new Blocks();
     private final Bytes[] buffers;
     private final List<List<Range>> spilled;
+    private final long[] rows;
     private final int blockBytes;
     private final RandomAccessFile spill;
     private long spilledBytes;
@@ -32,6 +34,7 @@ final class BucketBuffers implements Closeable {
     BucketBuffers(int count, Path spillFile) throws IOException {
         this.buffers = Stream.generate(Bytes::new).limit(count).toArray(Bytes[]::new);
         this.spilled = Stream.<List<Range>>generate(ArrayList::new).limit(count).toList();
+        this.rows = new long[count];
         this.blockBytes = Math.min(MOST_BLOCK_BYTES, BUFFERED_BYTES / count);
         this.spill = new RandomAccessFile(spillFile.toFile(), "rw");
     }
@@ -39,6 +42,7 @@ final class BucketBuffers implements Closeable {
     /** Moves the next row of these leaves into a bucket. */
     void add(int bucket, LeafReader[] leaves) throws IOException {
         Bytes buffer = buffers[bucket];
+        rows[bucket]++;
         for (LeafReader leaf : leaves) {
             leaf.copyRow(buffer);
         }
@@ -58,11 +62,14 @@ final class BucketBuffers implements Closeable {
         }
     }
 
-    /** Returns the bytes of {@link BucketRows} for each bucket. */
-    List<Blob> finish(Bytes schema) throws IOException {
+    /** Returns the rows of each bucket. */
+    List<BucketRows> finish(Bytes schema) throws IOException {
         ByteBuffer block = blocks.encode(schema);
         byte[] header = Arrays.copyOf(block.array(), block.limit());
-        return Blob.writeAll(buffers.length, (bucket, out) -> write(bucket, header, out));
+        List<Blob> blobs = Blob.writeAll(buffers.length, (bucket, out) -> write(bucket, header, out));
+        return IntStream.range(0, rows.length)
+                .mapToObj(bucket -> new BucketRows(blobs.get(bucket), rows[bucket]))
+                .toList();
     }
 
     private void write(int bucket, byte[] header, OutputStream out) throws IOException {

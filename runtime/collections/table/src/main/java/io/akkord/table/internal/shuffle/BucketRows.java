@@ -17,7 +17,7 @@ import java.util.Set;
  * length of its value, and then the value. A fixed-width value of up to 8 bytes omits its trailing zeros. Inside a list, each entry is
  * followed by the repetition level of the leaf's next entry in this row, or by 0 if there is none.
  */
-public record BucketRows(Blob blocks) implements Partition {
+public record BucketRows(Blob blocks, long count) implements Partition {
     @Override
     public String open(Workspace workspace, List<Column> columns, Set<Integer> needed) throws IOException {
         return open(List.of(this), workspace, columns);

@@ -46,9 +46,7 @@ public record Scatter(int count) implements Sink<Parts<Partition>> {
         try (BucketBuffers buckets = new BucketBuffers(count, workspace.newFile(".blocks"))) {
             List<Struct> schema = scatter(file, buckets);
             Files.delete(file);
-            return Parts.of(buckets.finish(withoutLastColumn(schema)).stream()
-                    .map(BucketRows::new)
-                    .toList());
+            return Parts.of(buckets.finish(withoutLastColumn(schema)));
         }
     }
 

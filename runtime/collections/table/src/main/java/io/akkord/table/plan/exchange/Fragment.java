@@ -26,14 +26,22 @@ public record Fragment(
         Partitioning spread,
         double rows,
         double rereadBytes,
-        Determinism determinism) {
+        Determinism determinism,
+        Guarantees guarantees) {
     static final double NOT_REREAD = Double.POSITIVE_INFINITY;
 
     /** Rows that need no input, such as those of VALUES. */
     public static Fragment constant(Expression table, List<Field> fields, double rows) {
         String from = table.sql() + alias(fields);
         return new Fragment(
-                        from, fields, List.of(), Partitioning.over(1), rows, rows * Long.BYTES, Determinism.SAME_ORDER)
+                        from,
+                        fields,
+                        List.of(),
+                        Partitioning.over(1),
+                        rows,
+                        rows * Long.BYTES,
+                        Determinism.SAME_ORDER,
+                        Guarantees.atMost(rows))
                 .evaluating(List.of(table));
     }
 
@@ -67,11 +75,12 @@ public record Fragment(
     }
 
     public Fragment keep(List<Field> needed) {
-        return new Fragment(from, needed, inputs, spread, rows, rereadBytes, determinism);
+        return new Fragment(from, needed, inputs, spread, rows, rereadBytes, determinism, guarantees);
     }
 
     public Fragment where(Expression condition, double selectivity) {
         return followedBy("WHERE " + condition.sql())
+                .guaranteeing(guarantees)
                 .expecting(rows * selectivity)
                 .evaluating(List.of(condition));
     }
@@ -113,6 +122,7 @@ public record Fragment(
                         + (clause.isEmpty() ? "" : "\n" + clause) + ")")
                 .keep(List.copyOf(values.keySet()))
                 .spread(known)
+                .guaranteeing(items.stream().anyMatch(item -> item.contains("unnest(")) ? Guarantees.NONE : guarantees)
                 .evaluating(values.values());
     }
 
@@ -129,21 +139,40 @@ public record Fragment(
         return all;
     }
 
+    Fragment guaranteeing(Guarantees other) {
+        return new Fragment(from, fields, inputs, spread, rows, rereadBytes, determinism, other);
+    }
+
+    /** The same after an operator that gives at most so many rows in each partition. */
+    Fragment limitedTo(double rowsOfPartition) {
+        return guaranteeing(Guarantees.atMost(Math.min(guarantees.mostRows(), rowsOfPartition * partitions())));
+    }
+
+    /** Whether it cannot have more rows than are expected. */
+    boolean isCertain() {
+        return guarantees.mostRows() <= rows;
+    }
+
+    double mostBytes() {
+        return bytes() * Math.max(1, guarantees.mostRows() / Math.max(1, rows));
+    }
+
     Fragment reading(String other) {
-        return new Fragment(other, fields, inputs, spread, rows, rereadBytes, determinism);
+        return new Fragment(other, fields, inputs, spread, rows, rereadBytes, determinism, guarantees.withoutPaths());
     }
 
     Fragment spread(Partitioning other) {
-        return new Fragment(from, fields, inputs, other, rows, rereadBytes, determinism);
+        return new Fragment(from, fields, inputs, other, rows, rereadBytes, determinism, guarantees);
     }
 
     Fragment expecting(double count) {
-        return new Fragment(from, fields, inputs, spread, Math.max(1, count), rereadBytes, determinism);
+        return new Fragment(from, fields, inputs, spread, Math.max(1, count), rereadBytes, determinism, guarantees);
     }
 
     /** After an operator that sees a whole partition, and so gives other rows on all partitions together. */
     Fragment byPartition(Determinism atMost) {
-        return new Fragment(from, fields, inputs, spread, rows, NOT_REREAD, determinism.atMost(atMost));
+        return new Fragment(
+                from, fields, inputs, spread, rows, NOT_REREAD, determinism.atMost(atMost), guarantees.withoutPaths());
     }
 
     /** The same for one whose rows depend on the order of those that it is given. */
@@ -152,7 +181,8 @@ public record Fragment(
     }
 
     Fragment reordered() {
-        return new Fragment(from, fields, inputs, spread, rows, rereadBytes, determinism.atMost(Determinism.SAME_ROWS));
+        return new Fragment(
+                from, fields, inputs, spread, rows, rereadBytes, determinism.atMost(Determinism.SAME_ROWS), guarantees);
     }
 
     Fragment evaluating(Collection<Expression> expressions) {
@@ -165,7 +195,8 @@ public record Fragment(
     }
 
     Fragment withInputs(UnaryOperator<Input> change) {
-        return new Fragment(from, fields, inputs.stream().map(change).toList(), spread, rows, rereadBytes, determinism);
+        return new Fragment(
+                from, fields, inputs.stream().map(change).toList(), spread, rows, rereadBytes, determinism, guarantees);
     }
 
     /** Several in one stage, with the fields and rows of all. */
@@ -177,6 +208,7 @@ public record Fragment(
                 spread,
                 parts.stream().mapToDouble(Fragment::rows).sum(),
                 parts.stream().mapToDouble(Fragment::rereadBytes).sum(),
-                parts.stream().map(Fragment::determinism).reduce(Determinism.SAME_ORDER, Determinism::atMost));
+                parts.stream().map(Fragment::determinism).reduce(Determinism.SAME_ORDER, Determinism::atMost),
+                Guarantees.NONE);
     }
 }

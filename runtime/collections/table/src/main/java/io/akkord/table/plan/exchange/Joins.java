@@ -6,12 +6,11 @@ import io.akkord.table.plan.syntax.NotDistributable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * Brings the sides of a join together, in the way that costs least: all of one side to each task of the other, or both divided by their
@@ -23,26 +22,71 @@ public final class Joins {
     private static final double PROBING = 0.5;
     private static final double EXCHANGING = 6;
 
-    /** @param driver that side whose partitions the result has, before nulls are put in */
-    private record Sides(Fragment left, Fragment right, Partitioning driver) {}
+    /** Which sides a way of joining relies on to be small. */
+    private enum Small {
+        NEITHER,
+        LEFT,
+        RIGHT,
+        BOTH
+    }
 
-    private record Way(double cost, Supplier<Sides> go) {}
+    private record Way(double cost, Small small, Supplier<Fragment> go) {}
 
     private final Stages stages;
+    private final boolean mayRewrite;
 
     public Joins(Stages stages) {
+        this(stages, true);
+    }
+
+    private Joins(Stages stages, boolean mayRewrite) {
         this.stages = stages;
+        this.mayRewrite = mayRewrite;
+    }
+
+    /** Whether a {@link SkewedJoin} is allowed. The joins that it is made of must not become such ones again. */
+    boolean mayRewrite() {
+        return mayRewrite;
+    }
+
+    Joins withoutRewrites() {
+        return new Joins(stages, false);
     }
 
     public Fragment join(Fragment left, Fragment right, Join join) {
-        Sides sides = left.partitions() == 1 && right.partitions() == 1
-                ? new Sides(left, right, left.spread())
-                : best(left, right, join).go().get();
+        return left.partitions() == 1 && right.partitions() == 1
+                ? inPlace(left, right, join, left.spread())
+                : checked(left, right, (one, other) -> best(one, other, join));
+    }
+
+    /** Plans the join only if the best way is not to divide both sides by their keys. */
+    Optional<Fragment> unlessPartitioned(Fragment left, Fragment right, Join join) {
+        Small small = best(left, right, join).small();
+        return small == Small.LEFT || small == Small.RIGHT ? Optional.of(join(left, right, join)) : Optional.empty();
+    }
+
+    /** Measures each side that the chosen way relies on to be small, and then chooses again. */
+    private Fragment checked(Fragment left, Fragment right, BiFunction<Fragment, Fragment, Way> choice) {
+        Way way = choice.apply(left, right);
+        if ((way.small() == Small.RIGHT || way.small() == Small.BOTH) && stages.mayBeTooLarge(right)) {
+            return checked(left, stages.measured(right), choice);
+        }
+        if ((way.small() == Small.LEFT || way.small() == Small.BOTH) && stages.mayBeTooLarge(left)) {
+            return checked(stages.measured(left), right, choice);
+        }
+        return way.go().get();
+    }
+
+    /**
+     * Joins sides whose partners are in the same tasks.
+     *
+     * @param driver the partitions that the result has, before nulls are put in
+     */
+    static Fragment inPlace(Fragment left, Fragment right, Join join, Partitioning driver) {
         Fragment joined = Fragment.combining(
-                        List.of(sides.left(), sides.right()),
-                        join.sql(sides.left().from(), sides.right().from()),
-                        spread(sides.driver(), join))
+                        List.of(left, right), join.sql(left.from(), right.from()), spread(driver, join))
                 .expecting(join.rows(left, right))
+                .guaranteeing(Guarantees.ofJoin(left.guarantees(), right.guarantees(), join))
                 .evaluating(List.of(join.condition()))
                 .reordered();
         Fragment narrowed = join.givesRightColumns() ? joined : joined.keep(left.fields());
@@ -82,28 +126,35 @@ public final class Joins {
                 + right.bytes() * PROBING
                 + direct(left, fewer(right, left, join), join).cost();
         return cost < direct.cost() && stages.fitsOneTask(keyBytes)
-                ? new Way(cost, () -> sieved(left, right, join))
+                ? new Way(cost, Small.LEFT, () -> sieved(left, right, join))
                 : direct;
     }
 
     /** A semi-join reduction: right rows without a partner are dropped before they travel. */
-    private Sides sieved(Fragment left, Fragment right, Join join) {
+    private Fragment sieved(Fragment left, Fragment right, Join join) {
         StoredTable stored = stages.store(left);
-        Map<Field, Expression> values = new LinkedHashMap<>();
-        List<Join.Key> keys = new ArrayList<>();
-        for (Join.Key key : join.keys()) {
-            Field wanted = stages.fields().of(key.left());
-            values.put(wanted, key.left());
-            keys.add(new Join.Key(key.right(), Expression.of(wanted), key.matchesNull()));
-        }
-        Fragment sieve = stages.read(stored, left.fields()).select(values, "").rereadBy(right.partitions());
-        Fragment partners = Fragment.combining(
-                        List.of(right, sieve), Join.semi(keys).sql(right.from(), sieve.from()), right.spread())
-                .keep(right.fields())
+        JoinKeys wanted = JoinKeys.of(stages, stages.read(stored, left.fields()), JoinKeys.swapped(join.keys()));
+        Fragment partners = withAllOfRight(
+                        right, wanted.table().rereadBy(right.partitions()), Join.semi(wanted.equalities()))
                 .expecting(right.rows());
-        return direct(stages.read(stored, left.fields()).spread(left.spread()), fewer(partners, left, join), join)
-                .go()
-                .get();
+        return checked(
+                stages.read(stored, left.fields()).spread(left.spread()),
+                fewer(partners, left, join),
+                (one, other) -> direct(one, other, join));
+    }
+
+    private Fragment withAllOfRight(Fragment left, Fragment sent, Join join) {
+        boolean prunes = stages.isAdaptive() && (join.kind() == Join.Kind.INNER || join.kind() == Join.Kind.SEMI);
+        return inPlace(prunes ? JoinKeys.pruned(left, sent, join.keys()) : left, sent, join, left.spread());
+    }
+
+    private Fragment withAllOfLeft(Fragment sent, Fragment right, Join join) {
+        boolean prunes = stages.isAdaptive() && join.kind() == Join.Kind.INNER;
+        return inPlace(
+                sent,
+                prunes ? JoinKeys.pruned(right, sent, JoinKeys.swapped(join.keys())) : right,
+                join,
+                right.spread());
     }
 
     /** What is expected of the right side once it is sieved. */
@@ -117,17 +168,26 @@ public final class Joins {
         if (join.mayBroadcastRight() && (!hasKeys || stages.fitsOneTask(right.bytes()))) {
             ways.add(new Way(
                     broadcastCost(right, left),
-                    () -> new Sides(left, broadcast(right, left.partitions()), left.spread())));
+                    hasKeys || join.mayBroadcastLeft() ? Small.RIGHT : Small.NEITHER,
+                    () -> withAllOfRight(left, broadcast(right, left.partitions()), join)));
         }
         if (join.mayBroadcastLeft() && (!hasKeys || stages.fitsOneTask(left.bytes()))) {
             ways.add(new Way(
                     broadcastCost(left, right),
-                    () -> new Sides(broadcast(left, right.partitions()), right, right.spread())));
+                    Small.LEFT,
+                    () -> withAllOfLeft(broadcast(left, right.partitions()), right, join)));
         }
         if (hasKeys) {
-            ways.add(divided(left, right, join));
+            PartitionedJoin divided = new PartitionedJoin(stages, this, left, right, join);
+            ways.add(new Way(
+                    EXCHANGING * divided.bytesToMove(),
+                    divided.tasks() == 1 ? Small.BOTH : Small.NEITHER,
+                    divided::plan));
         } else if (ways.isEmpty()) {
-            ways.add(new Way(0, () -> new Sides(stages.gather(left), stages.gather(right), Partitioning.over(1))));
+            ways.add(new Way(
+                    0,
+                    Small.NEITHER,
+                    () -> inPlace(stages.gather(left), stages.gather(right), join, Partitioning.over(1))));
         }
         return Collections.min(ways, Comparator.comparingDouble(Way::cost));
     }
@@ -148,47 +208,5 @@ public final class Joins {
 
     private Fragment broadcast(Fragment sent, int tasks) {
         return (rereadCost(sent, tasks) <= storeCost(sent, tasks) ? sent : stages.cut(sent)).rereadBy(tasks);
-    }
-
-    /** A side that is divided by some of the keys already stays where it is; the larger one, if the two do not agree. */
-    private Way divided(Fragment left, Fragment right, Join join) {
-        Side one = new Side(left, join.leftKeys());
-        Side other = new Side(right, join.rightKeys());
-        int wanted = stages.readersFor(List.of(left, right));
-        Division division = Stream.of(one, other)
-                .sorted(Comparator.comparingDouble(side -> -side.rows().bytes()))
-                .flatMap(side -> side.division().stream())
-                .filter(present -> present.tasks() * 2 >= wanted)
-                .findFirst()
-                .orElse(new Division(Stages.first(join.keys().size()), wanted));
-        return new Way(EXCHANGING * (one.bytesToMove(division) + other.bytesToMove(division)), () -> {
-            Fragment movedLeft = move(one, division);
-            Fragment movedRight = move(other, division);
-            return new Sides(movedLeft, movedRight, (join.kind() == Join.Kind.RIGHT ? movedRight : movedLeft).spread());
-        });
-    }
-
-    private Fragment move(Side side, Division to) {
-        return side.has(to)
-                ? side.rows()
-                : stages.hash(
-                        side.rows(), to.keys().stream().map(side.keys()::get).toList(), to.tasks());
-    }
-
-    /** @param keys places among those of the join */
-    private record Division(List<Integer> keys, int tasks) {}
-
-    private record Side(Fragment rows, List<Expression> keys) {
-        Optional<Division> division() {
-            return rows.spread().placesIn(keys).map(places -> new Division(places, rows.partitions()));
-        }
-
-        boolean has(Division wanted) {
-            return division().equals(Optional.of(wanted));
-        }
-
-        double bytesToMove(Division to) {
-            return has(to) ? 0 : rows.bytes();
-        }
     }
 }

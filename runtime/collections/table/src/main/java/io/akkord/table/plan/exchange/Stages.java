@@ -10,10 +10,12 @@ import io.akkord.table.source.TableFacts;
 import io.akkord.table.stage.Input;
 import io.akkord.table.stage.Origin;
 import io.akkord.table.stage.Stage;
+import io.akkord.table.stage.StageSizes;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** The stages of a plan so far. A fragment ends as one, and others begin by reading that. */
@@ -26,14 +28,23 @@ public final class Stages {
     /** And no more readers than its widest side, or than so many for each partition of the largest source. */
     private static final int MOST_WIDENING = 2;
 
+    /** Rows whose size is certain may have more readers, as long as each gets so many bytes. */
+    private static final int LEAST_TASK_BYTES = 64 << 10;
+
+    /** About what a Parquet file needs for a column without rows. */
+    private static final int COLUMN_OVERHEAD = 300;
+
+    private final Measurements measurements;
     private final Dialect dialect;
     private final long partitionBytes;
     private final Fields fields = new Fields();
     private final List<Stage> all = new ArrayList<>();
+    private final List<StoredTable> results = new ArrayList<>();
     private int inputs;
     private int largestSource = 1;
 
-    public Stages(Dialect dialect, long partitionBytes) {
+    public Stages(Dialect dialect, long partitionBytes, Measurements measurements) {
+        this.measurements = measurements;
         this.dialect = dialect;
         this.partitionBytes = partitionBytes;
     }
@@ -49,6 +60,62 @@ public final class Stages {
     /** Takes back all but the first ones. */
     public void keepFirst(int count) {
         all.subList(count, all.size()).clear();
+        results.subList(count, results.size()).clear();
+        measurements.keepFirst(count);
+    }
+
+    boolean isAdaptive() {
+        return measurements.isAdaptive();
+    }
+
+    /** Whether the estimate of a fragment should be checked before one task is given all of it. */
+    boolean mayBeTooLarge(Fragment fragment) {
+        return isAdaptive() && !fragment.isCertain() && !fitsOneTask(fragment.mostBytes());
+    }
+
+    /** The same rows in the same partitions. If their size is in doubt, they are stored, and the plan continues once it is known. */
+    Fragment measured(Fragment fragment) {
+        return mayBeTooLarge(fragment)
+                ? read(measured(store(fragment)), fragment.fields()).spread(fragment.spread())
+                : fragment;
+    }
+
+    /** The result of a stage with its real size. Rows that are much wider than expected count as several. */
+    StoredTable measured(StoredTable table) {
+        TableFacts facts = table.facts();
+        long width = Math.max(
+                1,
+                facts.statistics().stream()
+                        .mapToLong(TableFacts.Statistics::bytes)
+                        .sum());
+        long rows = sizesOf(table)
+                .map(sizes -> {
+                    long overhead = (long) COLUMN_OVERHEAD
+                            * facts.columns().size()
+                            * sizes.writers()
+                            * sizes.buckets().size();
+                    long byBytes = (sizes.bytes() - overhead) / width;
+                    return byBytes > 2 * sizes.rows() ? byBytes : sizes.rows();
+                })
+                .orElse(facts.rows());
+        StoredTable real = new StoredTable(
+                table.origin(),
+                new TableFacts(
+                        facts.label(),
+                        facts.columns(),
+                        rows,
+                        facts.statistics(),
+                        facts.isCheapToRead(),
+                        facts.guesses()),
+                table.determinism(),
+                (double) rows);
+        results.set(table.origin().index(), real);
+        return real;
+    }
+
+    /** Empty until the stage has run. */
+    Optional<StageSizes> sizesOf(StoredTable table) {
+        return measurements.await(all.get(table.origin().index()), all.size());
     }
 
     /** Whether one task should be given so much. */
@@ -58,12 +125,20 @@ public final class Stages {
 
     /** Among how many tasks the rows of fragments should be exchanged. */
     int readersFor(List<Fragment> fragments) {
-        double wanted =
-                Math.ceil(fragments.stream().mapToDouble(Fragment::bytes).sum() * 2 / (double) partitionBytes);
+        double bytes = fragments.stream().mapToDouble(Fragment::bytes).sum();
+        int wanted = (int) Math.ceil(bytes * 2 / (double) partitionBytes);
         int writers = fragments.stream().mapToInt(Fragment::partitions).max().orElseThrow();
-        int fewest = 1 + (writers - 1) / MOST_NARROWING;
-        int most = Math.max(writers, largestSource * MOST_WIDENING);
-        return Math.min(Math.max(fewest, Math.min((int) wanted, most)), MOST_BUCKETS);
+        boolean isCertain = isAdaptive() && fragments.stream().allMatch(Fragment::isCertain);
+        int fewest = isCertain ? 1 : 1 + (writers - 1) / MOST_NARROWING;
+        int most = Math.max(
+                Math.max(writers, largestSource * MOST_WIDENING), isCertain ? (int) (bytes / LEAST_TASK_BYTES) : 1);
+        return Math.min(Math.max(fewest, Math.min(wanted, most)), MOST_BUCKETS);
+    }
+
+    /** The same, rounded down to 1, 2, 3, 4, 6, 8, 12 and so on if the buckets may later be shared evenly among fewer tasks. */
+    int bucketsFor(List<Fragment> fragments) {
+        int readers = readersFor(fragments);
+        return isAdaptive() ? readers - readers % Math.max(1, Integer.highestOneBit(readers) / 2) : readers;
     }
 
     /** Some columns of a table, by their numbers, as new fields. */
@@ -100,32 +175,60 @@ public final class Stages {
         if (fragment.spread().keepsTogether(keys)) {
             return fragment;
         }
-        return hash(fragment, keys, keys.isEmpty() ? 1 : readersFor(List.of(fragment)));
+        return keys.isEmpty()
+                ? gather(fragment)
+                : new Exchanges(this)
+                        .colocate(List.of(new Exchanges.Side(fragment, keys)))
+                        .get(0);
     }
 
-    /** Hashed twice: the engine's own tables would find the same last bits in all hashes of a bucket. */
     Fragment hash(Fragment fragment, List<Expression> keys, int readers) {
-        if (readers == 1) {
-            return gather(fragment);
-        }
-        NotDistributable.when(keys.stream().anyMatch(Expression::isVolatile), "a random key");
-        return exchange(fragment, "hash(hash(" + Sql.list(keys, Expression::sql) + ")) % " + readers, readers)
-                .spread(Partitioning.byHash(readers, keys));
+        return readers == 1
+                ? gather(fragment)
+                : Exchange.write(this, new Exchanges.Side(fragment, keys), readers)
+                        .readBy(readers);
     }
 
     /** Each row in the task whose number an expression gives. */
     Fragment exchange(Fragment fragment, String reader, int readers) {
+        return readBuckets(writeBuckets(fragment, reader, readers), fragment.fields(), readers);
+    }
+
+    Fragment readBuckets(StoredTable table, List<Field> named, int buckets) {
+        return read(table, first(named.size()), named, buckets);
+    }
+
+    StoredTable writeBuckets(Fragment fragment, String reader, int readers) {
         Fragment sent = withAField(fragment);
         Expression bucket = Expression.around(Sql.cast(reader, "SMALLINT"), List.of());
         Fragment numbered = sent.extend(Map.of(fields.fresh("bucket"), bucket));
-        StoredTable table = add(sent, numbered.sql(), columnsOf(numbered), readers);
-        return read(table, first(fragment.fields().size()), fragment.fields(), readers);
+        return add(sent, numbered.sql(), columnsOf(numbered), readers);
     }
 
     /** Ends a stage whose tasks keep their rows together. */
     public StoredTable store(Fragment fragment) {
         Fragment kept = withAField(fragment);
-        return add(kept, kept.sql(), columnsOf(kept), 0);
+        return storedBefore(fragment).orElseGet(() -> add(kept, kept.sql(), columnsOf(kept), 0));
+    }
+
+    /** The result of a stage, if a fragment does nothing but read it as it is. */
+    private Optional<StoredTable> storedBefore(Fragment fragment) {
+        List<Input.Pick> unchanged = picks(first(fragment.fields().size()), fragment.fields());
+        return fragment.inputs().stream()
+                .filter(input -> input.name().equals(fragment.from())
+                        && input.origin().isStage()
+                        && input.share() == Input.Share.PARTITION
+                        && input.picks().equals(unchanged)
+                        && input.origin().columns().size() == unchanged.size())
+                .map(input -> results.get(input.origin().index()))
+                .filter(table -> table.determinism() == fragment.determinism())
+                .findAny();
+    }
+
+    private static List<Input.Pick> picks(List<Integer> columns, List<Field> named) {
+        return first(named.size()).stream()
+                .map(i -> new Input.Pick(columns.get(i), named.get(i).name()))
+                .toList();
     }
 
     /** The same, with the fields as these columns. */
@@ -173,25 +276,37 @@ public final class Stages {
                 .map(field ->
                         new TableFacts.Statistics((long) Math.min(field.distinct(), fragment.rows()), field.bytes()))
                 .toList();
-        return new StoredTable(
+        StoredTable result = new StoredTable(
                 new Origin(true, all.size() - 1, fragment.partitions(), kept, 0),
                 new TableFacts("the result of a query", kept, estimate.rows(), statistics, buckets == 0, List.of()),
-                mayVary ? Determinism.SAME_ORDER : fragment.determinism());
+                mayVary ? Determinism.SAME_ORDER : fragment.determinism(),
+                fragment.guarantees().mostRows());
+        results.add(result);
+        return result;
     }
 
     private Fragment read(StoredTable table, List<Integer> columns, List<Field> named, int buckets) {
         int readers = buckets == 0 ? table.origin().partitions() : buckets;
-        List<Input.Pick> picks = first(named.size()).stream()
-                .map(i -> new Input.Pick(columns.get(i), named.get(i).name()))
-                .toList();
+        List<Input.Pick> picks = picks(columns, named);
         Input.Share share = buckets == 0 ? Input.Share.PARTITION : Input.Share.BUCKET;
         Input input = new Input("input" + ++inputs, table.origin(), picks, List.of(), share, 0, readers);
         double rows = (double) Math.max(1, table.facts().rows());
         double reread = table.facts().isCheapToRead()
                 ? rows * named.stream().mapToInt(Field::bytes).sum()
                 : Fragment.NOT_REREAD;
+        List<String> fromPaths = input.pathNames();
+        Guarantees guarantees = new Guarantees(
+                Math.max(1, table.mostRows()),
+                named.stream().filter(field -> fromPaths.contains(field.name())).toList());
         return new Fragment(
-                input.name(), named, List.of(input), Partitioning.over(readers), rows, reread, table.determinism());
+                input.name(),
+                named,
+                List.of(input),
+                Partitioning.over(readers),
+                rows,
+                reread,
+                table.determinism(),
+                guarantees);
     }
 
     static List<Integer> first(int count) {

@@ -32,8 +32,11 @@ public final class Dialect {
     }
 
     /** The tree of the engine's own plan for a query: names resolved, casts written out, subqueries turned into joins. */
-    public JsonNode plan(String select) {
-        String sql = ask("EXPLAIN (SQL) " + select, 2).get(0);
+    public String explain(String select) {
+        return ask("EXPLAIN (SQL) " + select, 2).get(0);
+    }
+
+    public JsonNode parse(String sql) {
         // Its printer cuts a text at the first, and the second may stand for bytes that were no text.
         NotDistributable.when(
                 sql.contains("\0") || sql.contains("\uFFFD"), "a text with the character U+0000 or U+FFFD");
