@@ -34,6 +34,7 @@ final class WarmUpCommand implements Callable<Integer> {
                     .result()
                     .toCompletableFuture()
                     .join();
+            WarmUpQuery.run(session, directory);
             Path rows = Files.writeString(directory.resolve("rows.csv"), "key,amount\na,1.5\n");
             Tables.in(session)
                     .sql("select key, sum(amount) from " + Sql.text(rows) + " group by key")

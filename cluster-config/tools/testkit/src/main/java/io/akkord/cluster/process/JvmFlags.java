@@ -19,10 +19,11 @@ public record JvmFlags(List<String> flags) {
     /** Compiles fully: for benchmarks and long work. */
     public static final JvmFlags FULL = new JvmFlags(List.of("-XX:+UseParallelGC", "-Xmx2g"));
 
-    /** The same with the second compiler four times later, as the launcher has it for nodes. */
-    public static final JvmFlags AS_LAUNCHED = FULL.with("-XX:Tier4InvocationThreshold=20000")
-            .with("-XX:Tier4MinInvocationThreshold=2400")
-            .with("-XX:Tier4CompileThreshold=60000");
+    /** The same with higher thresholds for the second compiler, as the launcher has them for nodes. */
+    public static final JvmFlags AS_LAUNCHED = FULL.with("-XX:Tier4InvocationThreshold=200000")
+            .with("-XX:Tier4MinInvocationThreshold=24000")
+            .with("-XX:Tier4CompileThreshold=600000")
+            .with("-XX:Tier4BackEdgeThreshold=400000");
 
     private static final int WARNS_OF_NATIVE_ACCESS = 24;
     private static final Path LARGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage");
