@@ -4,7 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.plan.exchange.Fragment;
 import io.akkord.table.plan.exchange.Join;
+import io.akkord.table.plan.exchange.JoinRewrites;
 import io.akkord.table.plan.exchange.Joins;
+import io.akkord.table.plan.exchange.Series;
 import io.akkord.table.plan.exchange.StoredTable;
 import io.akkord.table.plan.syntax.Expression;
 import io.akkord.table.plan.syntax.Field;
@@ -22,24 +24,28 @@ import java.util.stream.Stream;
 
 /** Goes through the tables and joins of one SELECT, and makes their columns known in its scope. */
 record FromWalk(QueryWalk query, Scope scope) {
-    private static final String MARKER = "__mark_join_marker";
-    private static final int ROWS_OF_A_FUNCTION = 1000;
+    private static final double ROWS_OF_A_FUNCTION = 1000;
 
     /** Those that give the same rows in every task. */
     private static final Set<String> PURE_FUNCTIONS =
             Set.of("range", "generate_series", "unnest", "json_each", "json_tree");
 
     /** @param needed the columns that are named further up */
-    Fragment walk(JsonNode table, Set<JsonNode> needed, boolean needsOrder) {
+    Fragment from(JsonNode select, Set<JsonNode> needed, boolean needsOrder) {
+        JsonNode table = select.path("from_table");
+        return walk(table, needed, needsOrder,
+                select.hasNonNull("sample") ? Map.of() : WindowSyntax.limits(select.path("where_clause"), columns(table)));
+    }
+
+    private Fragment walk(JsonNode table, Set<JsonNode> needed, boolean needsOrder, Map<Integer, Long> limits) {
         NotDistributable.when(table.hasNonNull("sample"), "a sample within a join");
         Fragment all =
                 switch (Trees.type(table)) {
                     case "JOIN" -> join(table, needed);
-                    case "SUBQUERY" -> named(columns(table), subquery(table.at("/subquery/node"), needsOrder));
+                    case "SUBQUERY" -> named(columns(table), subquery(table.at("/subquery/node"), needsOrder, limits));
                     case "BASE_TABLE" -> scan(
-                            table, commonTable(table.path("table_name").asText()), needed);
-                    case "TABLE_FUNCTION" -> query.standIns()
-                            .find(table.path("function"))
+                            table, commonTable(table), needed);
+                    case "TABLE_FUNCTION" -> query.storedTable(table)
                             .map(stored -> scan(table, stored, needed))
                             .orElseGet(() -> function(table));
                     case "EMPTY" -> Fragment.constant(Expression.around("(SELECT true)", List.of()), List.of(), 1);
@@ -62,9 +68,9 @@ record FromWalk(QueryWalk query, Scope scope) {
         return rows;
     }
 
-    private StoredTable commonTable(String name) {
-        return Optional.ofNullable(query.commonTables().get(name))
-                .orElseThrow(() -> new NotDistributable("the table " + name));
+    private StoredTable commonTable(JsonNode table) {
+        return query.storedTable(table)
+                .orElseThrow(() -> new NotDistributable("the table " + table.path("table_name").asText()));
     }
 
     private Fragment scan(JsonNode table, StoredTable stored, Set<JsonNode> needed) {
@@ -82,10 +88,10 @@ record FromWalk(QueryWalk query, Scope scope) {
         return named(read.stream().map(columns::get).toList(), rows);
     }
 
-    private Fragment subquery(JsonNode select, boolean needsOrder) {
+    private Fragment subquery(JsonNode select, boolean needsOrder, Map<Integer, Long> limits) {
         JsonNode values = select.at("/from_table/values");
         if (values.isEmpty()) {
-            return query.walk(select, needsOrder);
+            return query.walk(select, needsOrder, limits);
         }
         List<List<Expression>> rows =
                 Trees.elements(values).map(scope::expressions).toList();
@@ -101,12 +107,21 @@ record FromWalk(QueryWalk query, Scope scope) {
         String ordinality = table.path("with_ordinality").asText().equals("WITH_ORDINALITY") ? " WITH ORDINALITY" : "";
         boolean mayVary = call.isVolatile() || !PURE_FUNCTIONS.contains(Trees.function(table.path("function")));
         List<JsonNode> columns = columns(table);
-        return named(
-                columns,
-                Fragment.constant(
+        List<Field> fields = fresh(columns.size());
+        Optional<Series> series = series(table);
+        return named(columns, series.filter(each -> each.tasks(query.stages()) > 1)
+                .map(each -> each.spread(fields, query.stages()))
+                .orElseGet(() -> Fragment.constant(
                         new Expression(call.sql() + ordinality, call.fields(), mayVary),
-                        fresh(columns.size()),
-                        ROWS_OF_A_FUNCTION));
+                        fields,
+                        series.map(each -> (double) each.count()).orElse(ROWS_OF_A_FUNCTION))));
+    }
+
+    Optional<Series> series(JsonNode table) {
+        JsonNode call = table.path("function");
+        return Series.FUNCTIONS.contains(Trees.function(call)) && Trees.columns(List.of(call)).isEmpty()
+                ? Series.of(Trees.function(call), scope.expressions(Trees.arguments(call)), query.dialect())
+                : Optional.empty();
     }
 
     private List<Field> fresh(int count) {
@@ -120,18 +135,35 @@ record FromWalk(QueryWalk query, Scope scope) {
         Set<JsonNode> needed = Trees.columns(List.of(join.path("condition")));
         needed.addAll(arguments);
         needed.addAll(neededAbove);
-        Fragment left = walk(join.path("left"), needed, true);
-        Fragment right = walk(join.path("right"), needed, true);
+        Fragment left = walk(join.path("left"), needed, true, Map.of());
+        Fragment right = walk(join.path("right"), needed, true, Map.of());
         Join how = how(join, left, right);
-        Fragment joined = scope.fields(arguments).isEmpty()
-                ? new Joins(query.stages()).join(left, right, how)
-                : Joins.lateral(left, right, how);
-        if (how.kind() != Join.Kind.MARK) {
-            return joined;
+        boolean isLateral = !scope.fields(arguments).isEmpty();
+        JoinRewrites rewrites = new JoinRewrites(query.stages());
+        if (how.kind() == Join.Kind.MARK) {
+            Field mark = query.stages().fields().fresh("found");
+            scope.define(Trees.column(JoinRewrites.MARKER), mark);
+            return isLateral
+                    ? Joins.marked(Joins.lateral(left, right, how), JoinRewrites.MARKER, mark)
+                    : rewrites.mark(left, right, how, mark);
         }
-        Field mark = query.stages().fields().fresh("found");
-        scope.define(Trees.column(MARKER), mark);
-        return Joins.marked(joined, MARKER, mark);
+        if (isLateral) {
+            return Joins.lateral(left, right, how);
+        }
+        Optional<JoinRewrites.Inequality> asOf = how.isAsOf() ? inequality(join.path("condition"), left, right) : Optional.empty();
+        return asOf.map(by -> rewrites.asOf(left, right, how, by)).orElseGet(() -> new Joins(query.stages()).join(left, right, how));
+    }
+
+    private Optional<JoinRewrites.Inequality> inequality(JsonNode term, Fragment left, Fragment right) {
+        boolean isGreater = Trees.type(term).startsWith("COMPARE_GREATERTHAN");
+        if (!isGreater && !Trees.type(term).startsWith("COMPARE_LESSTHAN")) {
+            return Optional.empty();
+        }
+        Expression one = scope.expression(term.path("left"));
+        Expression other = scope.expression(term.path("right"));
+        return Stream.of(new JoinRewrites.Inequality(one, other, isGreater), new JoinRewrites.Inequality(other, one, !isGreater))
+                .filter(by -> isOf(by.left(), left) && isOf(by.right(), right))
+                .findFirst();
     }
 
     private Join how(JsonNode join, Fragment left, Fragment right) {

@@ -55,11 +55,11 @@ final class Modifiers {
                         || !orders.isEmpty()
                         || !limit.path("limit_type").asText().equals("ROW_COUNT")
                 ? Optional.empty()
-                : number(limit.path("limit")).flatMap(count -> offset().map(offset -> offset + count));
+                : Trees.number(limit.path("limit")).flatMap(count -> offset().map(offset -> offset + count));
     }
 
     private Optional<Long> offset() {
-        return limit.hasNonNull("offset") ? number(limit.get("offset")) : Optional.of(0L);
+        return limit.hasNonNull("offset") ? Trees.number(limit.get("offset")) : Optional.of(0L);
     }
 
     Fragment apply(Fragment input, List<Expression> columns, boolean needsOrder) {
@@ -95,15 +95,19 @@ final class Modifiers {
 
     private static SortKey sortKey(JsonNode order, Field field) {
         NotDistributable.when(Trees.is(order.path("expression"), "CONSTANT"), "an order by the number of a column");
+        return sortKey(order, Expression.of(field));
+    }
+
+    static SortKey sortKey(JsonNode order, Expression value) {
         return new SortKey(
-                field,
+                value,
                 Trees.type(order).equals("DESCENDING"),
                 order.path("null_order").asText().endsWith("FIRST"));
     }
 
     private Fragment limit(Fragment input, List<SortKey> order) {
         boolean inPercent = !limit.path("limit_type").asText().equals("ROW_COUNT");
-        Optional<Long> count = number(limit.path("limit"));
+        Optional<Long> count = Trees.number(limit.path("limit"));
         Optional<Long> offset = offset();
         return count.isPresent() && offset.isPresent() && !inPercent
                 ? new Sorts(stages).top(input, order, count.get(), offset.get())
@@ -114,11 +118,5 @@ final class Modifiers {
         return limit.hasNonNull(word)
                 ? word + " (" + scope.expression(limit.get(word)).sql() + ")"
                 : "";
-    }
-
-    private static Optional<Long> number(JsonNode expression) {
-        return Trees.constant(expression)
-                .filter(text -> text.matches("\\d{1,18}"))
-                .map(Long::valueOf);
     }
 }

@@ -1,5 +1,6 @@
 package io.akkord.table.plan;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.akkord.table.engine.Binding;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
@@ -154,7 +155,7 @@ public final class Planner {
                 given,
                 rows -> stages.store(
                         new Verbatim(stages.fields())
-                                .onEachPartition(each.sql(), made, new Verbatim.Named("input", given, rows)),
+                                .onEachPartition(each.sql(), made, Verbatim.Named.of("input", given, rows)),
                         made));
     }
 
@@ -162,16 +163,19 @@ public final class Planner {
     private StoredTable distribute(Text text, List<Column> columns, Function<Fragment, StoredTable> end) {
         int before = stages.all().size();
         try {
-            return end.apply(new QueryWalk(dialect, stages, standIns, scans, Map.of())
-                    .walk(dialect.plan(withStandIns(text)), true));
+            JsonNode plan = dialect.plan(withStandIns(text));
+            Fallbacks fallbacks = new Fallbacks(plan, dialect);
+            StoredTable result = end.apply(new QueryWalk(dialect, stages, standIns, scans, fallbacks, Map.of()).walk(plan, true));
+            remarks.addAll(fallbacks.remarks());
+            return result;
         } catch (NotDistributable cause) {
             stages.keepFirst(before);
-            remarks.add("stage " + (before + 1) + " is one task, as the query has " + cause.getMessage());
+            remarks.add(Fallbacks.remark(before + 1, cause.getMessage()));
             text.tables().values().forEach(table -> scans.add(table.origin(), Map.of()));
             List<Verbatim.Named> inputs = new ArrayList<>();
             text.tables()
                     .forEach((name, table) ->
-                            inputs.add(new Verbatim.Named(name, table.facts().columns(), stages.scan(table))));
+                            inputs.add(Verbatim.Named.of(name, table.facts().columns(), stages.scan(table))));
             return end.apply(new Verbatim(stages.fields()).inOneTask(text.sql(), columns, inputs));
         }
     }

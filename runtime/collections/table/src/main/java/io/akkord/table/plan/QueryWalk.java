@@ -9,35 +9,66 @@ import io.akkord.table.plan.syntax.Dialect;
 import io.akkord.table.plan.syntax.NotDistributable;
 import io.akkord.table.plan.syntax.Trees;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Goes through the engine's plan, which is written as a query, from its tables up. What it does not know is {@link NotDistributable}. */
+/** Goes through the engine's plan, which is written as a query, from its tables up. What it does not know is left to {@link Fallbacks}. */
 record QueryWalk(
-        Dialect dialect, Stages stages, StandIns standIns, Scans scans, Map<String, StoredTable> commonTables) {
+        Dialect dialect, Stages stages, StandIns standIns, Scans scans, Fallbacks fallbacks, Map<String, CommonTable> commonTables) {
+    /** An entry of a WITH clause that has been planned. */
+    record CommonTable(StoredTable rows, List<String> columns) {}
+
     /**
      * The fragment whose fields are the columns of a query.
      *
      * @param needsOrder false if its rows will be sorted anew, or only counted
      */
     Fragment walk(JsonNode query, boolean needsOrder) {
+        return walk(query, needsOrder, Map.of());
+    }
+
+    /** @param limits for some columns, by their places, the greatest value that the reader keeps */
+    Fragment walk(JsonNode query, boolean needsOrder, Map<Integer, Long> limits) {
+        return fallbacks.plan(this, query, () -> spread(query, needsOrder, limits));
+    }
+
+    /** Returns the rows that a node stands for, if it is a table of the query or an entry of WITH that has been planned. */
+    Optional<StoredTable> storedTable(JsonNode node) {
+        return Trees.type(node).equals("TABLE_FUNCTION") ? standIns.find(node.path("function")) : commonTable(node).map(CommonTable::rows);
+    }
+
+    private Optional<CommonTable> commonTable(JsonNode node) {
+        return Optional.ofNullable(commonTables.get(node.path("table_name").asText()));
+    }
+
+    List<String> columnNames(JsonNode table) {
+        List<String> own = texts(table.path("column_name_alias"));
+        return own.isEmpty() ? commonTable(table).map(CommonTable::columns).orElse(own) : own;
+    }
+
+    private static List<String> texts(JsonNode list) {
+        return Trees.elements(list).map(JsonNode::asText).toList();
+    }
+
+    private Fragment spread(JsonNode query, boolean needsOrder, Map<Integer, Long> limits) {
         QueryWalk inside = this;
         for (JsonNode entry : query.at("/cte_map/map")) {
-            inside = inside.withCommonTable(entry.path("key").asText(), entry.at("/value/query_node"));
+            inside = inside.withCommonTable(entry.path("key").asText(), entry.path("value"));
         }
         return switch (Trees.type(query)) {
-            case "SELECT_NODE" -> new SelectWalk(inside, query).walk(needsOrder);
+            case "SELECT_NODE" -> new SelectWalk(inside, query).walk(needsOrder, limits);
             case "SET_OPERATION_NODE" -> inside.setOperation(query);
-            case "RECURSIVE_CTE_NODE" -> throw new NotDistributable("a recursion");
             default -> throw new NotDistributable(Trees.type(query));
         };
     }
 
     /** The engine has left only those that should be computed once. */
-    private QueryWalk withCommonTable(String name, JsonNode query) {
-        Map<String, StoredTable> more = new HashMap<>(commonTables);
-        more.put(name, stages.store(walk(query, true)));
-        return new QueryWalk(dialect, stages, standIns, scans, more);
+    private QueryWalk withCommonTable(String name, JsonNode entry) {
+        Map<String, CommonTable> more = new HashMap<>(commonTables);
+        more.put(name, new CommonTable(stages.store(walk(entry.path("query_node"), true)), texts(entry.path("aliases"))));
+        return new QueryWalk(dialect, stages, standIns, scans, fallbacks, more);
     }
 
     private Fragment setOperation(JsonNode query) {

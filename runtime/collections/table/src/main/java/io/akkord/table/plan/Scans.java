@@ -2,6 +2,7 @@ package io.akkord.table.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.akkord.table.internal.scan.Pushdown;
+import io.akkord.table.plan.syntax.Collations;
 import io.akkord.table.plan.syntax.Dialect;
 import io.akkord.table.plan.syntax.Field;
 import io.akkord.table.plan.syntax.NotDistributable;
@@ -35,7 +36,9 @@ final class Scans {
 
         void where(JsonNode condition, Dialect dialect, Scope scope) {
             for (JsonNode term : Trees.conjuncts(condition)) {
-                terms.add(() -> new Filters(dialect, scope, columns).term(term));
+                if (!Collations.occurIn(term)) {
+                    terms.add(() -> new Filters(dialect, scope, columns).term(term));
+                }
                 mayDropRows();
             }
         }

@@ -6,14 +6,15 @@ import io.akkord.table.plan.exchange.Aggregations;
 import io.akkord.table.plan.exchange.Fields;
 import io.akkord.table.plan.exchange.Fragment;
 import io.akkord.table.plan.exchange.Grouping;
-import io.akkord.table.plan.exchange.Sorts;
-import io.akkord.table.plan.syntax.Expression;
+import io.akkord.table.plan.exchange.Sample;
+import io.akkord.table.plan.exchange.WindowCall;
+import io.akkord.table.plan.exchange.Windows;
 import io.akkord.table.plan.syntax.Field;
 import io.akkord.table.plan.syntax.NotDistributable;
 import io.akkord.table.plan.syntax.Scope;
 import io.akkord.table.plan.syntax.Trees;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,7 +42,8 @@ final class SelectWalk {
                 .toList();
     }
 
-    Fragment walk(boolean needsOrder) {
+    /** @param limits for some columns, by their places, the greatest value that the reader keeps */
+    Fragment walk(boolean needsOrder, Map<Integer, Long> limits) {
         Set<JsonNode> calls = Trees.find(upper, query.dialect()::isAggregate);
         Set<JsonNode> windows = Trees.find(upper, node -> Trees.is(node, "WINDOW"));
         Modifiers modifiers = new Modifiers(select.path("modifiers"), scope, query.stages());
@@ -55,14 +57,14 @@ final class SelectWalk {
         needed.addAll(Trees.columns(List.of(select.path("where_clause"), select.path("group_expressions"))));
 
         Fragment rows = filter(
-                sample(new FromWalk(query, scope).walk(select.path("from_table"), needed, readsOrder)), "where_clause");
+                sample(new FromWalk(query, scope).from(select, needed, readsOrder)), "where_clause");
         query.scans()
                 .behind(select.path("from_table"))
                 .filter(use -> !select.hasNonNull("sample"))
                 .ifPresent(use -> pushDown(use, groups || !windows.isEmpty(), modifiers));
         Fragment grouped = filter(groups ? group(rows, calls) : rows, "having");
         return modifiers.apply(
-                filter(windows(grouped, windows), "qualify"),
+                filter(windows(grouped, windows, limits), "qualify"),
                 scope.expressions(select.path("select_list")),
                 needsOrder);
     }
@@ -84,7 +86,7 @@ final class SelectWalk {
     private Fragment filter(Fragment input, String clause) {
         JsonNode condition = select.path(clause);
         return condition.isObject()
-                ? skipFiles(input, condition).where(scope.expression(condition), Selectivity.of(condition, scope))
+                ? skipFiles(input, condition).where(scope.condition(condition), Selectivity.of(condition, scope))
                 : input;
     }
 
@@ -92,26 +94,22 @@ final class SelectWalk {
         List<Field> known = input.pathFields();
         return known.isEmpty()
                 ? input
-                : input.skippingFiles(scope.expressions(Trees.conjuncts(condition)).stream()
+                : input.skippingFiles(Trees.conjuncts(condition).stream().map(scope::condition)
                         .filter(term -> !term.isVolatile() && known.containsAll(term.fields()))
                         .toList());
     }
 
-    /** With a seed, each partition would give the rows at the same places. */
     private Fragment sample(Fragment input) {
         JsonNode sample = select.path("sample");
         if (!sample.isObject()) {
             return input;
         }
-        JsonNode size = sample.at("/sample_size/value");
-        String method = sample.path("method").asText();
-        boolean inPercent = sample.path("is_percentage").asBoolean();
-        long seed = sample.path("seed").asLong();
-        String clause = "USING SAMPLE " + method + "(" + size.asText() + (inPercent ? " PERCENT)" : " ROWS)")
-                + (seed < 0 ? "" : " REPEATABLE (" + seed + ")");
-        return inPercent && seed < 0 && !method.equals("Reservoir")
-                ? Sorts.thinOut(input, clause, size.asDouble() / 100)
-                : new Sorts(query.stages()).choose(input, List.of(), clause);
+        return new Sample(
+                        sample.path("method").asText(),
+                        sample.at("/sample_size/value").asText(),
+                        sample.path("is_percentage").asBoolean(),
+                        sample.path("seed").asLong())
+                .of(input, query.stages());
     }
 
     private Fragment group(Fragment input, Set<JsonNode> calls) {
@@ -135,6 +133,7 @@ final class SelectWalk {
         Aggregate aggregate = new Aggregate(
                 function,
                 scope.expressions(Trees.arguments(call)),
+                scope.condition(call.path("filter")),
                 call.path("distinct").asBoolean(),
                 !call.at("/order_bys/orders").isEmpty(),
                 scope.expression(call),
@@ -143,21 +142,18 @@ final class SelectWalk {
         return aggregate;
     }
 
-    /** Those with the fewest keys first: rows that have met for them often have for the others too. */
-    private Fragment windows(Fragment input, Set<JsonNode> windows) {
-        Map<List<Expression>, Map<Field, Expression>> byKeys = new LinkedHashMap<>();
-        for (JsonNode window : windows.stream()
-                .sorted(Comparator.comparingInt(each -> each.path("partitions").size()))
-                .toList()) {
+    private Fragment windows(Fragment input, Set<JsonNode> windows, Map<Integer, Long> limits) {
+        List<WindowCall> calls = new ArrayList<>();
+        for (JsonNode window : windows) {
             Field result = fields.fresh(window.path("function_name").asText());
-            byKeys.computeIfAbsent(scope.expressions(window.path("partitions")), any -> new LinkedHashMap<>())
-                    .put(result, scope.expression(window));
+            calls.add(WindowSyntax.call(window, scope, result));
             scope.define(window, result);
         }
-        Fragment rows = input;
-        for (Map.Entry<List<Expression>, Map<Field, Expression>> same : byKeys.entrySet()) {
-            rows = aggregations.windows(rows, same.getKey(), same.getValue());
+        Map<Field, Long> limited = new HashMap<>();
+        if (select.path("modifiers").isEmpty()) {
+            limits.forEach((column, limit) ->
+                    scope.lookUp(select.path("select_list").path(column)).ifPresent(field -> limited.put(field, limit)));
         }
-        return rows;
+        return new Windows(query.stages()).extend(input, calls, limited);
     }
 }

@@ -31,9 +31,7 @@ class DialectTest {
 
     @TestFactory
     Stream<DynamicTest> eachConstructGivesTheRowsOfPlainDuckDb() throws IOException {
-        return text("dialect.sql")
-                .lines()
-                .filter(line -> !line.isBlank() && !line.startsWith("--"))
+        return queries("dialect.sql")
                 .map(sql -> DynamicTest.dynamicTest(sql, () -> compare(sql, !sql.contains("-- any order"))));
     }
 
@@ -54,6 +52,10 @@ class DialectTest {
             String plan = oracle.compare(sql, layout, inOrder);
             assertThat(plan.contains("is one task")).as("%s%n%s", sql, plan).isEqualTo(sql.contains("-- one task"));
         }
+    }
+
+    static Stream<String> queries(String resource) throws IOException {
+        return text(resource).lines().filter(line -> !line.isBlank() && !line.startsWith("--"));
     }
 
     private static String text(String resource) throws IOException {

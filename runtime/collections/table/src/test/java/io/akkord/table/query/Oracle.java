@@ -65,6 +65,7 @@ final class Oracle implements AutoCloseable {
     private final Session session = new InlineSession();
     private final List<String> names = new ArrayList<>();
     private final Map<List<Object>, Relation> relations = new HashMap<>();
+    private final Map<String, List<TableFacts.Statistics>> statistics = new HashMap<>();
     private final Map<String, Answer> answers = new HashMap<>();
 
     Oracle() throws Exception {
@@ -74,6 +75,14 @@ final class Oracle implements AutoCloseable {
     void add(String name, String select) throws SQLException {
         plain.execute("CREATE TEMP TABLE " + name + " AS " + select);
         names.add(name);
+    }
+
+    /** The planner is told how many distinct values each column has, as it is of a Parquet file. */
+    void addWithStatistics(String name, String select) throws SQLException {
+        add(name, select);
+        statistics.put(name, plain.query(
+                "UNPIVOT (SELECT count(DISTINCT COLUMNS(*)) FROM " + name + ") ON COLUMNS(*)",
+                row -> new TableFacts.Statistics(row.getLong(2), Long.BYTES)));
     }
 
     void addTpch(double scale) throws Exception {
@@ -174,7 +183,7 @@ final class Oracle implements AutoCloseable {
                     name,
                     columns,
                     layout.rows() == 0 ? rows : layout.rows(),
-                    List.of(),
+                    statistics.getOrDefault(name, List.of()),
                     layout.isCheapToRead(),
                     List.of());
             relations.put(key, new Relation.Computed(facts, partitions));

@@ -6,100 +6,132 @@ import io.akkord.table.plan.syntax.Field;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * A call of an aggregate function.
  *
  * @param function its name; empty for GROUPING
+ * @param filter the condition of its FILTER clause, or {@link Expression#TRUE}
  * @param isOrdered whether it has an ORDER BY of its own
  * @param result stands for its value
  */
 public record Aggregate(
         String function,
         List<Expression> arguments,
+        Expression filter,
         boolean isDistinct,
         boolean isOrdered,
         Expression call,
         Field result) {
-    /** They give the same for a value that comes twice, and for their own results. */
-    private static final Set<String> IDEMPOTENT = Set.of("min", "max", "bool_and", "bool_or", "bit_and", "bit_or");
+    /** Functions whose partial results are merged in the same way. */
+    enum Family {
+        GROUPING(""),
+        COUNT("count count_star regr_count"),
+        SUM("sum count_if countif"),
+        /** They give the same for a value that comes twice, and for their own results. */
+        IDEMPOTENT("min max bool_and bool_or bit_and bit_or"),
+        /** They merge their own results. */
+        ASSOCIATIVE("bit_xor product any_value"),
+        POSITIONAL("first arbitrary last"),
+        ARG_EXTREME("arg_min argmin min_by arg_min_null arg_min_nulls_last"
+                + " arg_max argmax max_by arg_max_null arg_max_nulls_last"),
+        /** The engine exports their states, which are small, and combines them as it does those of its own threads. */
+        STATE("avg mean favg fsum kahan_sum sumkahan stddev stddev_samp stddev_pop variance var_samp var_pop sem"
+                + " skewness kurtosis kurtosis_pop corr covar_pop covar_samp regr_avgx regr_avgy regr_intercept"
+                + " regr_r2 regr_slope regr_sxx regr_sxy regr_syy approx_count_distinct decimal_average"),
+        /** The same, with a constant as the second argument. */
+        SKETCH("approx_quantile approx_top_k"),
+        QUANTILE("median quantile quantile_cont quantile_disc mad"),
+        OTHER("list string_agg");
 
-    private static final Set<String> COUNTS = Set.of("count", "count_star");
-    private static final Set<String> SUMS = Set.of("sum", "count_if", "countif");
+        private final Set<String> functions;
 
-    /** The engine gives their states, which are small, and combines them as it does those of its own threads. */
-    private static final Set<String> BY_STATE = Set.of(
-            "avg",
-            "mean",
-            "stddev",
-            "stddev_samp",
-            "stddev_pop",
-            "variance",
-            "var_samp",
-            "var_pop",
-            "sem",
-            "corr",
-            "covar_pop",
-            "covar_samp",
-            "approx_count_distinct");
+        Family(String functions) {
+            this.functions = Set.of(functions.split(" "));
+        }
+    }
 
     /** Exact for all but floating-point numbers. */
     private static final Set<String> ADDING = Set.of("sum", "avg", "mean");
 
-    private static final Set<String> QUANTILES = Set.of("median", "quantile", "quantile_cont", "quantile_disc", "mad");
+    /** Returns a call without DISTINCT and ORDER BY. */
+    static Aggregate of(String function, List<Expression> arguments, Expression filter, Field result) {
+        return new Aggregate(
+                function, arguments, filter, false, false, written(function, "", arguments, filter), result);
+    }
+
+    /** @param quantifier {@code "DISTINCT "} or nothing */
+    static Expression written(String function, String quantifier, List<Expression> arguments, Expression filter) {
+        String call = function + "(" + quantifier + Sql.list(arguments, Expression::sql) + ")";
+        return Expression.around(
+                filter.equals(Expression.TRUE) ? call : call + " FILTER (" + filter.sql() + ")",
+                Stream.concat(arguments.stream(), Stream.of(filter)).toList());
+    }
+
+    Family family() {
+        return Stream.of(Family.values())
+                .filter(family -> family.functions.contains(function))
+                .findFirst()
+                .orElse(Family.OTHER);
+    }
 
     boolean isGrouping() {
         return function.isEmpty();
     }
 
-    private boolean isIdempotent() {
-        return IDEMPOTENT.contains(function) && arguments.size() == 1;
+    boolean isIdempotent() {
+        return family() == Family.IDEMPOTENT && arguments.size() == 1;
     }
 
     boolean ignoresDuplicates() {
         return !call.isVolatile() && (isDistinct || isIdempotent() || isGrouping());
     }
 
-    /** Whether its value follows from its values for parts of a group; with DISTINCT, for parts that have no argument in common. */
+    /** Whether its value follows from partial results for any parts of a group, given in their order. */
     boolean hasParts() {
-        return !isOrdered
-                && (isGrouping()
-                        || isIdempotent()
-                        || COUNTS.contains(function)
-                        || SUMS.contains(function)
-                        || (BY_STATE.contains(function) && !isDistinct));
+        return !isOrdered && (!isDistinct || isIdempotent()) && hasMerge();
+    }
+
+    /** Whether it has DISTINCT, and its value follows from partial results for disjoint sets of arguments. */
+    boolean hasPartsByValue() {
+        return isDistinct && !isIdempotent() && arguments.size() == 1 && hasMerge() && !dependsOnOrder();
+    }
+
+    private boolean hasMerge() {
+        return switch (family()) {
+            case QUANTILE, OTHER -> false;
+            case POSITIONAL, ARG_EXTREME, IDEMPOTENT, SKETCH -> isIdempotent() || (!call.isVolatile() && hasConstantOption());
+            default -> true;
+        };
+    }
+
+    /** Whether an argument such as the length of the resulting list is the same for all rows. */
+    private boolean hasConstantOption() {
+        int values = family() == Family.ARG_EXTREME ? 2 : 1;
+        return arguments.stream().skip(values).allMatch(option -> option.fields().isEmpty());
     }
 
     boolean dependsOnOrder() {
-        return !hasParts() && !QUANTILES.contains(function);
+        return switch (family()) {
+            case QUANTILE -> false;
+            case POSITIONAL, ARG_EXTREME, SKETCH, OTHER -> true;
+            default -> isOrdered || function.equals("any_value");
+        };
     }
 
     /** Whether its last digits depend on the order in which its rows are added. */
     boolean rounds(Supplier<List<String>> argumentTypes) {
         return ADDING.contains(function)
                 ? Set.of("DOUBLE", "FLOAT").containsAll(argumentTypes.get())
-                : (BY_STATE.contains(function) && !isCount());
+                : (function.equals("product") || (family() == Family.STATE && !isCount()));
     }
 
-    private boolean isCount() {
-        return COUNTS.contains(function) || function.equals("approx_count_distinct");
+    boolean isCount() {
+        return family() == Family.COUNT || function.equals("approx_count_distinct");
     }
 
-    /** What is kept of a part of a group. */
-    Expression partial() {
-        return BY_STATE.contains(function)
-                ? Expression.around("struct_concat(" + call.sql() + " EXPORT_STATE)", List.of(call))
-                : call;
-    }
-
-    /** Its value, from what was kept of the parts. */
-    Expression merging(Field partial, Supplier<List<String>> argumentTypes) {
-        String merged = (isIdempotent() ? function : "sum") + "(" + partial.sql() + ")";
-        if (BY_STATE.contains(function)) {
-            merged = "finalize(combine_aggr(to_aggregate_state(%s, %s, [%s])))"
-                    .formatted(partial.sql(), Sql.text(function), Sql.list(argumentTypes.get(), Sql::text));
-        }
-        return new Expression(
-                isCount() ? Sql.cast("coalesce(" + merged + ", 0)", "BIGINT") : merged, List.of(partial), false);
+    boolean needsAllRows() {
+        return !hasParts() && !hasPartsByValue();
     }
 }

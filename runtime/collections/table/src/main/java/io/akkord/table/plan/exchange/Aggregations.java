@@ -8,10 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Groups and windows. Wherever it can be, each partition is reduced before its rows travel, so a key with most rows costs no more than another. */
+/** Plans groupings. Wherever it can be, each partition is reduced before its rows travel, so a key with most rows costs no more than another. */
 public final class Aggregations {
     /** With fewer groups than this, too few tasks would have work if each group went to one. */
-    private static final int MANY_GROUPS = 100;
+    static final int MANY_GROUPS = 100;
+
+    /** From so many rows of a group in each partition on, reducing them is worth a second exchange. */
+    private static final int MANY_ROWS = 10;
 
     private final Stages stages;
 
@@ -25,7 +28,7 @@ public final class Aggregations {
      */
     public Fragment aggregate(Fragment input, Grouping grouping, List<Aggregate> calls) {
         Fragment groups = grouped(input, grouping, calls);
-        return calls.stream().anyMatch(call -> call.rounds(() -> stages.types(input, call.arguments())))
+        return calls.stream().anyMatch(call -> call.dependsOnOrder() || call.rounds(() -> stages.types(input, call.arguments())))
                 ? groups.byPartition(Determinism.NONE)
                 : groups;
     }
@@ -34,62 +37,69 @@ public final class Aggregations {
         if (input.spread().keepsTogether(grouping.common())) {
             return whole(input, grouping, calls);
         }
-        List<Expression> keys = Expression.of(grouping.keys());
-        boolean haveParts = calls.stream().allMatch(Aggregate::hasParts);
-        List<Expression> distinct = calls.stream()
-                .filter(Aggregate::isDistinct)
-                .flatMap(call -> call.arguments().stream())
-                .distinct()
-                .toList();
-        if (haveParts && distinct.isEmpty()) {
+        boolean hasSets = grouping.sets().size() > 1;
+        // Larger sets are merged from the smallest groups, which loses the order of the rows.
+        boolean haveParts = calls.stream().allMatch(call -> call.hasParts() && !(hasSets && call.dependsOnOrder()));
+        if (haveParts && !hasSets) {
             return inParts(input, grouping, calls);
         }
-        Fragment needed = input.keep(
-                Expression.fieldsOf(Stream.concat(keys.stream(), calls.stream().map(Aggregate::call))
-                        .toList()));
-        Fragment fewer = calls.stream().allMatch(Aggregate::ignoresDuplicates)
-                        && !needed.fields().isEmpty()
-                ? group(needed, Grouping.by(needed.fields()), Map.of())
-                        .expecting(rowsOfParts(needed, Expression.of(needed.fields())))
+        Fragment needed = narrowed(input, grouping, calls);
+        Fragment fewer = calls.stream().allMatch(Aggregate::ignoresDuplicates) && !needed.fields().isEmpty()
+                ? reduce(needed, Grouping.by(needed.fields()), Map.of())
                 : needed;
-        return haveParts && distinct.size() == 1 && grouping.sets().size() == 1 && input.distinct(keys) < MANY_GROUPS
-                ? inParts(stages.colocate(fewer, distinct), grouping, calls)
-                : whole(stages.colocate(fewer, grouping.common()), grouping, calls);
+        Fragment travelling = haveParts ? needed.expecting(rowsOfParts(input, Expression.of(grouping.keys()))) : fewer;
+        if (Ranges.count(stages, travelling) > 1
+                && BranchedAggregation.supports(grouping, calls)
+                && gainsByBranches(travelling, grouping, calls)) {
+            return new BranchedAggregation(stages, needed, grouping).aggregate(calls);
+        }
+        return haveParts ? inParts(input, grouping, calls) : whole(stages.colocate(fewer, grouping.common()), grouping, calls);
+    }
+
+    /** Not if the groups are many and small, or if calls without parts make all columns travel anyway. */
+    private static boolean gainsByBranches(Fragment rows, Grouping grouping, List<Aggregate> calls) {
+        List<Aggregate> undivided = calls.stream().filter(Aggregate::needsAllRows).toList();
+        double groups = rows.distinct(grouping.common());
+        return (groups < MANY_GROUPS || groups * rows.partitions() * MANY_ROWS <= rows.rows())
+                && (undivided.isEmpty() || !narrowed(rows, grouping, undivided).fields().containsAll(rows.fields()));
+    }
+
+    /** Keeps the keys and the fields that the calls read. */
+    static Fragment narrowed(Fragment input, Grouping grouping, List<Aggregate> calls) {
+        return input.keep(Expression.fieldsOf(
+                Stream.concat(Expression.of(grouping.keys()).stream(), calls.stream().map(Aggregate::call)).toList()));
+    }
+
+    static Map<Field, Expression> unsplit(List<Aggregate> calls) {
+        Map<Field, Expression> values = new LinkedHashMap<>();
+        calls.forEach(call -> values.put(call.result(), call.call()));
+        return values;
     }
 
     private Fragment whole(Fragment input, Grouping grouping, List<Aggregate> calls) {
-        Map<Field, Expression> values = new LinkedHashMap<>();
-        calls.forEach(call -> values.put(call.result(), call.call()));
-        Fragment groups = group(input, grouping, values);
-        return calls.stream().anyMatch(Aggregate::dependsOnOrder) ? groups.byOrder() : groups;
+        return group(input, grouping, unsplit(calls));
     }
 
     private Fragment inParts(Fragment input, Grouping grouping, List<Aggregate> calls) {
-        Map<Field, Expression> partials = new LinkedHashMap<>();
-        Map<Field, Expression> merges = new LinkedHashMap<>();
-        for (Aggregate call : calls) {
-            if (call.isGrouping()) {
-                merges.put(call.result(), call.call());
-            } else {
-                Field partial = stages.fields().fresh(call.function());
-                partials.put(partial, call.partial());
-                merges.put(call.result(), call.merging(partial, () -> stages.types(input, call.arguments())));
-            }
-        }
-        Fragment parts = group(input, Grouping.by(grouping.keys()), partials)
-                .expecting(rowsOfParts(input, Expression.of(grouping.keys())));
+        Partials partials = new Partials(stages, input);
+        Map<Field, Expression> merges = partials.merges(calls);
+        Fragment parts = reduce(input, Grouping.by(grouping.keys()), partials.parts());
         return group(stages.colocate(parts, grouping.common()), grouping, merges);
     }
 
-    private Fragment group(Fragment input, Grouping grouping, Map<Field, Expression> calls) {
+    /** Groups each partition by itself, where a group may occur in all of them. */
+    Fragment reduce(Fragment input, Grouping grouping, Map<Field, Expression> calls) {
+        return group(input, grouping, calls)
+                .expecting(grouping.sets().stream().mapToDouble(set -> rowsOfParts(input, Expression.of(set))).sum());
+    }
+
+    Fragment group(Fragment input, Grouping grouping, Map<Field, Expression> calls) {
         Map<Field, Expression> values = Fragment.followed(grouping.keys(), calls);
         if (values.isEmpty()) {
             values.put(stages.fields().fresh("count"), Expression.around("count(*)", List.of()));
         }
         Fragment groups = input.select(values, grouping.sql())
-                .expecting(grouping.sets().stream()
-                        .mapToDouble(set -> input.distinct(Expression.of(set)))
-                        .sum())
+                .expecting(grouping.groups(input))
                 .byPartition(Determinism.SAME_ROWS);
         return grouping.sets().size() == 1 && !grouping.keys().isEmpty()
                 ? groups
@@ -113,11 +123,6 @@ public final class Aggregations {
                         order.isEmpty() ? "" : "\n" + SortKey.clause(order));
         boolean choosesNothing = keys.containsAll(Expression.of(input.fields()));
         return input.reading(select).byPartition(choosesNothing ? Determinism.SAME_ROWS : Determinism.NONE);
-    }
-
-    /** Further fields, from windows that have these keys behind PARTITION BY. */
-    public Fragment windows(Fragment input, List<Expression> keys, Map<Field, Expression> windows) {
-        return stages.colocate(input, keys).extend(windows).byPartition(Determinism.NONE);
     }
 
     /** Each partition may have each key. */

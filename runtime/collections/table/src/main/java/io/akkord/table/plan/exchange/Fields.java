@@ -17,7 +17,11 @@ public final class Fields {
 
     /** One of which nothing is known. */
     public Field fresh(String label) {
-        return new Field(label, ++made, Double.MAX_VALUE, USUAL_BYTES);
+        return fresh(label, Double.MAX_VALUE);
+    }
+
+    Field fresh(String label, double distinct) {
+        return new Field(label, ++made, distinct, USUAL_BYTES);
     }
 
     /** One for the value of an expression. */

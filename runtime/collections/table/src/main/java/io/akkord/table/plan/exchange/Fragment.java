@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /**
  * A part of a query that needs no exchange: what each task of a stage does, as far as it is planned.
@@ -121,6 +122,18 @@ public record Fragment(
         return select(followed(fields, more), "");
     }
 
+    /** Adds the fields of another fragment, of which each task has one row. That keeps the order. */
+    Fragment beside(Fragment oneRow) {
+        return combining(List.of(this, oneRow), Join.CROSS.sql(from, oneRow.from), spread).expecting(rows);
+    }
+
+    /** In each task, the rows of several fragments with the same number of partitions. A field that one lacks is NULL there. */
+    static Fragment stacking(List<Fragment> parts) {
+        String from = parts.stream().map(Fragment::sql).collect(Collectors.joining(")\nUNION ALL BY NAME (", "((", "))"));
+        Fragment all = combining(parts, from, parts.get(0).spread.unknown());
+        return all.keep(all.fields.stream().distinct().toList()).byPartition(Determinism.SAME_ORDER);
+    }
+
     /** Fields as they are, and then others. */
     static Map<Field, Expression> followed(List<Field> fields, Map<Field, Expression> more) {
         Map<Field, Expression> all = new LinkedHashMap<>();
@@ -173,7 +186,7 @@ public record Fragment(
         return new Fragment(
                 from,
                 parts.stream().flatMap(part -> part.fields.stream()).toList(),
-                parts.stream().flatMap(part -> part.inputs.stream()).toList(),
+                parts.stream().flatMap(part -> part.inputs.stream()).distinct().toList(),
                 spread,
                 parts.stream().mapToDouble(Fragment::rows).sum(),
                 parts.stream().mapToDouble(Fragment::rereadBytes).sum(),

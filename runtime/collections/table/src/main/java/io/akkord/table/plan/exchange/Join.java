@@ -39,8 +39,12 @@ public record Join(Kind kind, boolean isAsOf, Expression condition, List<Key> ke
 
     /** The rows of the left side that have a partner by these keys. */
     static Join semi(List<Key> keys) {
+        return on(Kind.SEMI, keys);
+    }
+
+    static Join on(Kind kind, List<Key> keys) {
         String condition = keys.stream().map(Key::sql).collect(Collectors.joining(" AND "));
-        return new Join(Kind.SEMI, false, Expression.around(condition, List.of()), keys, 0);
+        return new Join(kind, false, Expression.around(condition, List.of()), keys, 0);
     }
 
     List<Expression> leftKeys() {

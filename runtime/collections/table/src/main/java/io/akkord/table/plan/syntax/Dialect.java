@@ -72,9 +72,14 @@ public final class Dialect {
 
     /** Evaluates expressions of one type that read no column. */
     public List<Constant> evaluate(List<JsonNode> expressions) {
+        return evaluate(print(expressions));
+    }
+
+    /** @param expressions separated by commas */
+    public List<Constant> evaluate(String expressions) {
         try {
             return workspace.query(
-                    "SELECT typeof(v), v::VARCHAR FROM unnest([" + print(expressions) + "]) t(v)",
+                    "SELECT typeof(v), v::VARCHAR FROM unnest([" + expressions + "]) t(v)",
                     row -> new Constant(row.getString(1), Optional.ofNullable(row.getString(2))));
         } catch (SQLException e) {
             throw new NotDistributable("a constant that cannot be evaluated: " + e.getMessage());
@@ -100,7 +105,7 @@ public final class Dialect {
                 || functions("function_type = 'aggregate'").contains(Trees.function(node));
     }
 
-    boolean isVolatile(JsonNode node) {
+    public boolean isVolatile(JsonNode node) {
         return functions("stability = 'VOLATILE' AND function_name <> 'error' OR function_name = 'age'")
                 .contains(Trees.function(node));
     }

@@ -11,6 +11,13 @@ import java.util.Optional;
  * @param isVolatile whether it may give another value for the same row, as {@code random()} does
  */
 public record Expression(String sql, List<Field> fields, boolean isVolatile) {
+    public static final Expression TRUE = text("true");
+
+    /** Returns one that is not volatile, and whose fields need not be tracked. */
+    public static Expression text(String sql) {
+        return new Expression(sql, List.of(), false);
+    }
+
     public static Expression of(Field field) {
         return new Expression(field.sql(), List.of(field), false);
     }

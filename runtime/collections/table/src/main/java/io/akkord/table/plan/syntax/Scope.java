@@ -1,7 +1,6 @@
 package io.akkord.table.plan.syntax;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
@@ -42,8 +41,28 @@ public final class Scope {
     }
 
     public Expression expression(JsonNode tree) {
+        return expression(tree, false);
+    }
+
+    /** Returns a condition, which may have collations; {@link Expression#TRUE} if there is none. */
+    public Expression condition(JsonNode tree) {
+        return tree.isObject() ? expression(tree, Collations.occurIn(tree)) : Expression.TRUE;
+    }
+
+    /** Returns the text of a whole query, in which no name is replaced. */
+    public String query(JsonNode query) {
+        ObjectNode subquery = JsonNodeFactory.instance.objectNode()
+                .put("class", "SUBQUERY")
+                .put("type", "SUBQUERY")
+                .put("subquery_type", "SCALAR")
+                .put("comparison_type", "INVALID");
+        subquery.putObject("subquery").set("node", query);
+        return "FROM " + dialect.print(List.of(subquery));
+    }
+
+    private Expression expression(JsonNode tree, boolean keepsCollations) {
         Set<Field> read = new LinkedHashSet<>();
-        JsonNode resolved = resolve(Trees.withoutAlias(tree), read);
+        JsonNode resolved = resolve(Trees.withoutAlias(tree), read, keepsCollations);
         if (Trees.is(resolved, "COLUMN_REF") && !read.isEmpty()) {
             return Expression.of(read.iterator().next());
         }
@@ -51,7 +70,7 @@ public final class Scope {
         return new Expression(dialect.print(List.of(resolved)), List.copyOf(read), isVolatile);
     }
 
-    private JsonNode resolve(JsonNode tree, Set<Field> read) {
+    private JsonNode resolve(JsonNode tree, Set<Field> read, boolean keepsCollations) {
         Optional<Field> field = lookUp(tree);
         if (field.isPresent()) {
             read.add(field.get());
@@ -61,21 +80,10 @@ public final class Scope {
         NotDistributable.when(Trees.is(tree, "SUBQUERY"), "a subquery that is no join");
         NotDistributable.when(
                 Trees.is(tree, "STAR") || Trees.is(tree, "POSITIONAL_REFERENCE"), "columns without names");
-        NotDistributable.when(
-                tree.has("collation") && !tree.get("collation").asText().equals("C"), "a collation");
-        if (Trees.is(tree, "COLLATE")) {
-            return resolve(tree.path("child"), read);
-        }
-        if (tree.isArray()) {
-            ArrayNode copy = JsonNodeFactory.instance.arrayNode();
-            tree.forEach(child -> copy.add(resolve(child, read)));
-            return copy;
-        }
-        if (tree.isObject()) {
-            ObjectNode copy = JsonNodeFactory.instance.objectNode();
-            tree.properties().forEach(child -> copy.set(child.getKey(), resolve(child.getValue(), read)));
-            return copy;
-        }
-        return tree;
+        boolean keeps = keepsCollations || (Collations.isComparison(tree) && Collations.occurIn(tree));
+        NotDistributable.when(!keeps && Collations.isCollation(tree), "a collation");
+        return !keeps && Trees.is(tree, "COLLATE")
+                ? resolve(tree.path("child"), read, false)
+                : Trees.mapChildren(tree, child -> resolve(child, read, keeps));
     }
 }

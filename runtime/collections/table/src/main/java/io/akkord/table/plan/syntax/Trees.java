@@ -1,6 +1,7 @@
 package io.akkord.table.plan.syntax;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.LinkedHashSet;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -86,8 +88,40 @@ public final class Trees {
         return column;
     }
 
-    static ObjectNode withoutAlias(JsonNode node) {
+    public static ObjectNode withoutAlias(JsonNode node) {
         ObjectNode copy = JsonNodeFactory.instance.objectNode().setAll((ObjectNode) node);
         return copy.without("alias");
+    }
+
+    /** Returns the value of a constant that is a whole number and not negative. */
+    public static Optional<Long> number(JsonNode expression) {
+        return constant(expression).filter(text -> text.matches("\\d{1,18}")).map(Long::valueOf);
+    }
+
+    public static boolean contains(JsonNode tree, Predicate<JsonNode> fits) {
+        if (tree.isObject() && fits.test(tree)) {
+            return true;
+        }
+        for (JsonNode child : tree) {
+            if (contains(child, fits)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns a copy of a node with other children. */
+    public static JsonNode mapChildren(JsonNode tree, UnaryOperator<JsonNode> change) {
+        if (tree.isArray()) {
+            ArrayNode copy = JsonNodeFactory.instance.arrayNode();
+            tree.forEach(child -> copy.add(change.apply(child)));
+            return copy;
+        }
+        if (tree.isObject()) {
+            ObjectNode copy = JsonNodeFactory.instance.objectNode();
+            tree.properties().forEach(child -> copy.set(child.getKey(), change.apply(child.getValue())));
+            return copy;
+        }
+        return tree;
     }
 }
