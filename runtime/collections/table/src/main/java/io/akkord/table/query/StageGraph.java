@@ -3,12 +3,14 @@ package io.akkord.table.query;
 import io.akkord.api.Parts;
 import io.akkord.api.Task;
 import io.akkord.table.engine.Binding;
+import io.akkord.table.engine.DatabaseFile;
 import io.akkord.table.engine.Partition;
 import io.akkord.table.engine.Rows;
 import io.akkord.table.engine.Sink;
 import io.akkord.table.internal.shuffle.Scatter;
 import io.akkord.table.stage.Buckets;
 import io.akkord.table.stage.Input;
+import io.akkord.table.stage.Lossless;
 import io.akkord.table.stage.Origin;
 import io.akkord.table.stage.Plan;
 import io.akkord.table.stage.Stage;
@@ -49,13 +51,27 @@ final class StageGraph {
     }
 
     private <R> List<Task<R>> tasks(Stage stage, Sink<R> sink) {
-        return settled(stage, calls(stage, sink));
+        Sink<R> lossless = Lossless.sinkFor(stage, sink);
+        IntFunction<Task<R>> newest = calls(stage, lossless);
+        return settled(
+                stage,
+                lossless instanceof Lossless
+                        ? task -> newest.apply(task).superseding(() -> calls(stage, sink).apply(task))
+                        : newest);
+    }
+
+    /** How the tasks of a stage store their rows for later stages, in the newest format. */
+    static Sink<?> sinkOf(Stage stage) {
+        if (stage.buckets() == 0) {
+            return new Rows.Keep();
+        }
+        return stage.buckets() <= MOST_BUCKETS_AS_FILES ? new Buckets(stage.buckets()) : new Scatter(stage.buckets());
     }
 
     private List<Task<Parts<Partition>>> writers(Stage stage) {
         IntFunction<Task<Parts<Partition>>> asFiles = calls(stage, new Buckets(stage.buckets()));
-        if (stage.buckets() <= MOST_BUCKETS_AS_FILES) {
-            return settled(stage, asFiles);
+        if (stage.buckets() <= MOST_BUCKETS_AS_FILES || DatabaseFile.isNeededFor(stage.columns())) {
+            return tasks(stage, new Buckets(stage.buckets()));
         }
         IntFunction<Task<Parts<Partition>>> scattered = calls(stage, new Scatter(stage.buckets()));
         return settled(stage, task -> scattered.apply(task).superseding(() -> asFiles.apply(task)));
@@ -72,7 +88,7 @@ final class StageGraph {
     }
 
     /** The call itself stays pure: so it is one with the list of its inputs, which is never a result. */
-    private static <R> List<Task<R>> settled(Stage stage, IntFunction<Task<R>> calls) {
+    static <R> List<Task<R>> settled(Stage stage, IntFunction<Task<R>> calls) {
         return IntStream.range(0, stage.tasks())
                 .mapToObj(calls)
                 .map(task -> stage.mayVary() ? task.map(StageTask::<R>settle).impure() : task)

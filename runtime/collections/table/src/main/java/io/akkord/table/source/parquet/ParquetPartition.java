@@ -82,6 +82,11 @@ public record ParquetPartition(List<Run> runs) implements Partition {
     }
 
     @Override
+    public long count() {
+        return runs.stream().mapToLong(run -> run.piece().to() - run.piece().from()).sum();
+    }
+
+    @Override
     public Partition keeping(Predicate<List<String>> wanted, List<Column> columns) {
         return new ParquetPartition(runs.stream()
                 .filter(run -> wanted.test(run.piece().constants(columns)))
