@@ -48,7 +48,8 @@ public final class Aggregations {
                 ? reduce(needed, Grouping.by(needed.fields()), Map.of())
                 : needed;
         Fragment travelling = haveParts ? needed.expecting(rowsOfParts(input, Expression.of(grouping.keys()))) : fewer;
-        if (Ranges.count(stages, travelling) > 1
+        boolean isInDoubt = grouping.common().isEmpty() && stages.mayBeTooLarge(travelling);
+        if ((isInDoubt || Ranges.count(stages, travelling) > 1)
                 && BranchedAggregation.supports(grouping, calls)
                 && gainsByBranches(travelling, grouping, calls)) {
             return new BranchedAggregation(stages, needed, grouping).aggregate(calls);
@@ -100,6 +101,7 @@ public final class Aggregations {
         }
         Fragment groups = input.select(values, grouping.sql())
                 .expecting(grouping.groups(input))
+                .guaranteeing(Guarantees.atMost(grouping.sets().stream().mapToDouble(set -> set.isEmpty() ? input.partitions() : input.guarantees().mostRows()).sum()))
                 .byPartition(Determinism.SAME_ROWS);
         return grouping.sets().size() == 1 && !grouping.keys().isEmpty()
                 ? groups

@@ -134,14 +134,14 @@ public record Fragment(
 
     /** Adds the fields of another fragment, of which each task has one row. That keeps the order. */
     Fragment beside(Fragment oneRow) {
-        return combining(List.of(this, oneRow), Join.CROSS.sql(from, oneRow.from), spread).expecting(rows);
+        return combining(List.of(this, oneRow), Join.CROSS.sql(from, oneRow.from), spread).expecting(rows).guaranteeing(guarantees.withoutPaths());
     }
 
     /** In each task, the rows of several fragments with the same number of partitions. A field that one lacks is NULL there. */
     static Fragment stacking(List<Fragment> parts) {
         String from = parts.stream().map(Fragment::sql).collect(Collectors.joining(")\nUNION ALL BY NAME (", "((", "))"));
         Fragment all = combining(parts, from, parts.get(0).spread.unknown());
-        return all.keep(all.fields.stream().distinct().toList()).byPartition(Determinism.SAME_ORDER);
+        return all.keep(all.fields.stream().distinct().toList()).guaranteeing(Guarantees.atMost(parts.stream().mapToDouble(part -> part.guarantees.mostRows()).sum())).byPartition(Determinism.SAME_ORDER);
     }
 
     /** Fields as they are, and then others. */

@@ -21,23 +21,29 @@ public final class JoinRewrites {
         this.joins = new Joins(stages);
     }
 
+    private Fragment measuredIfSmall(Fragment left, Fragment right) {
+        return (left.partitions() > 1 || right.partitions() > 1) && stages.fitsOneTask(right.bytes()) ? stages.measured(right) : right;
+    }
+
     private boolean isWorthDividing(Fragment left, Fragment right) {
         return (left.partitions() > 1 || right.partitions() > 1) && !stages.fitsOneTask(right.bytes());
     }
 
     /** Returns the left rows of a MARK join, with its answer as a field. */
     public Fragment mark(Fragment left, Fragment right, Join join, Field answer) {
-        if (!join.dividingKeys().isEmpty() || !isWorthDividing(left, right)) {
-            return marked(left, right, join, answer);
-        }
         // A right row that differs in a correlated column can make the answer neither true nor unknown.
         List<Join.Key> correlated = join.keys().stream().filter(Join.Key::matchesNull).toList();
         if (!correlated.isEmpty()) {
-            return marked(left, right, new Join(Join.Kind.MARK, false, join.condition(), correlated, 0), answer);
+            int others = join.otherTerms() + join.keys().size() - correlated.size();
+            return marked(left, right, new Join(Join.Kind.MARK, false, join.condition(), correlated, others), answer);
         }
-        return join.keys().size() == 1 && join.otherTerms() == 0 && isScalar(stages.types(right, join.rightKeys()).get(0))
-                ? in(left, right, join.keys().get(0), answer)
-                : marked(left, right, join, answer);
+        if (join.keys().size() != 1 || join.otherTerms() > 0) {
+            return marked(left, right, join, answer);
+        }
+        Fragment values = measuredIfSmall(left, right);
+        return isWorthDividing(left, values) && isScalar(stages.types(values, join.rightKeys()).get(0))
+                ? in(left, values, join.keys().get(0), answer)
+                : marked(left, values, join, answer);
     }
 
     /** A NULL within a nested value can make a comparison unknown too. */
@@ -71,7 +77,8 @@ public final class JoinRewrites {
      * An ASOF join whose only condition is its inequality. Both sides are divided into the same ranges. A left row without a partner
      * in its range finds it among the last right rows of the earlier ranges, which each task is given.
      */
-    public Fragment asOf(Fragment left, Fragment right, Join join, Inequality by) {
+    public Fragment asOf(Fragment left, Fragment estimated, Join join, Inequality by) {
+        Fragment right = measuredIfSmall(left, estimated);
         int count = stages.readersFor(List.of(left, right));
         if (!join.mayBroadcastRight() || !isWorthDividing(left, right) || count == 1) {
             return joins.join(left, right, join);
@@ -90,6 +97,7 @@ public final class JoinRewrites {
         Fragment rows = ranges.exchange(probing);
         Fragment joined = Fragment.combining(List.of(rows, candidates), join.sql(rows.from(), candidates.from()), rows.spread())
                 .expecting(left.rows())
+.guaranteeing(left.guarantees())
                 .byPartition(Determinism.NONE);
         return join.givesRightColumns() ? joined : joined.keep(left.fields());
     }

@@ -37,6 +37,11 @@ final class Ranges {
         return rows.partitions() == 1 ? 1 : stages.readersFor(List.of(rows));
     }
 
+    /** Checks an estimate by which one task would get all rows. That needs no further stage, as they would be stored anyway. */
+    static Fragment measuredIfFew(Stages stages, Fragment rows) {
+        return rows.partitions() > 1 && count(stages, rows) == 1 ? stages.measured(rows) : rows;
+    }
+
     /** Sends each range to a task of its own. */
     static Fragment exchange(Stages stages, Fragment input, List<SortKey> order, int count) {
         if (count == 1) {

@@ -19,18 +19,29 @@ public record Sample(String method, String size, boolean inPercent, long seed) {
 
     /** A small input is sampled in one task, where a seed chooses the same rows as in plain DuckDB. */
     public Fragment of(Fragment input, Stages stages) {
-        boolean isExact = method.equals("Reservoir");
+        return inPercent && seed < 0 && !isExact()
+                ? input.followedBy(clause()).expecting(expectedRows(input)).byPartition(Determinism.NONE)
+                : ofAllPartitions(Ranges.measuredIfFew(stages, input), stages);
+    }
+
+    private boolean isExact() {
+        return method.equals("Reservoir");
+    }
+
+    private double expectedRows(Fragment input) {
         double amount = Double.parseDouble(size);
-        double rows = inPercent ? input.rows() * amount / 100 : Math.min(input.rows(), amount);
-        if (inPercent && seed < 0 && !isExact) {
-            return input.followedBy(clause()).expecting(rows).byPartition(Determinism.NONE);
-        }
+        return inPercent ? input.rows() * amount / 100 : Math.min(input.rows(), amount);
+    }
+
+    private Fragment ofAllPartitions(Fragment input, Stages stages) {
+        double amount = Double.parseDouble(size);
+        double rows = expectedRows(input);
         if (Ranges.count(stages, input) == 1) {
             return new Sorts(stages).choose(input, List.of(), clause()).expecting(rows);
         }
         Field draw = stages.fields().fresh("draw");
         Fragment sampled;
-        if (inPercent && !isExact) {
+        if (inPercent && !isExact()) {
             sampled = drawing(input, draw).where(Expression.text(draw.sql() + " < " + amount / 100), 1);
         } else if (!inPercent && stages.fitsOneTask(input.expecting(amount * input.partitions()).bytes())) {
             sampled = new Sorts(stages)

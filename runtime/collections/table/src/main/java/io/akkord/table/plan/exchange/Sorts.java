@@ -12,7 +12,8 @@ public final class Sorts {
 
     /** Each task sorts one range of the keys. */
     public Fragment sort(Fragment input, List<SortKey> order) {
-        return sortEach(Ranges.exchange(stages, input, order, Ranges.count(stages, input)), order);
+        Fragment rows = Ranges.measuredIfFew(stages, input);
+        return sortEach(Ranges.exchange(stages, rows, order, Ranges.count(stages, rows)), order);
     }
 
     private static Fragment sortEach(Fragment input, List<SortKey> order) {
@@ -30,6 +31,7 @@ public final class Sorts {
         return sortEach(input, order)
                 .followedBy("LIMIT " + count + (offset == 0 ? "" : " OFFSET " + offset))
                 .expecting(Math.min(input.rows(), (double) count * input.partitions()))
+.limitedTo((double) count)
                 .byOrder();
     }
 
