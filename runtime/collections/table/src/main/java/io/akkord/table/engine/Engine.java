@@ -21,7 +21,8 @@ import org.duckdb.DuckDBDriver;
  * one thread, and so always in the same order.
  */
 final class Engine implements AutoCloseable {
-    private static final String URL = "jdbc:duckdb:;threads=1;async_threads=0"
+    /** Without a thread for I/O, a recursion that scans Parquet waits forever. */
+    private static final String URL = "jdbc:duckdb:;threads=1;async_threads=1"
             + ";autoinstall_known_extensions=false;autoload_known_extensions=false;allow_community_extensions=false";
 
     /**
