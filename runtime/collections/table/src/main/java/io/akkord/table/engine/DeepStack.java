@@ -37,6 +37,10 @@ public final class DeepStack {
 
     /** Runs the work in such a thread, with the caller's task environment and codec, and passes an interrupt on to it. */
     public static <T> T call(Work<T> work) throws SQLException, IOException {
+        return call("akkord-planner", work);
+    }
+
+    static <T> T call(String name, Work<T> work) throws SQLException, IOException {
         TaskEnvironment environment = TaskEnvironment.current();
         Holds holds = TaskEnvironment.holds();
         Runnable bindCodec = Codecs.bindingOfThisThread();
@@ -48,7 +52,7 @@ public final class DeepStack {
                 throw new TableException(TOO_DEEP);
             }
         });
-        Thread thread = newThread(result, "akkord-planner");
+        Thread thread = newThread(result, name);
         thread.start();
         try {
             return await(result, thread);

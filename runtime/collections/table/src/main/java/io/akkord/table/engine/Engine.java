@@ -2,6 +2,7 @@ package io.akkord.table.engine;
 
 import io.akkord.api.TaskEnvironment;
 import java.io.File;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -17,8 +18,8 @@ import org.duckdb.DuckDBConnection;
 import org.duckdb.DuckDBDriver;
 
 /**
- * An instance of DuckDB whose settings are locked. It has no threads of its own: each statement computes, reads and writes in
- * one thread, and so always in the same order.
+ * An instance of DuckDB whose settings are locked. Its only own thread does I/O. Each statement computes in one thread, and
+ * so always in the same order.
  */
 final class Engine implements AutoCloseable {
     /** Without a thread for I/O, a recursion that scans Parquet waits forever. */
@@ -55,9 +56,7 @@ final class Engine implements AutoCloseable {
     static Engine start(TaskEnvironment environment, String setup) throws SQLException {
         Path temporary = environment.scratch().resolve("engine-" + UUID.randomUUID());
         NativeLibrary.load();
-        // Not by the driver manager, which would load every other driver too.
-        Engine engine =
-                new Engine(new DuckDBDriver().connect(URL, new Properties()).unwrap(DuckDBConnection.class), temporary);
+        Engine engine = open(temporary);
         try {
             engine.execute(
                     "SET home_directory = " + Sql.text(temporary),
@@ -80,6 +79,16 @@ final class Engine implements AutoCloseable {
         } catch (SQLException e) {
             engine.close();
             throw e;
+        }
+    }
+
+    private static Engine open(Path temporary) throws SQLException {
+        try {
+            // Not by the driver manager, which would load every other driver too.
+            return DeepStack.call(ThreadActivity.IO_THREAD, () ->
+                    new Engine(new DuckDBDriver().connect(URL, new Properties()).unwrap(DuckDBConnection.class), temporary));
+        } catch (IOException e) {
+            throw new SQLException(e);
         }
     }
 

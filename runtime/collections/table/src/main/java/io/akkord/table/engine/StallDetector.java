@@ -13,7 +13,7 @@ final class StallDetector {
 
     /**
      * @param cpuNanos negative if the JVM does not measure it
-     * @param isBusy whether the thread runs, or waits for a processor or a disk
+     * @param isBusy whether the thread, or one for I/O, runs or waits for a processor or a file system
      * @param transfers changes whenever the thread reads or writes
      */
     record Sample(long cpuNanos, boolean isBusy, String transfers) {}

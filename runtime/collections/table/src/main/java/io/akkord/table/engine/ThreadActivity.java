@@ -1,21 +1,26 @@
 package io.akkord.table.engine;
 
+import java.io.File;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the operating system tells about one thread. Any thread may ask. */
+/** What the operating system tells about a statement's thread, and about those that read for it. Any thread may ask. */
 final class ThreadActivity {
+    /** DuckDB's thread for I/O inherits the name of the thread that starts the engine. Linux keeps 15 characters. */
+    static final String IO_THREAD = "akkord-duckdb";
+
     private static final ThreadLocal<ThreadActivity> OWN = ThreadLocal.withInitial(ThreadActivity::new);
 
     @SuppressWarnings("deprecation") // Java 17 has no threadId().
     private final long id = Thread.currentThread().getId();
 
-    private final @Nullable Path folder = ownFolder();
+    private final @Nullable File folder = ownFolder();
 
     private ThreadActivity() {}
 
@@ -23,9 +28,9 @@ final class ThreadActivity {
         return OWN.get();
     }
 
-    private static @Nullable Path ownFolder() {
+    private static @Nullable File ownFolder() {
         try {
-            return Path.of("/proc/thread-self").toRealPath();
+            return Path.of("/proc/thread-self").toRealPath().toFile();
         } catch (IOException notLinux) {
             return null;
         }
@@ -37,19 +42,30 @@ final class ThreadActivity {
     }
 
     StallDetector.Sample sample() {
-        String status = read("stat");
-        // The state follows the thread's name: R if it runs or waits for a processor, D if it waits for a disk.
-        return new StallDetector.Sample(
-                ManagementFactory.getThreadMXBean().getThreadCpuTime(id),
-                status.contains(") R ") || status.contains(") D "),
-                read("io"));
+        long cpuNanos = ManagementFactory.getThreadMXBean().getThreadCpuTime(id);
+        return folder == null
+                ? new StallDetector.Sample(cpuNanos, false, "")
+                : new StallDetector.Sample(cpuNanos, isBusy(folder) || ioThreads().anyMatch(ThreadActivity::isBusy), read(folder, "io"));
     }
 
-    private String read(String name) {
-        if (folder == null) {
-            return "";
-        }
-        try (InputStream in = new FileInputStream(folder.resolve(name).toFile())) {
+    private static Stream<File> ioThreads() {
+        return Stream.ofNullable(new File("/proc/self/task").listFiles())
+                .flatMap(Stream::of)
+                .filter(thread -> read(thread, "comm").strip().equals(IO_THREAD));
+    }
+
+    /**
+     * The state is R if a thread runs or waits for a processor, and D if it waits for a disk. A wait for another thread
+     * is in a futex; any other is for something outside, such as a FUSE mount. An unknown place is given as 0.
+     */
+    private static boolean isBusy(File thread) {
+        String status = read(thread, "stat");
+        String place = read(thread, "wchan");
+        return status.contains(") R ") || status.contains(") D ") || (place.length() > 1 && !place.contains("futex"));
+    }
+
+    private static String read(File thread, String name) {
+        try (InputStream in = new FileInputStream(new File(thread, name))) {
             return new String(in.readAllBytes(), StandardCharsets.ISO_8859_1);
         } catch (IOException unknown) {
             return "";

@@ -59,7 +59,7 @@ record PlanText(
         Origin origin = input.origin();
         String share =
                 switch (input.share()) {
-                    case PARTITION -> "a partition";
+                    case PARTITION -> input.slices().isEmpty() ? "a partition" : "one or more partitions";
                     case BUCKET -> input.slices()
                             .map(slices -> share(slices, origin))
                             .orElse("a bucket");

@@ -101,7 +101,7 @@ final class StageGraph {
         }
         int reader = task - input.firstReader();
         return switch (input.share()) {
-            case PARTITION -> Task.gather(List.of(partitions(input.origin()).get(reader)));
+            case PARTITION -> Task.gather(input.partitionsOf(reader).mapToObj(partitions(input.origin())::get).toList());
             case BUCKET -> buckets.get(input.origin().index()).get(reader);
             case ALL -> Task.gather(partitions(input.origin()));
         };

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  * @param picks its columns
  * @param pathConditions that the query has on columns from paths; a file that fails one is not read. Stored plans
  *     cannot gain a component, so an input without such columns keeps its {@link #selection} here
- * @param slices what each reader gets of an exchange, if that is not the bucket with its own number
+ * @param slices what each reader gets, if that is not the bucket or partition with its own number
  * @param keyFilters like the path conditions, but they compare with the join keys of other inputs of the stage
  */
 public record Input(
@@ -65,6 +66,13 @@ public record Input(
             return slices.get().get(task - firstReader).pieces();
         }
         return share == Share.PARTITION ? 1 : origin.partitions();
+    }
+
+    /** Returns the numbers of the partitions that a reader gets by {@link Share#PARTITION}. */
+    public IntStream partitionsOf(int reader) {
+        return slices.map(all -> all.get(reader))
+                .map(slice -> IntStream.range(slice.firstWriter(), slice.endWriter()))
+                .orElseGet(() -> IntStream.of(reader));
     }
 
     /** The same, read whole by each of so many tasks. */

@@ -11,6 +11,7 @@ import io.akkord.table.engine.Workspace;
 import io.akkord.table.internal.shuffle.BucketRows;
 import io.akkord.table.schema.Column;
 import io.akkord.table.schema.TableException;
+import io.akkord.table.source.parquet.ParquetPartition;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -57,7 +58,7 @@ public record StageTask<R>(Stage stage, List<Binding> bindings, String engine, S
             }
             Set<Integer> needed = input.picks().stream().map(Input.Pick::column).collect(Collectors.toSet());
             List<String> selects = new ArrayList<>();
-            for (Partition piece : pieces) {
+            for (Partition piece : ParquetPartition.merged(pieces)) {
                 selects.add(piece.open(workspace, columns(), needed));
             }
             return Sql.unionAll(selects);

@@ -96,6 +96,14 @@ class AdaptivePlansTest {
     }
 
     @Test
+    void narrowPartitionsShareTheHashTableOfABroadcastJoin() throws Exception {
+        String sql = "select e.i, r.range from events e left join range(50) r on e.i = r.range";
+
+        assertThat(oracle.compare(sql, LAYOUT, false)).contains("one or more partitions");
+        assertThat(last(oracle.analyze(sql, LAYOUT)).tasks()).isEqualTo(2);
+    }
+
+    @Test
     void theRealSizeDecidesTheNumberOfPartitions() throws Exception {
         assertThat(groupingTasks(OVERESTIMATED)).isOne();
         assertThat(groupingTasks(UNDERESTIMATED)).isEqualTo(4);

@@ -134,13 +134,19 @@ public final class Joins {
     private Fragment sieved(Fragment left, Fragment right, Join join) {
         StoredTable stored = stages.store(left);
         JoinKeys wanted = JoinKeys.of(stages, stages.read(stored, left.fields()), JoinKeys.swapped(join.keys()));
+        Fragment probe = probeSide(right, join, right.rows());
         Fragment partners = withAllOfRight(
-                        right, wanted.table().rereadBy(right.partitions()), Join.semi(wanted.equalities()))
+                        probe, wanted.table().rereadBy(probe.partitions()), Join.semi(wanted.equalities()))
                 .expecting(right.rows());
         return checked(
                 stages.read(stored, left.fields()).spread(left.spread()),
                 fewer(partners, left, join),
                 (one, other) -> direct(one, other, join));
+    }
+
+    /** The parts of a skewed join keep their partitions, which are balanced against each other. */
+    private Fragment probeSide(Fragment staying, Join join, double joinedRows) {
+        return mayRewrite && !join.keys().isEmpty() ? ProbeSide.coalesced(stages, staying, joinedRows) : staying;
     }
 
     private Fragment withAllOfRight(Fragment left, Fragment sent, Join join) {
@@ -169,13 +175,19 @@ public final class Joins {
             ways.add(new Way(
                     broadcastCost(right, left),
                     hasKeys || join.mayBroadcastLeft() ? Small.RIGHT : Small.NEITHER,
-                    () -> withAllOfRight(left, broadcast(right, left.partitions()), join)));
+                    () -> {
+                        Fragment probe = probeSide(left, join, join.rows(left, right));
+                        return withAllOfRight(probe, broadcast(right, probe.partitions()), join);
+                    }));
         }
         if (join.mayBroadcastLeft() && (!hasKeys || stages.fitsOneTask(left.bytes()))) {
             ways.add(new Way(
                     broadcastCost(left, right),
                     Small.LEFT,
-                    () -> withAllOfLeft(broadcast(left, right.partitions()), right, join)));
+                    () -> {
+                        Fragment probe = probeSide(right, join, join.rows(left, right));
+                        return withAllOfLeft(broadcast(left, probe.partitions()), probe, join);
+                    }));
         }
         if (hasKeys) {
             PartitionedJoin divided = new PartitionedJoin(stages, this, left, right, join);

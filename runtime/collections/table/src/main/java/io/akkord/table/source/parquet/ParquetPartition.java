@@ -26,6 +26,9 @@ import java.util.stream.IntStream;
 
 /** Whole Parquet files and runs of row groups, which DuckDB reads. */
 public record ParquetPartition(List<Run> runs) implements Partition {
+    /** The footers of all remote files of a partition are in memory at once. */
+    private static final int MOST_MERGED = 4;
+
     /**
      * @param piece in rows
      * @param schema files with the same number have the same columns
@@ -42,6 +45,16 @@ public record ParquetPartition(List<Run> runs) implements Partition {
         int position(int inFile) {
             return positions.isEmpty() ? inFile : positions.get(inFile);
         }
+    }
+
+    /** Returns one partition for all, if they are few and of this kind. One scan costs the engine less than a union of several. */
+    public static List<Partition> merged(List<Partition> all) {
+        if (all.size() > MOST_MERGED || !all.stream().allMatch(ParquetPartition.class::isInstance)) {
+            return all;
+        }
+        return List.of(new ParquetPartition(all.stream()
+                .flatMap(each -> ((ParquetPartition) each).runs.stream())
+                .toList()));
     }
 
     @Override
@@ -78,7 +91,7 @@ public record ParquetPartition(List<Run> runs) implements Partition {
             }
         }
         local.fetch();
-        return scans.isEmpty() ? Sql.empty(columns) : "FROM (" + String.join(" UNION ALL ", scans) + ")";
+        return scans.isEmpty() ? Sql.empty(columns) : "FROM (" + Sql.unionAll(scans) + ")";
     }
 
     @Override
