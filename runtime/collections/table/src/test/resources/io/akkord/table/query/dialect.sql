@@ -116,3 +116,4 @@ select timezone('Europe/Berlin', o_orderdate::timestamp) t, time_bucket(interval
 select n_name from nation where exists (from region where r_regionkey = n_regionkey and exists (from supplier where s_nationkey = n_nationkey and s_suppkey > r_regionkey)) order by 1
 select distinct n_regionkey from nation order by n_regionkey desc limit 2
 select count(*) from (select n_regionkey from nation limit 7) a, (select r_name from region offset 3) b
+with recursive r(k) as (select n_nationkey from nation where n_name = 'PERU' union select n_regionkey from r join nation on n_nationkey = k) from r order by 1 -- one task

@@ -41,6 +41,7 @@ select id, sum(d) over (order by k range 5 preceding) from sales -- gathers
 from sales qualify row_number() over (partition by g order by k desc, id) <= 3 -- reduced
 from (select id, rank() over w r, dense_rank() over w from sales window w as (order by k)) where r between 2 and 30 -- reduced
 select id, count(*) over (partition by g) from sales qualify rank() over (partition by g order by k) = 1
+select id, row_number() over () r from sales qualify r <= 3 -- reduced -- in order
 
 -- Samples.
 select count(*), count(distinct id), max(id) > 2400 from (from sales using sample 100 rows) -- reduced

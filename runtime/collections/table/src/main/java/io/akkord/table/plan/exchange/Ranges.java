@@ -42,6 +42,11 @@ final class Ranges {
         return rows.partitions() > 1 && count(stages, rows) == 1 ? stages.measured(rows) : rows;
     }
 
+    /** The same for rows that would be read twice if they are many, and that may have to be stored for that too. */
+    static Fragment measuredIfStored(Stages stages, Fragment rows) {
+        return rows.partitions() > 1 && !Summaries.isRepeatable(rows) ? stages.measured(rows) : measuredIfFew(stages, rows);
+    }
+
     /** Sends each range to a task of its own. */
     static Fragment exchange(Stages stages, Fragment input, List<SortKey> order, int count) {
         if (count == 1) {

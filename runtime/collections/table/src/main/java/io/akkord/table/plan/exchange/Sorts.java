@@ -12,7 +12,7 @@ public final class Sorts {
 
     /** Each task sorts one range of the keys. */
     public Fragment sort(Fragment input, List<SortKey> order) {
-        Fragment rows = Ranges.measuredIfFew(stages, input);
+        Fragment rows = Ranges.measuredIfStored(stages, input);
         return sortEach(Ranges.exchange(stages, rows, order, Ranges.count(stages, rows)), order);
     }
 

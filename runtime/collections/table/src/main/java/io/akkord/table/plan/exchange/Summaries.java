@@ -42,7 +42,11 @@ final class Summaries {
 
     /** Returns the same rows such that several stages can read them, cheaply and with the same result. */
     static Fragment repeatable(Stages stages, Fragment input) {
-        return input.rereadBytes() <= 2 * input.bytes() ? input : stages.cut(input);
+        return isRepeatable(input) ? input : stages.cut(input);
+    }
+
+    static boolean isRepeatable(Fragment input) {
+        return input.rereadBytes() <= 2 * input.bytes();
     }
 
     /** Asks for an aggregate that has parts, and returns the name of its field. */

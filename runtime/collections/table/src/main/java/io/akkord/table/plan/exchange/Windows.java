@@ -40,7 +40,7 @@ public final class Windows {
             }
         }
         for (List<WindowCall> same : groups(calls, WindowCall.Over::keys)) {
-            rows = withSameKeys(same.get(0).over().keys().isEmpty() ? Ranges.measuredIfFew(stages, rows) : rows, same);
+            rows = withSameKeys(same.get(0).over().keys().isEmpty() ? Ranges.measuredIfStored(stages, rows) : rows, same);
         }
         return rows;
     }
