@@ -20,7 +20,7 @@ record FirstRows(List<Column> columns, List<Row> rows) {
     static FirstRows of(Table table, long rows) {
         Query query = table.plan();
         Batch.Fetch first = new Batch.Fetch(rows, table.runner.resultBytes());
-        List<Task<Batch>> partitions = query.partitions(first);
+        List<Task<Batch>> partitions = query.adapts() ? List.of() : query.partitions(first);
         if (query.adapts() || (partitions.size() > 1 && sources(partitions.subList(0, 1)) == sources(partitions))) {
             // All is read anyway. With the limit in the plan it is read once, and a sort keeps only its best rows.
             query = table.runner.step("limit").plan(table.limit(rows).relation);

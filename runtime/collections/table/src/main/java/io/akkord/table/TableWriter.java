@@ -142,10 +142,10 @@ public final class TableWriter {
                     "one file cannot be partitioned by " + keys + "; write a folder, as by parquet(folder)");
         }
         Query query = plan(format);
-        List<Task<FilePiece>> pieces = query.partitions(new FilePiece.Writer(format));
+        List<Task<FilePiece>> pieces = query.adapts() ? List.of() : query.partitions(new FilePiece.Writer(format));
         OutputFile file = new OutputFile(
                 format, query.columns(), isJsonArray, escapesFormulas ? CsvOutput.Target.SPREADSHEET : target);
-        boolean isOnePiece = !query.adapts() && pieces.size() == 1;
+        boolean isOnePiece = pieces.size() == 1;
         if (isOnePiece || format == OutputFormat.PARQUET) {
             FilePiece whole = table.runner.compute(
                     isOnePiece ? pieces.get(0) : query.run(new Outputs.OneParquet(query.columns())));

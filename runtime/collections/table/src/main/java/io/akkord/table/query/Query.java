@@ -20,7 +20,7 @@ public final class Query {
     private final Planner.Answer answer;
     private final Plan plan;
     private final Map<Integer, Relation.Computed> leaves;
-    private final StageGraph graph;
+    private final Optional<StageGraph> graph;
     private final List<SourceUse> sources;
 
     private Query(Definitions definitions, long partitionBytes, Planner.Answer answer) {
@@ -29,7 +29,7 @@ public final class Query {
         this.plan = answer.plan();
         this.sources = definitions.uses(answer);
         this.leaves = definitions.leaves(answer);
-        this.graph = new StageGraph(plan, definitions.bindings(), leaves);
+        this.graph = adapts() ? Optional.empty() : Optional.of(new StageGraph(plan, definitions.bindings(), leaves));
     }
 
     /**
@@ -103,9 +103,9 @@ public final class Query {
                 .orElse(plan.stages().size());
     }
 
-    /** What a sink makes of each partition of the result, in the order of the rows. These tasks do not adapt. */
-    public <R> List<Task<R>> partitions(Sink<R> sink) {
-        return graph.into(sink);
+    /** What a sink makes of each partition of the result, in the order of the rows. The query must not {@linkplain #adapts adapt}. */
+public <R> List<Task<R>> partitions(Sink<R> sink) {
+return graph.orElseThrow(() -> new IllegalStateException("the partitions of an adaptive query are not known yet; use run")).into(sink);
     }
 
     List<SourceUse> sources() {

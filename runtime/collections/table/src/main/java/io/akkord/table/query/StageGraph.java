@@ -27,7 +27,10 @@ final class StageGraph {
     /** Up to this width, DuckDB's own Parquet file for each bucket of a full partition is faster and smaller. */
     private static final int MOST_BUCKETS_AS_FILES = 16;
 
-    private final Plan plan;
+    /** For fewer rows, the statement that writes a file costs more than the rows. */
+private static final int FEWEST_ROWS_AS_FILE = 10_000;
+
+private final Plan plan;
     private final List<Binding> bindings;
     private final Map<Integer, Relation.Computed> leaves;
 
@@ -65,7 +68,8 @@ final class StageGraph {
         if (stage.buckets() == 0) {
             return new Rows.Keep();
         }
-        return stage.buckets() <= MOST_BUCKETS_AS_FILES ? new Buckets(stage.buckets()) : new Scatter(stage.buckets());
+        long rowsOfPiece = stage.estimate().rows() / stage.tasks() / stage.buckets();
+return stage.buckets() <= MOST_BUCKETS_AS_FILES && rowsOfPiece >= FEWEST_ROWS_AS_FILE ? new Buckets(stage.buckets()) : new Scatter(stage.buckets());
     }
 
     private List<Task<Parts<Partition>>> writers(Stage stage) {

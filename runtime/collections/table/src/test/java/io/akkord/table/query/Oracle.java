@@ -145,7 +145,11 @@ final class Oracle implements AutoCloseable {
         return Query.plan(session, relation, layout.partitionBytes(), Optional.empty(), true);
     }
 
-    List<List<String>> partitions(Query query) {
+    Query fixedPlan(String sql, Layout layout) throws Exception {
+return Query.plan(session, select(sql, layout), layout.partitionBytes(), Optional.empty());
+}
+
+List<List<String>> partitions(Query query) {
         return session.compute(query.run(new AllTexts(new Texts())));
     }
 

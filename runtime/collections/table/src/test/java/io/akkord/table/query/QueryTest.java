@@ -109,7 +109,7 @@ class QueryTest {
     }
 
     private static boolean isImpure(String sql) throws Exception {
-        return oracle.plan(oracle.select(sql, LAYOUT), LAYOUT)
+        return oracle.fixedPlan(sql, LAYOUT)
                 .partitions(new Oracle.Texts())
                 .get(0)
                 .options()
@@ -143,7 +143,7 @@ class QueryTest {
 
     @Test
     void onlyAClusterOfTheNewestVersionScattersRows() throws Exception {
-        Query query = oracle.plan(oracle.select("select distinct k from large", WIDE), WIDE);
+        Query query = oracle.fixedPlan("select distinct k from large", WIDE);
         assertThat(stored(query, ClusterVersion.OLDEST))
                 .contains("stage.Buckets")
                 .doesNotContain("Scatter");

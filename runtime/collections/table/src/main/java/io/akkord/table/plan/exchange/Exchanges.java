@@ -28,7 +28,7 @@ record Exchanges(Stages stages) {
         }
         if (readers == 1
                 || !stages.isAdaptive()
-                || rows.stream().allMatch(Fragment::isCertain)
+                || (readers <= FEW_READERS && rows.stream().allMatch(Fragment::isCertain))
                 || isSmall(rows, readers)) {
             return sides.stream()
                     .map(side -> stages.hash(side.rows(), side.keys(), readers))
