@@ -62,7 +62,7 @@ final class Fallbacks {
         String reason = Objects.requireNonNull(failures.get(query));
         try {
             Fragment rows = new OneTask(walk).plan(query);
-            reasonsByStage.put(stages.all().size(), reason);
+            explainLastStage(stages, reason);
             return rows;
         } catch (NotDistributable cause) {
             isAbandoned = true;
@@ -76,6 +76,10 @@ final class Fallbacks {
                         .map(stored -> stored.origin().partitions())
                         .or(() -> new FromWalk(walk, new Scope(walk.dialect())).series(table).map(series -> series.tasks(walk.stages())))
                         .orElse(1) > 1;
+    }
+
+    void explainLastStage(Stages stages, String reason) {
+        reasonsByStage.put(stages.all().size(), reason);
     }
 
     List<String> remarks() {

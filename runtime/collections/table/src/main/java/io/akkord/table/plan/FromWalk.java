@@ -8,6 +8,7 @@ import io.akkord.table.plan.exchange.JoinRewrites;
 import io.akkord.table.plan.exchange.Joins;
 import io.akkord.table.plan.exchange.Series;
 import io.akkord.table.plan.exchange.StoredTable;
+import io.akkord.table.plan.exchange.Verbatim;
 import io.akkord.table.plan.syntax.Expression;
 import io.akkord.table.plan.syntax.Field;
 import io.akkord.table.plan.syntax.NotDistributable;
@@ -137,6 +138,11 @@ record FromWalk(QueryWalk query, Scope scope) {
         needed.addAll(neededAbove);
         Fragment left = walk(join.path("left"), needed, true, Map.of());
         Fragment right = walk(join.path("right"), needed, true, Map.of());
+        if (join.path("ref_type").asText().equals("POSITIONAL")) {
+            Fragment pairs = Verbatim.positional(left, right, query.stages());
+            query.fallbacks().explainLastStage(query.stages(), "a POSITIONAL join");
+            return pairs;
+        }
         Join how = how(join, left, right);
         boolean isLateral = !scope.fields(arguments).isEmpty();
         JoinRewrites rewrites = new JoinRewrites(query.stages());

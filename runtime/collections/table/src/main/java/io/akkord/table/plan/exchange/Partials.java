@@ -99,11 +99,12 @@ final class Partials {
         return (isMax(call) ? "'DESC'" : "'ASC'") + ", 'NULLS LAST'";
     }
 
+    /** A state is stored as a plain struct. That turns the NULL of some empty states into a struct of NULLs, which is undone. */
     private String byState(Aggregate call) {
         Expression state = Expression.around("struct_concat(" + call.call().sql() + " EXPORT_STATE)", List.of(call.call()));
         return "finalize(combine_aggr(to_aggregate_state(%s, %s, [%s]%s)))"
                 .formatted(
-                        part(state),
+                        "CASE WHEN struct_extract_at(%1$s, 1) IS NOT NULL THEN %1$s END".formatted(part(state)),
                         Sql.text(call.function()),
                         Sql.list(stages.types(input, call.arguments()), Sql::text),
                         call.family() == Aggregate.Family.SKETCH ? ", [NULL, " + call.arguments().get(1).sql() + "]" : "");

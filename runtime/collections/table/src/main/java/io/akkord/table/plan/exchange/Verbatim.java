@@ -47,6 +47,13 @@ public final class Verbatim {
         return stages.cut(rows.expecting(inputs.isEmpty() ? UNKNOWN_ROWS : rows.rows()).byPartition(Determinism.NONE));
     }
 
+    /** A POSITIONAL JOIN, in a stage of one task. */
+    public static Fragment positional(Fragment left, Fragment right, Stages stages) {
+        List<Fragment> sides = List.of(whole(left, stages), whole(right, stages));
+        String from = "(" + sides.get(0).from() + " POSITIONAL JOIN " + sides.get(1).from() + ")";
+        return stages.cut(Fragment.combining(sides, from, Partitioning.over(1)).expecting(Math.max(left.rows(), right.rows())).byOrder());
+    }
+
     private static Fragment whole(Fragment rows, Stages stages) {
         boolean isScan = rows.inputs().size() == 1
                 && rows.inputs().get(0).name().equals(rows.from())
