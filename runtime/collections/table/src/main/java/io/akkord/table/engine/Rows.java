@@ -81,7 +81,8 @@ public record Rows(Blob parquet, long count) implements Partition {
 
     /** Returns a query that gives the rows of such Parquet files in their order, with the types that they had. */
     public static String read(List<Path> files, List<Column> columns) {
-        boolean mayDiffer = files.size() > 1 && columns.stream().anyMatch(column -> StoredTypes.mayDiffer(column.type()));
+        boolean mayDiffer =
+                files.size() > 1 && columns.stream().anyMatch(column -> StoredTypes.mayDiffer(column.type()));
         String options = "hive_partitioning = false" + (mayDiffer ? ", union_by_name = true" : "");
         return files.isEmpty()
                 ? Sql.empty(columns)
@@ -89,6 +90,8 @@ public record Rows(Blob parquet, long count) implements Partition {
     }
 
     private static String typed(String scan, List<Column> columns) {
-        return "SELECT " + Sql.list(columns.size(), i -> Sql.cast("c" + i, columns.get(i).type()) + " AS c" + i) + " FROM " + scan;
+        return "SELECT "
+                + Sql.list(columns.size(), i -> Sql.cast("c" + i, columns.get(i).type()) + " AS c" + i) + " FROM "
+                + scan;
     }
 }

@@ -47,7 +47,8 @@ final class Fallbacks {
         if (!failures.containsKey(query)) {
             try {
                 NotDistributable.when(hasCollation && Collations.escape(query), "a collation");
-                NotDistributable.when(hasRecursion && (definesRecursion(query) || limitsRecursion(query)), "a recursion");
+                NotDistributable.when(
+                        hasRecursion && (definesRecursion(query) || limitsRecursion(query)), "a recursion");
                 return spread.get();
             } catch (NotDistributable cause) {
                 isAbandoned = isAbandoned || !Trees.contains(plan, node -> hasPartitions(walk, node));
@@ -73,9 +74,12 @@ final class Fallbacks {
     private static boolean hasPartitions(QueryWalk walk, JsonNode table) {
         return Trees.type(table).equals("TABLE_FUNCTION")
                 && walk.storedTable(table)
-                        .map(stored -> stored.origin().partitions())
-                        .or(() -> new FromWalk(walk, new Scope(walk.dialect())).series(table).map(series -> series.tasks(walk.stages())))
-                        .orElse(1) > 1;
+                                .map(stored -> stored.origin().partitions())
+                                .or(() -> new FromWalk(walk, new Scope(walk.dialect()))
+                                        .series(table)
+                                        .map(series -> series.tasks(walk.stages())))
+                                .orElse(1)
+                        > 1;
     }
 
     void explainLastStage(Stages stages, String reason) {
@@ -83,7 +87,9 @@ final class Fallbacks {
     }
 
     List<String> remarks() {
-        return reasonsByStage.entrySet().stream().map(entry -> remark(entry.getKey(), entry.getValue())).toList();
+        return reasonsByStage.entrySet().stream()
+                .map(entry -> remark(entry.getKey(), entry.getValue()))
+                .toList();
     }
 
     static String remark(int stage, @Nullable String reason) {
@@ -113,7 +119,8 @@ final class Fallbacks {
     private boolean streamsRecursion(JsonNode tree) {
         boolean waits = !tree.path("group_sets").isEmpty()
                 || Trees.contains(tree.path("select_list"), dialect::isAggregate)
-                || Trees.elements(tree.path("modifiers")).anyMatch(each -> Trees.type(each).equals("ORDER_MODIFIER"));
+                || Trees.elements(tree.path("modifiers"))
+                        .anyMatch(each -> Trees.type(each).equals("ORDER_MODIFIER"));
         return isRecursion(tree) || (!waits && Trees.elements(tree).anyMatch(this::streamsRecursion));
     }
 }

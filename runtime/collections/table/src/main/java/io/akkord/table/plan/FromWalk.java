@@ -34,8 +34,13 @@ record FromWalk(QueryWalk query, Scope scope) {
     /** @param needed the columns that are named further up */
     Fragment from(JsonNode select, Set<JsonNode> needed, boolean needsOrder) {
         JsonNode table = select.path("from_table");
-        return walk(table, needed, needsOrder,
-                select.hasNonNull("sample") ? Map.of() : WindowSyntax.limits(select.path("where_clause"), columns(table)));
+        return walk(
+                table,
+                needed,
+                needsOrder,
+                select.hasNonNull("sample")
+                        ? Map.of()
+                        : WindowSyntax.limits(select.path("where_clause"), columns(table)));
     }
 
     private Fragment walk(JsonNode table, Set<JsonNode> needed, boolean needsOrder, Map<Integer, Long> limits) {
@@ -44,8 +49,7 @@ record FromWalk(QueryWalk query, Scope scope) {
                 switch (Trees.type(table)) {
                     case "JOIN" -> join(table, needed);
                     case "SUBQUERY" -> named(columns(table), subquery(table.at("/subquery/node"), needsOrder, limits));
-                    case "BASE_TABLE" -> scan(
-                            table, commonTable(table), needed);
+                    case "BASE_TABLE" -> scan(table, commonTable(table), needed);
                     case "TABLE_FUNCTION" -> query.storedTable(table)
                             .map(stored -> scan(table, stored, needed))
                             .orElseGet(() -> function(table));
@@ -71,7 +75,8 @@ record FromWalk(QueryWalk query, Scope scope) {
 
     private StoredTable commonTable(JsonNode table) {
         return query.storedTable(table)
-                .orElseThrow(() -> new NotDistributable("the table " + table.path("table_name").asText()));
+                .orElseThrow(() -> new NotDistributable(
+                        "the table " + table.path("table_name").asText()));
     }
 
     private Fragment scan(JsonNode table, StoredTable stored, Set<JsonNode> needed) {
@@ -110,17 +115,20 @@ record FromWalk(QueryWalk query, Scope scope) {
         List<JsonNode> columns = columns(table);
         List<Field> fields = fresh(columns.size());
         Optional<Series> series = series(table);
-        return named(columns, series.filter(each -> each.tasks(query.stages()) > 1)
-                .map(each -> each.spread(fields, query.stages()))
-                .orElseGet(() -> Fragment.constant(
-                        new Expression(call.sql() + ordinality, call.fields(), mayVary),
-                        fields,
-                        series.map(each -> (double) each.count()).orElse(ROWS_OF_A_FUNCTION))));
+        return named(
+                columns,
+                series.filter(each -> each.tasks(query.stages()) > 1)
+                        .map(each -> each.spread(fields, query.stages()))
+                        .orElseGet(() -> Fragment.constant(
+                                new Expression(call.sql() + ordinality, call.fields(), mayVary),
+                                fields,
+                                series.map(each -> (double) each.count()).orElse(ROWS_OF_A_FUNCTION))));
     }
 
     Optional<Series> series(JsonNode table) {
         JsonNode call = table.path("function");
-        return Series.FUNCTIONS.contains(Trees.function(call)) && Trees.columns(List.of(call)).isEmpty()
+        return Series.FUNCTIONS.contains(Trees.function(call))
+                        && Trees.columns(List.of(call)).isEmpty()
                 ? Series.of(Trees.function(call), scope.expressions(Trees.arguments(call)), query.dialect())
                 : Optional.empty();
     }
@@ -156,8 +164,10 @@ record FromWalk(QueryWalk query, Scope scope) {
         if (isLateral) {
             return Joins.lateral(left, right, how);
         }
-        Optional<JoinRewrites.Inequality> asOf = how.isAsOf() ? inequality(join.path("condition"), left, right) : Optional.empty();
-        return asOf.map(by -> rewrites.asOf(left, right, how, by)).orElseGet(() -> new Joins(query.stages()).join(left, right, how));
+        Optional<JoinRewrites.Inequality> asOf =
+                how.isAsOf() ? inequality(join.path("condition"), left, right) : Optional.empty();
+        return asOf.map(by -> rewrites.asOf(left, right, how, by))
+                .orElseGet(() -> new Joins(query.stages()).join(left, right, how));
     }
 
     private Optional<JoinRewrites.Inequality> inequality(JsonNode term, Fragment left, Fragment right) {
@@ -167,7 +177,9 @@ record FromWalk(QueryWalk query, Scope scope) {
         }
         Expression one = scope.expression(term.path("left"));
         Expression other = scope.expression(term.path("right"));
-        return Stream.of(new JoinRewrites.Inequality(one, other, isGreater), new JoinRewrites.Inequality(other, one, !isGreater))
+        return Stream.of(
+                        new JoinRewrites.Inequality(one, other, isGreater),
+                        new JoinRewrites.Inequality(other, one, !isGreater))
                 .filter(by -> isOf(by.left(), left) && isOf(by.right(), right))
                 .findFirst();
     }

@@ -28,7 +28,8 @@ final class Partials {
 
     /** Asks for a partial result, and returns the name of its field. */
     String part(Expression aggregate) {
-        return parts.computeIfAbsent(aggregate, any -> stages.fields().fresh("part")).sql();
+        return parts.computeIfAbsent(aggregate, any -> stages.fields().fresh("part"))
+                .sql();
     }
 
     /** Returns for the result of each call the aggregate that merges its partial results. */
@@ -66,7 +67,10 @@ final class Partials {
 
     private String extremes(Aggregate call) {
         return "list_sort(%s, %s)[:%s]"
-                .formatted(concatenated(call.call()), direction(call), call.arguments().get(1).sql());
+                .formatted(
+                        concatenated(call.call()),
+                        direction(call),
+                        call.arguments().get(1).sql());
     }
 
     /** Each part gives its best argument, and the key by which that won. */
@@ -75,7 +79,8 @@ final class Partials {
         boolean keepsNull = call.function().contains("null");
         Expression counted = keepsNull
                 ? call.filter()
-                : Expression.text("(%s) AND (%s) IS NOT NULL".formatted(call.filter().sql(), arguments.get(0).sql()));
+                : Expression.text("(%s) AND (%s) IS NOT NULL"
+                        .formatted(call.filter().sql(), arguments.get(0).sql()));
         if (arguments.size() == 2) {
             Expression key = Aggregate.written(isMax(call) ? "max" : "min", "", arguments.subList(1, 2), counted);
             return call.function() + "(" + part(call.call()) + ", " + part(key) + ")"
@@ -84,7 +89,11 @@ final class Partials {
         arguments.set(0, arguments.get(1));
         Expression keys = Aggregate.written(call.function(), "", arguments, counted);
         return "list_select(%s, list_grade_up(%s, %s)[:%s])"
-                .formatted(concatenated(call.call()), concatenated(keys), direction(call), arguments.get(2).sql());
+                .formatted(
+                        concatenated(call.call()),
+                        concatenated(keys),
+                        direction(call),
+                        arguments.get(2).sql());
     }
 
     private String concatenated(Expression lists) {
@@ -101,12 +110,15 @@ final class Partials {
 
     /** A state is stored as a plain struct. That turns the NULL of some empty states into a struct of NULLs, which is undone. */
     private String byState(Aggregate call) {
-        Expression state = Expression.around("struct_concat(" + call.call().sql() + " EXPORT_STATE)", List.of(call.call()));
+        Expression state =
+                Expression.around("struct_concat(" + call.call().sql() + " EXPORT_STATE)", List.of(call.call()));
         return "finalize(combine_aggr(to_aggregate_state(%s, %s, [%s]%s)))"
                 .formatted(
                         "CASE WHEN struct_extract_at(%1$s, 1) IS NOT NULL THEN %1$s END".formatted(part(state)),
                         Sql.text(call.function()),
                         Sql.list(stages.types(input, call.arguments()), Sql::text),
-                        call.family() == Aggregate.Family.SKETCH ? ", [NULL, " + call.arguments().get(1).sql() + "]" : "");
+                        call.family() == Aggregate.Family.SKETCH
+                                ? ", [NULL, " + call.arguments().get(1).sql() + "]"
+                                : "");
     }
 }

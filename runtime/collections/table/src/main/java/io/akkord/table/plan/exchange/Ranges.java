@@ -44,7 +44,9 @@ final class Ranges {
 
     /** The same for rows that would be read twice if they are many, and that may have to be stored for that too. */
     static Fragment measuredIfStored(Stages stages, Fragment rows) {
-        return rows.partitions() > 1 && !Summaries.isRepeatable(rows) ? stages.measured(rows) : measuredIfFew(stages, rows);
+        return rows.partitions() > 1 && !Summaries.isRepeatable(rows)
+                ? stages.measured(rows)
+                : measuredIfFew(stages, rows);
     }
 
     /** Sends each range to a task of its own. */
@@ -69,7 +71,8 @@ final class Ranges {
                 .beside(stages.read(storedBounds, boundFields).rereadBy(rows.partitions()));
         boolean isWide = count > MOST_RANGES_AS_COLUMNS;
         Fragment ranged = isWide ? searchList(both, key, boundFields.get(0), count) : both;
-        String number = isWide ? ranged.fields().get(ranged.fields().size() - 1).sql() : search(key, boundFields, 0, count - 1);
+        String number =
+                isWide ? ranged.fields().get(ranged.fields().size() - 1).sql() : search(key, boundFields, 0, count - 1);
         return ranged.keep(rows.fields()).extend(Map.of(range, Expression.text(number)));
     }
 
@@ -82,7 +85,8 @@ final class Ranges {
                         .followedBy("USING SAMPLE reservoir(" + SAMPLED_ROWS + " ROWS) REPEATABLE (1)")
                         .expecting((double) SAMPLED_ROWS * side.rows().partitions())))
                 .toList());
-        String quantiles = "quantile_disc(" + key.sql() + ", [" + Sql.list(count - 1, i -> (i + 1) + " / " + count) + "])";
+        String quantiles =
+                "quantile_disc(" + key.sql() + ", [" + Sql.list(count - 1, i -> (i + 1) + " / " + count) + "])";
         return sample.select(Map.of(stages.fields().fresh("bounds"), Expression.text(quantiles)), "")
                 .expecting(1)
                 .byPartition(Determinism.NONE);

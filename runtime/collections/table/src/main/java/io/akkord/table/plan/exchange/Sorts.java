@@ -31,7 +31,7 @@ public final class Sorts {
         return sortEach(input, order)
                 .followedBy("LIMIT " + count + (offset == 0 ? "" : " OFFSET " + offset))
                 .expecting(Math.min(input.rows(), (double) count * input.partitions()))
-.limitedTo((double) count)
+                .limitedTo((double) count)
                 .byOrder();
     }
 

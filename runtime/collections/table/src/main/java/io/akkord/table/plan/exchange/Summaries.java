@@ -80,7 +80,8 @@ final class Summaries {
         Fragment summary = rows.select(values, "GROUP BY ()").expecting(rows.partitions());
         StoredTable each = stages.store(summary);
         // The collection is kept durably, so that all tasks see the same rounding and the same random numbers.
-        StoredTable all = stages.store(stages.read(each, summary.fields()).rereadBy(1).byPartition(Determinism.NONE));
+        StoredTable all =
+                stages.store(stages.read(each, summary.fields()).rereadBy(1).byPartition(Determinism.NONE));
         Fragment result = target;
         for (Map.Entry<Extent, Map<Field, Expression>> same : wanted.entrySet()) {
             Field own = stages.fields().fresh("own");

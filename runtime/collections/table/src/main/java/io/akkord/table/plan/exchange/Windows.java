@@ -35,12 +35,15 @@ public final class Windows {
         Fragment rows = input;
         for (WindowCall call : calls) {
             Long limit = limits.get(call.result());
-            if (limit != null && calls.stream().allMatch(other -> other.isRanking() && other.over().equals(call.over()))) {
+            if (limit != null
+                    && calls.stream()
+                            .allMatch(other -> other.isRanking() && other.over().equals(call.over()))) {
                 rows = bestOfEachPartition(rows, call, limit);
             }
         }
         for (List<WindowCall> same : groups(calls, WindowCall.Over::keys)) {
-            rows = withSameKeys(same.get(0).over().keys().isEmpty() ? Ranges.measuredIfStored(stages, rows) : rows, same);
+            rows = withSameKeys(
+                    same.get(0).over().keys().isEmpty() ? Ranges.measuredIfStored(stages, rows) : rows, same);
         }
         return rows;
     }
@@ -49,15 +52,15 @@ public final class Windows {
         Map<List<?>, List<WindowCall>> groups = new LinkedHashMap<>();
         calls.stream()
                 .sorted(Comparator.comparingInt(call -> by.apply(call.over()).size()))
-                .forEach(call -> groups.computeIfAbsent(by.apply(call.over()), any -> new ArrayList<>()).add(call));
+                .forEach(call -> groups.computeIfAbsent(by.apply(call.over()), any -> new ArrayList<>())
+                        .add(call));
         return groups.values();
     }
 
     /** A row's rank in its partition is at most its rank among all rows. */
     private static Fragment bestOfEachPartition(Fragment input, WindowCall call, long limit) {
         double kept = input.distinct(call.over().keys()) * input.partitions() * (double) limit;
-        if (input.spread().keepsTogether(call.over().keys())
-                || (limit > FEW_RANKS && kept >= input.rows())) {
+        if (input.spread().keepsTogether(call.over().keys()) || (limit > FEW_RANKS && kept >= input.rows())) {
             return input;
         }
         return input.followedBy("QUALIFY " + call.call().sql() + " <= " + limit)
@@ -92,7 +95,8 @@ public final class Windows {
     private Fragment withoutKeys(Fragment input, List<WindowCall> calls) {
         List<WindowCall> totals = calls.stream().filter(WindowCall::isTotal).toList();
         Fragment rows = totals.isEmpty() ? input : totals(input, List.of(), totals);
-        for (List<WindowCall> same : groups(calls.stream().filter(call -> !call.isTotal()).toList(), WindowCall.Over::order)) {
+        for (List<WindowCall> same :
+                groups(calls.stream().filter(call -> !call.isTotal()).toList(), WindowCall.Over::order)) {
             rows = withSameOrder(rows, same);
         }
         return rows;
@@ -114,25 +118,29 @@ public final class Windows {
         List<Join.Key> equal = copies.entrySet().stream()
                 .map(copy -> new Join.Key(copy.getValue(), Expression.of(copy.getKey()), true))
                 .toList();
-        return new Joins(stages).join(rows, totals, Join.on(Join.Kind.LEFT, equal)).keep(withResults(input, calls));
+        return new Joins(stages)
+                .join(rows, totals, Join.on(Join.Kind.LEFT, equal))
+                .keep(withResults(input, calls));
     }
 
     private Fragment withSameOrder(Fragment input, List<WindowCall> calls) {
         List<SortKey> order = calls.get(0).over().order();
-        Fragment ranges = order.isEmpty()
-                ? input
-                : Ranges.exchange(stages, input, order, Ranges.count(stages, input));
-        Map<Boolean, List<WindowCall>> bySliding = calls.stream().collect(Collectors.groupingBy(SlidingWindows::supports));
+        Fragment ranges = order.isEmpty() ? input : Ranges.exchange(stages, input, order, Ranges.count(stages, input));
+        Map<Boolean, List<WindowCall>> bySliding =
+                calls.stream().collect(Collectors.groupingBy(SlidingWindows::supports));
         List<WindowCall> sliding = bySliding.getOrDefault(true, List.of());
         SlidingWindows neighbours = new SlidingWindows(stages, order, sliding);
         Fragment rows = sliding.isEmpty() ? Summaries.repeatable(stages, ranges) : neighbours.numbered(ranges);
-        RunningWindows running = new RunningWindows(stages, rows, order, sliding.isEmpty() ? order : neighbours.byPosition());
-        Fragment result = running.extend(sliding.isEmpty() ? rows : neighbours.extend(rows), bySliding.getOrDefault(false, List.of()))
+        RunningWindows running =
+                new RunningWindows(stages, rows, order, sliding.isEmpty() ? order : neighbours.byPosition());
+        Fragment result = running.extend(
+                        sliding.isEmpty() ? rows : neighbours.extend(rows), bySliding.getOrDefault(false, List.of()))
                 .keep(withResults(input, calls));
         return order.isEmpty() ? result.byOrder() : result.byPartition(Determinism.NONE);
     }
 
     private static List<Field> withResults(Fragment input, List<WindowCall> calls) {
-        return Stream.concat(input.fields().stream(), calls.stream().map(WindowCall::result)).toList();
+        return Stream.concat(input.fields().stream(), calls.stream().map(WindowCall::result))
+                .toList();
     }
 }
