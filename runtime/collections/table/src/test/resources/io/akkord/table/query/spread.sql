@@ -3,10 +3,11 @@
 -- Aggregates.
 select arg_max(id, k), arg_min(s, x), max_by(n, k), arg_max_null(n, x), arg_min_nulls_last(id, n), arg_max_nulls_last(id, n) filter (id > 3000 and n is null) from sales
 select g, first(n), last(n), any_value(n), first(s order by k desc), last(n) filter (id < 9), first(n) filter (id > 4000), sum(d) from sales group by g
-select first(n), last(s), arg_max(id, k), max(k, 2), arg_min(s, id, 2), approx_quantile(k, 0.5), regr_count(k, n), fsum(k), approx_top_k(s, 2) from sales where s = 'none'
+select first(n), last(s), arg_max(id, k), max(k, 2), arg_min(s, id, 2), approx_quantile(k, 0.5), regr_count(k, n), fsum(k) from sales where s = 'none'
 select g, max(x, 3), min(s, 2), arg_max(n, id, 4), arg_min(s, id, 2), bit_xor(k), product(1 + 1 / (id + 1)), fsum(d), favg(d) from sales group by g
 select skewness(k * k), kurtosis(n), regr_slope(k, n), regr_intercept(k, n), regr_r2(k, id), regr_sxy(k, n), regr_avgx(k, n), regr_count(k, n), decimal_average(d) from sales
-select round(approx_quantile(id, 0.5), -2), len(approx_quantile(d, [0.1, 0.9])), year(approx_quantile(date '2020-01-01' + g, 0.5)), approx_top_k(least(id, 2), 1) from sales
+select round(approx_quantile(id, 0.5), -2), len(approx_quantile(d, [0.1, 0.9])), year(approx_quantile(date '2020-01-01' + g, 0.5)) from sales
+select approx_top_k(floor(log2(id + 1)), 5) from sales -- gathers
 select histogram(g), entropy(g), mode(least(g, 1)) from sales
 select count(distinct k), count(distinct s), count(distinct x) from sales
 select g, count(distinct k), avg(distinct k), sum(distinct n) filter (g = 1), count(distinct g), first(s), avg(d), min(distinct x) from sales group by g

@@ -40,8 +40,8 @@ public record Aggregate(
         STATE("avg mean favg fsum kahan_sum sumkahan stddev stddev_samp stddev_pop variance var_samp var_pop sem"
                 + " skewness kurtosis kurtosis_pop corr covar_pop covar_samp regr_avgx regr_avgy regr_intercept"
                 + " regr_r2 regr_slope regr_sxx regr_sxy regr_syy approx_count_distinct decimal_average"),
-        /** The same, with a constant as the second argument. */
-        SKETCH("approx_quantile approx_top_k"),
+        /** The same, with a constant as the second argument. Combined states of approx_top_k can lose its best value. */
+        SKETCH("approx_quantile"),
         QUANTILE("median quantile quantile_cont quantile_disc mad"),
         OTHER("list string_agg");
 
