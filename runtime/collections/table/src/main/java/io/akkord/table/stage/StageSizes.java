@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param buckets the rows of each bucket; a large one is divided into runs of neighbouring writers
  */
-public record StageSizes(long bytes, List<List<Run>> buckets) {
+public record StageSizes(long bytes, long rowsOfLargestWriter, List<List<Run>> buckets) {
 
     /** The rows that a bucket has from the writers after the previous run and before {@code endWriter}. */
     public record Run(int endWriter, long rows) {}
@@ -28,7 +28,7 @@ public record StageSizes(long bytes, List<List<Run>> buckets) {
             }
             buckets.add(merged(each, (double) rowsOf(each) > LARGE_BUCKET * (double) mean ? mean / 4 : Long.MAX_VALUE));
         }
-        return new StageSizes(tasks.stream().mapToLong(TaskMetrics::bytes).sum(), List.copyOf(buckets));
+        return new StageSizes(tasks.stream().mapToLong(TaskMetrics::bytes).sum(), tasks.stream().mapToLong(TaskMetrics::rowsWritten).max().orElseThrow(), List.copyOf(buckets));
     }
 
     /** Merges neighbouring runs as long as they have at most so many rows together. */
@@ -51,7 +51,9 @@ public record StageSizes(long bytes, List<List<Run>> buckets) {
         return rowsOf(buckets.get(bucket));
     }
 
-    public int writers() {
+    public long rowsOfLargestBucket() { return buckets.stream().mapToLong(StageSizes::rowsOf).max().orElseThrow(); }
+
+public int writers() {
         List<Run> runs = buckets.get(0);
         return runs.get(runs.size() - 1).endWriter();
     }

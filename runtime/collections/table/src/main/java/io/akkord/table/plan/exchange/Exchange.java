@@ -53,7 +53,12 @@ record Exchange(Stages stages, StoredTable table, List<Field> fields, List<Expre
                 .toList());
     }
 
-    Fragment read(List<Slice> slices) {
+    /** The rows by their buckets or by their writers, whichever gives the largest task less. */
+Fragment inSmallerPieces() {
+return sizes().filter(real -> real.rowsOfLargestBucket() < real.rowsOfLargestWriter()).isPresent() ? readBy(buckets) : undone();
+}
+
+Fragment read(List<Slice> slices) {
         return stages.readBuckets(table, fields, buckets)
                 .withInputs(input -> input.inSlices(slices))
                 .spread(Partitioning.over(slices.size()));

@@ -53,7 +53,7 @@ record Exchanges(Stages stages) {
         return !isTooNarrow(measured)
                 ? measured
                 : measured.stream()
-                        .map(each -> Exchange.write(stages, new Side(each.undone(), each.keys()), wanted))
+                        .map(each -> Exchange.write(stages, new Side(each.inSmallerPieces(), each.keys()), wanted))
                         .toList();
     }
 

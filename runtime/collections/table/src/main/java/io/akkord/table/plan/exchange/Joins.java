@@ -21,6 +21,7 @@ public final class Joins {
     private static final double HASH_TABLE = 1;
     private static final double PROBING = 0.5;
     private static final double EXCHANGING = 6;
+private static final double MOST_BROADCAST_PARTITIONS = 4;
 
     /** Which sides a way of joining relies on to be small. */
     private enum Small {
@@ -171,7 +172,7 @@ public final class Joins {
     private Way direct(Fragment left, Fragment right, Join join) {
         boolean hasKeys = !join.dividingKeys().isEmpty();
         List<Way> ways = new ArrayList<>();
-        if (join.mayBroadcastRight() && (!hasKeys || stages.fitsOneTask(right.bytes()))) {
+        if (join.mayBroadcastRight() && (!hasKeys || isSmall(right, left))) {
             ways.add(new Way(
                     broadcastCost(right, left),
                     hasKeys || join.mayBroadcastLeft() ? Small.RIGHT : Small.NEITHER,
@@ -180,7 +181,7 @@ public final class Joins {
                         return withAllOfRight(probe, broadcast(right, probe.partitions()), join);
                     }));
         }
-        if (join.mayBroadcastLeft() && (!hasKeys || stages.fitsOneTask(left.bytes()))) {
+        if (join.mayBroadcastLeft() && (!hasKeys || isSmall(left, right))) {
             ways.add(new Way(
                     broadcastCost(left, right),
                     Small.LEFT,
@@ -204,7 +205,13 @@ public final class Joins {
         return Collections.min(ways, Comparator.comparingDouble(Way::cost));
     }
 
-    /** Sending the larger side leaves the work to the few tasks of the smaller one: that counts as if each of its own did it all. */
+    /** A side may exceed the size of a partition if earlier joins have made each partition of the other side larger still. */
+private boolean isSmall(Fragment sent, Fragment staying) {
+return stages.fitsOneTask(sent.bytes()) || (stages.isAdaptive() && stages.fitsOneTask(sent.bytes() / MOST_BROADCAST_PARTITIONS)
+&& staying.partitions() > MOST_BROADCAST_PARTITIONS && 2 * sent.bytes() < staying.bytes() / staying.partitions());
+}
+
+/** Sending the larger side leaves the work to the few tasks of the smaller one: that counts as if each of its own did it all. */
     private static double broadcastCost(Fragment sent, Fragment staying) {
         int tasks = Math.max(staying.partitions(), sent.bytes() > staying.bytes() ? sent.partitions() : 1);
         return Math.min(rereadCost(sent, tasks), storeCost(sent, tasks)) + (tasks - 1) * sent.bytes() * HASH_TABLE;
