@@ -1,5 +1,9 @@
 package io.akkord.table;
 
+import java.time.format.DateTimeFormatter;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import io.akkord.api.internal.TextColumns;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.schema.Column;
@@ -22,22 +26,22 @@ final class RowFormatter {
     private RowFormatter() {}
 
     /** @param most how many of the rows are shown at most */
-    static String of(List<Column> columns, List<Row> rows, int most) {
+    static String of(List<Column> columns, List<Row> rows, int most, ZoneId zone) {
         int shown = Math.min(most, rows.size());
         RowFormatter formatter = new RowFormatter();
         String count = shown + (shown == 1 ? " row" : " rows");
-        return String.join("\n", formatter.lines(columns, rows.subList(0, shown)))
+        return String.join("\n", formatter.lines(columns, rows.subList(0, shown), zone))
                 + "\n("
                 + (shown < rows.size() ? "the first " + (shown == 1 ? "row" : count) + "; there are more" : count)
                 + (formatter.hasCutCells ? "; long values are cut" : "") + ")";
     }
 
-    private List<String> lines(List<Column> columns, List<Row> rows) {
+    private List<String> lines(List<Column> columns, List<Row> rows, ZoneId zone) {
         List<List<String>> cells = new ArrayList<>();
         cells.add(columns.stream().map(column -> cell(column.name())).toList());
         for (Row row : rows) {
             cells.add(IntStream.range(0, columns.size())
-                    .mapToObj(i -> cell(plain(row.get(i))))
+                    .mapToObj(i -> cell(plain(row.get(i), zone)))
                     .toList());
         }
         cells.add(
@@ -55,16 +59,22 @@ final class RowFormatter {
     }
 
     static String plain(@Nullable Object value) {
-        if (value instanceof BigDecimal decimal) {
+        return plain(value, ZoneOffset.UTC);
+    }
+
+    private static String plain(@Nullable Object value, ZoneId zone) {
+        if (value instanceof Instant time && !zone.equals(ZoneOffset.UTC) && time.isAfter(Instant.MIN) && time.isBefore(Instant.MAX)) {
+            return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(time.atZone(zone));
+        } else if (value instanceof BigDecimal decimal) {
             return decimal.toPlainString();
         } else if (value instanceof Double number && Math.abs(number) >= 1e7 && Math.abs(number) < 1e16) {
             return BigDecimal.valueOf(number).toPlainString();
         } else if (value instanceof byte[] bytes) {
             return "0x" + HexFormat.of().formatHex(bytes);
         } else if (value instanceof List<?> list) {
-            return "[" + Sql.list(list, RowFormatter::plain) + "]";
+            return "[" + Sql.list(list, element -> plain(element, zone)) + "]";
         } else if (value instanceof Map<?, ?> map) {
-            return "{" + Sql.list(map.entrySet(), entry -> plain(entry.getKey()) + "=" + plain(entry.getValue())) + "}";
+            return "{" + Sql.list(map.entrySet(), entry -> plain(entry.getKey(), zone) + "=" + plain(entry.getValue(), zone)) + "}";
         }
         return value == null ? "NULL" : value.toString();
     }

@@ -28,25 +28,30 @@ record Runner(
         Notices notices,
         RejectTables rejects,
         QueryLabels labels,
+        SqlContext context,
         Optional<String> name) {
     /** Leaves room for the steps. */
     static final int LONGEST_NAME = 80;
 
     Runner named(Optional<String> other) {
-        return new Runner(session, partitionBytes, resultBytes, notices, rejects, labels, other);
+        return new Runner(session, partitionBytes, resultBytes, notices, rejects, labels, context, other);
     }
 
     Runner sized(long partition, long result) {
-        return new Runner(session, partition, result, notices, rejects, labels, name);
+        return new Runner(session, partition, result, notices, rejects, labels, context, name);
     }
 
     Runner telling(Notices other) {
-        return new Runner(session, partitionBytes, resultBytes, other, rejects, labels, name);
+        return new Runner(session, partitionBytes, resultBytes, other, rejects, labels, context, name);
+    }
+
+    Runner in(SqlContext other) {
+        return new Runner(session, partitionBytes, resultBytes, notices, rejects, labels, other, name);
     }
 
     /** For a statement, whose graphs are labelled apart from those of others. */
     Runner forStatement() {
-        return new Runner(session, partitionBytes, resultBytes, notices, rejects, new QueryLabels(), name);
+        return new Runner(session, partitionBytes, resultBytes, notices, rejects, new QueryLabels(), context, name);
     }
 
     /** For a further graph of the same action. */
@@ -62,7 +67,7 @@ record Runner(
     Query plan(Relation relation) {
         Query query = reported(
                 labels.planning(relation),
-                () -> Query.plan(session, relation, partitionBytes, step("plan").name()));
+                () -> Query.plan(session, context.applyTo(relation), partitionBytes, step("plan").name()));
         notices.planned(query);
         return query;
     }

@@ -1,5 +1,6 @@
 package io.akkord.table;
 
+import io.akkord.table.source.sql.SqlTokens;
 import io.akkord.table.schema.TableException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,11 +13,6 @@ import java.util.regex.Pattern;
 /** Reads as much of SQL as it takes to tell what stands outside of strings, quoted names and comments. */
 public final class SqlScript {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\d{1,9})}");
-    private static final Pattern COMMENT_MARK = Pattern.compile("/\\*|\\*/");
-    private static final Pattern OPAQUE = Pattern.compile(
-            "--[^\\n\\r]*+|/\\*|(?<![\\w$])[eE]'(?:[^'\\\\]++|\\\\.|'')*+'?|'[^']*+'?|\"[^\"]*+\"?"
-                    + "|(?<![\\w$])(\\$(?:[\\p{L}_][\\p{L}\\w]*+)?\\$).*?(?:\\1|\\z)",
-            Pattern.DOTALL);
 
     private SqlScript() {}
 
@@ -24,7 +20,7 @@ public final class SqlScript {
     public static List<String> statements(String script) {
         List<String> statements = new ArrayList<>();
         int begin = 0;
-        for (String piece : masked(script).split(";")) {
+        for (String piece : SqlTokens.masked(script).split(";")) {
             if (!piece.isBlank()) {
                 statements.add(script.substring(
                         begin + piece.length() - piece.stripLeading().length(),
@@ -37,7 +33,7 @@ public final class SqlScript {
 
     /** Whether each statement of a script has its semicolon. */
     public static boolean isComplete(String script) {
-        String code = masked(script).strip();
+        String code = SqlTokens.masked(script).strip();
         return code.isEmpty() || code.endsWith(";");
     }
 
@@ -53,7 +49,7 @@ public final class SqlScript {
     /** The numbers of the placeholders {@code {0}}, {@code {1}} and so on that a text has, ascending. */
     public static List<Integer> placeholders(String text) {
         return PLACEHOLDER
-                .matcher(masked(text))
+                .matcher(SqlTokens.masked(text))
                 .results()
                 .map(found -> Integer.valueOf(found.group(1)))
                 .distinct()
@@ -65,7 +61,7 @@ public final class SqlScript {
     public static String replace(String text, IntFunction<String> sql) {
         StringBuilder filled = new StringBuilder();
         int start = 0;
-        for (Matcher found = PLACEHOLDER.matcher(masked(text)); found.find(); start = found.end()) {
+        for (Matcher found = PLACEHOLDER.matcher(SqlTokens.masked(text)); found.find(); start = found.end()) {
             filled.append(text, start, found.start()).append(sql.apply(Integer.parseInt(found.group(1))));
         }
         return filled.append(text, start, text.length()).toString();
@@ -95,33 +91,5 @@ public final class SqlScript {
                 || Pattern.compile("(?i)(?<!\\w)" + name + "(?!\\w)")
                         .matcher(text)
                         .find();
-    }
-
-    /** A text of the same length, in which comments are blanks, and what is quoted or never closed is quotes. */
-    private static String masked(String text) {
-        char[] masked = text.toCharArray();
-        Matcher found = OPAQUE.matcher(text);
-        int end = 0;
-        while (found.find(end)) {
-            boolean isBlock = text.startsWith("/*", found.start());
-            int closed = isBlock ? endOfComment(text, found.start()) : found.end();
-            boolean isComment = closed >= 0 && (isBlock || text.startsWith("--", found.start()));
-            end = closed < 0 ? text.length() : closed;
-            Arrays.fill(masked, found.start(), end, isComment ? ' ' : '\'');
-        }
-        return new String(masked);
-    }
-
-    /** Comments nest; -1 if this one does not end. */
-    private static int endOfComment(String text, int begin) {
-        Matcher mark = COMMENT_MARK.matcher(text).region(begin, text.length());
-        int depth = 0;
-        while (mark.find()) {
-            depth += mark.group().equals("/*") ? 1 : -1;
-            if (depth == 0) {
-                return mark.end();
-            }
-        }
-        return -1;
     }
 }

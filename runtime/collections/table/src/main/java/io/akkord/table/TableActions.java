@@ -92,6 +92,7 @@ public abstract sealed class TableActions permits Table {
     /** All rows, however many: they are stored, and fetched piece by piece. Closing the stream deletes them, unless the table is named. */
     public Stream<Row> stream() {
         Query query = plan();
+        heading.columns(query::columns);
         List<String> names = Names.of(query.columns());
         return KeptPartitions.rows(runner, query).map(values -> new Row(names, values));
     }
@@ -111,7 +112,7 @@ public abstract sealed class TableActions permits Table {
     /** The first rows in aligned columns; the last line says whether there are more. */
     public String toText(int rows) {
         FirstRows head = FirstRows.of(self(), rowCount(rows) + 1);
-        return RowFormatter.of(head.columns(), head.rows(), rows);
+        return RowFormatter.of(head.columns(), head.rows(), rows, runner.context().zone());
     }
 
     /** Prints the first 20 rows. */

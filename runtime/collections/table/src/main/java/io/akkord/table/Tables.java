@@ -1,5 +1,7 @@
 package io.akkord.table;
 
+import io.akkord.table.value.TimeZoneBinding;
+import java.time.ZoneId;
 import io.akkord.api.Operation1;
 import io.akkord.api.Operation2;
 import io.akkord.api.Operation3;
@@ -66,6 +68,7 @@ public final class Tables {
                 new Notices.Logged(),
                 new RejectTables(),
                 new QueryLabels(),
+ SqlContext.DEFAULT,
                 Optional.empty()));
     }
 
@@ -85,6 +88,34 @@ public final class Tables {
      */
     public Tables onGuess(Consumer<String> listener) {
         return new Tables(runner.telling(Notices.to(listener)));
+    }
+
+    /**
+     * The time zone in which queries take instants apart, convert them to and from local times, and print them. An action uses the
+     * zone of the table on which it is called, for all that it reads. Default: UTC.
+     */
+    public Tables withTimeZone(ZoneId zone) {
+        if (!TimeZoneBinding.of(zone).isEmpty()) {
+            new SqlResolver(runner).requireNewestVersion("a time zone");
+        }
+        return new Tables(runner.in(new SqlContext(zone, runner.context().macros())));
+    }
+
+    /**
+     * Adds a macro for the SQL and the expressions of the tables that the result makes, or replaces the one of its name. Waits until a
+     * worker has checked it.
+     *
+     * @param definition what follows CREATE MACRO in DuckDB, such as {@code gross(x) as x * 1.19} or {@code sales_in(c) as table from
+     *     'sales.csv' where city = c}
+     */
+    public Tables withMacro(String definition) {
+        return withMacro(definition, Map.of());
+    }
+
+    /** As {@link #withMacro(String)}, for a macro that reads tables by these names. */
+    public Tables withMacro(String definition, Map<String, ? extends Table> tables) {
+        SqlContext.Macro macro = new SqlResolver(runner.forStatement()).macro(definition, tables);
+        return new Tables(runner.in(runner.context().with(macro)));
     }
 
     /** @param url of a file or a folder, or a pattern such as {@code s3://bucket/sales/2026-*.parquet} */
@@ -223,6 +254,7 @@ public final class Tables {
 
     /**
      * A query in DuckDB's dialect. It may name files, as in {@code from 'sales/*.csv'}. Waits until a worker has parsed it.
+     * If a PIVOT does not list its values, a query for them runs now.
      *
      * @param arguments stand where the text has {@code {0}}, {@code {1}} and so on, outside of strings and comments: tables,
      *     expressions, Java functions, or values, which never become part of the text
@@ -233,51 +265,7 @@ public final class Tables {
 
     /** As {@link #sql(String, Object...)}, and knows tables by names. Those that the text does not mention are not looked at. */
     public Table sql(String text, Map<String, ? extends Table> tables, @Nullable Object... arguments) {
-        Map<String, Relation> inputs = new HashMap<>(runner.rejects()
-                .tables(name -> SqlScript.mayName(text, name)
-                        && tables.keySet().stream().noneMatch(name::equalsIgnoreCase)));
-        tables.forEach((name, table) -> inputs.put(name, table.relation));
-        inputs.keySet().removeIf(name -> !SqlScript.mayName(text, name));
-        List<BoundSql> filled = new ArrayList<>();
-        for (Object argument : arguments) {
-            if (argument instanceof Table table) {
-                String name = "{" + filled.size() + "}";
-                inputs.put(name, table.relation);
-                filled.add(BoundSql.of(Sql.name(name)));
-            } else {
-                filled.add(BoundSql.argument(argument));
-            }
-        }
-        return new Tables(runner.forStatement()).withFiles(text, BoundSql.filled(text, filled), inputs, List.of());
-    }
-
-    /** A virtual column is added only when the query fails without it, because a file or another table may have such a column. */
-    private Table withFiles(String text, BoundSql query, Map<String, Relation> named, List<String> virtual) {
-        FileReferences files =
-                runner.compute(runner.labels().parsing(text), FileReferences.in(query.sql(), named.keySet(), virtual));
-        runner.labels().parsed(text, files.sql());
-        Map<String, Relation> inputs = new HashMap<>(named);
-        files.tables().forEach(file -> inputs.put(file.name(), new Relation.Scan(file.source())));
-        Relation relation = new BoundSql(files.sql(), query.bindings()).over(inputs, ColumnUse.ANY);
-        boolean mayLackOne = !files.tables().isEmpty()
-                && VirtualColumns.NAMES.stream()
-                        .anyMatch(name -> !virtual.contains(name) && SqlScript.mayName(files.sql(), name));
-        if (mayLackOne) {
-            try {
-                runner.telling(Notices.to(guess -> {})).plan(relation);
-            } catch (TableException refused) {
-                // Any other error is left to the action, as for all queries.
-                Optional<String> missing = VirtualColumns.missingIn(refused).filter(name -> !virtual.contains(name));
-                if (missing.isPresent()) {
-                    return withFiles(
-                            text,
-                            query,
-                            named,
-                            Stream.concat(virtual.stream(), missing.stream()).toList());
-                }
-            }
-        }
-        return new Table(runner, relation);
+        return new SqlResolver(runner.forStatement()).query(text, tables, arguments);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.akkord.cluster.sql;
 
+import io.akkord.table.internal.statement.SqlSession;
 import io.akkord.api.AkkordException;
 import io.akkord.cluster.cli.output.OutputLostException;
 import io.akkord.cluster.cli.output.Terminal;
@@ -77,7 +78,7 @@ final class Prompt {
         terminal.say(GREETING);
         for (String text = read(); !EXIT.contains(word(text)); text = read()) {
             if (HELP.contains(word(text))) {
-                terminal.say(Interpreter.STATEMENTS);
+                terminal.say(SqlSession.STATEMENTS);
             } else {
                 run(text);
             }

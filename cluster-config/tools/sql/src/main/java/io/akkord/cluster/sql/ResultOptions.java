@@ -1,5 +1,6 @@
 package io.akkord.cluster.sql;
 
+import io.akkord.table.internal.statement.SqlSession;
 import io.akkord.api.SettingsException;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.table.engine.Sql;
@@ -77,7 +78,7 @@ public final class ResultOptions {
         }
         List<String> all = new ArrayList<>(statements);
         String last = all.remove(all.size() - 1);
-        if (!Interpreter.isQuery(last)) {
+        if (!SqlSession.isQuery(last)) {
             throw new SettingsException("--out takes the rows of the last statement, which is no query: " + last);
         }
         all.add("COPY (" + last + ") TO " + Sql.text(out));

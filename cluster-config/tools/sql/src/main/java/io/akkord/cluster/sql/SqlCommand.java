@@ -69,7 +69,7 @@ final class SqlCommand implements Callable<Integer> {
 
     private int run(ResultWriter writer, Consumer<Interpreter> work) throws IOException {
         return CommandSession.run(
-                cluster, context.connector(), session -> work.accept(new Interpreter(session, values, writer)));
+                cluster, context.connector(), session -> { try (Interpreter interpreter = new Interpreter(session, values, writer)) { work.accept(interpreter); } });
     }
 
     private List<String> statements(String script) {

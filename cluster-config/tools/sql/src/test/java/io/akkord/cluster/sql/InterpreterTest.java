@@ -88,7 +88,7 @@ class InterpreterTest extends WithInterpreter {
 
     @Test
     void otherStatementsAreRefusedWithThoseThatThereAre() {
-        assertRefused("create table t as select 1", "create view NAME");
+        assertRefused("create table t (x int)", "create view NAME");
         assertRefused("set threads = 2", "create view NAME");
         assertRefused("checkpoint", "exactly one query");
     }

@@ -32,7 +32,9 @@ final class Engine implements AutoCloseable {
         SET VARIABLE unwanted = (SELECT string_agg(name) FROM duckdb_optimizers() WHERE name NOT IN (
           'expression_rewriter', 'filter_pullup', 'filter_pushdown', 'cte_inlining', 'cte_filter_pusher', 'deliminator', 'join_order',
           'outer_join_simplification', 'unused_columns', 'duplicate_groups', 'common_aggregate'));
-        SET GLOBAL disabled_optimizers = getvariable('unwanted')""";
+                    -- The plan of a wider PIVOT would search a list of all values for each cell.
+            SET GLOBAL pivot_filter_threshold = 100000;
+            SET GLOBAL disabled_optimizers = getvariable('unwanted')""";
 
     private final DuckDBConnection first;
     private final Path temporary;
@@ -61,6 +63,7 @@ final class Engine implements AutoCloseable {
                     "SET enable_external_file_cache = false",
                     "SET GLOBAL TimeZone = 'UTC'",
                     "SET GLOBAL Calendar = 'gregorian'",
+                    "SET allowed_configs = ['TimeZone']",
                     setup,
                     "SET enable_external_access = false",
                     "SET lock_configuration = true");

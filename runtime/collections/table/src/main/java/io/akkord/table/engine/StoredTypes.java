@@ -9,7 +9,7 @@ final class StoredTypes {
 
     /** Parquet would round them, or has nothing for them. Quoted names are matched to be passed over. */
     private static final Pattern CHANGED = Pattern.compile(NAME
-            + "|\\b(ENUM\\((?:'[^']*+'|[, ])*+\\)|U?HUGEINT|BIGNUM|INTERVAL|BIT|TIME WITH TIME ZONE|TIME_NS|TIMESTAMPTZ_NS|TIMESTAMP_M?S)"
+            + "|\\b(ENUM\\((?:'[^']*+'|[, ])*+\\)|U?HUGEINT|BIGNUM|INTERVAL|BIT|TIME WITH TIME ZONE|TIME_NS|TIMESTAMP_M?S)"
             + ENDS_TYPE);
 
     private StoredTypes() {}

@@ -1,5 +1,6 @@
 package io.akkord.table.plan;
 
+import java.time.Instant;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.akkord.table.internal.scan.Filter;
 import io.akkord.table.internal.scan.Filter.Operator;
@@ -23,8 +24,9 @@ import java.util.Set;
  * a comparison to one type.
  *
  * @param columns of the source, by the fields that have their values
+ * @param isUtc whether the time zone of the query is UTC
  */
-record Filters(Dialect dialect, Scope scope, Map<Field, Column> columns) {
+record Filters(Dialect dialect, Scope scope, Map<Field, Column> columns, boolean isUtc) {
     private static final Map<String, Operator> OPERATORS = Map.of(
             "COMPARE_EQUAL", Operator.EQUAL,
             "COMPARE_NOT_DISTINCT_FROM", Operator.EQUAL,
@@ -33,6 +35,9 @@ record Filters(Dialect dialect, Scope scope, Map<Field, Column> columns) {
             "COMPARE_LESSTHANOREQUALTO", Operator.AT_MOST,
             "COMPARE_GREATERTHAN", Operator.GREATER,
             "COMPARE_GREATERTHANOREQUALTO", Operator.AT_LEAST);
+
+    /** Earlier offsets may have seconds, which the engine drops from the text of a constant. */
+    private static final Instant WHOLE_MINUTES_SINCE = Instant.parse("1973-01-01T00:00:00Z");
 
     Pushdown.Term term(JsonNode condition) {
         Scope byName = new Scope(dialect);
@@ -101,7 +106,11 @@ record Filters(Dialect dialect, Scope scope, Map<Field, Column> columns) {
                 .toList());
     }
 
-    private static Filter compare(Column column, Operator operator, Value value, String type) {
+    private Filter compare(Column column, Operator operator, Value value, String type) {
+        if (!isUtc && (Value.castUsesTimeZone(column.type(), type)
+                || (Value.isInstant(type) && value.asInstant().isBefore(WHOLE_MINUTES_SINCE)))) {
+            return Value.isTime(column.type()) ? near(column, operator, value) : Filter.ALL;
+        }
         if (Value.survivesCast(column.type(), type)) {
             return new Filter.Comparison(column, operator, value);
         }
@@ -117,6 +126,19 @@ record Filters(Dialect dialect, Scope scope, Map<Field, Column> columns) {
             case LESS, AT_LEAST -> new Filter.Comparison(column, operator, value);
             case AT_MOST -> new Filter.Comparison(column, Operator.LESS, nextDay);
             case GREATER -> new Filter.Comparison(column, Operator.AT_LEAST, nextDay);
+            default -> Filter.ALL;
+        };
+    }
+
+    /** Widens a comparison of times by more than any offset and any rounding to a date can shift them. */
+    private static Filter near(Column column, Operator operator, Value value) {
+        BigDecimal margin = BigDecimal.valueOf(2 * Value.SECONDS_A_DAY);
+        Filter from = new Filter.Comparison(column, Operator.AT_LEAST, value.plus(margin.negate()));
+        Filter until = new Filter.Comparison(column, Operator.AT_MOST, value.plus(margin));
+        return switch (operator) {
+            case EQUAL -> Filter.and(List.of(from, until));
+            case LESS, AT_MOST -> until;
+            case GREATER, AT_LEAST -> from;
             default -> Filter.ALL;
         };
     }

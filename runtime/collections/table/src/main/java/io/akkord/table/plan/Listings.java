@@ -1,5 +1,7 @@
 package io.akkord.table.plan;
 
+import io.akkord.table.engine.Binding;
+import io.akkord.table.value.TimeZoneBinding;
 import io.akkord.table.engine.Workspace;
 import io.akkord.table.internal.scan.PrunableSource;
 import io.akkord.table.internal.scan.Pushdown;
@@ -29,10 +31,14 @@ final class Listings implements AutoCloseable {
         this.current = new ArrayList<>(given);
     }
 
-    void openDeferred(long partitionBytes) throws SQLException, IOException {
+    /** @param bindings of the query, whose time zone holds for the conditions on partition keys */
+    void openDeferred(long partitionBytes, List<Binding> bindings) throws SQLException, IOException {
         for (int i = 0; i < current.size(); i++) {
             if (current.get(i).partitions().get(0) instanceof PrunableSource.Deferred deferred) {
-                workspace = workspace == null ? Workspace.open() : workspace;
+                if (workspace == null) {
+ workspace = Workspace.open();
+ for (Binding binding : bindings) { if (binding instanceof TimeZoneBinding) { binding.bind(workspace); } }
+}
                 PrunableSource source = deferred.source(workspace, partitionBytes);
                 prunable.put(i, source);
                 current.set(i, source.outline());

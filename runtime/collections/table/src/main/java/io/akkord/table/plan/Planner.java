@@ -1,5 +1,6 @@
 package io.akkord.table.plan;
 
+import io.akkord.table.value.TimeZoneBinding;
 import io.akkord.table.engine.Binding;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
@@ -51,13 +52,14 @@ public final class Planner {
     private final Dialect dialect;
     private final Stages stages;
     private final StandIns standIns = new StandIns();
-    private final Scans scans = new Scans();
+    private final Scans scans;
     private final Map<Integer, StoredTable> stored = new HashMap<>();
     private final List<String> remarks = new ArrayList<>();
 
     private Planner(Request request, Workspace workspace) {
         this.definitions = request.definitions();
         this.workspace = workspace;
+        this.scans = new Scans(request.bindings().stream().noneMatch(TimeZoneBinding.class::isInstance));
         this.dialect = new Dialect(workspace);
         this.stages = new Stages(dialect, request.partitionBytes());
     }
@@ -70,7 +72,7 @@ public final class Planner {
             for (Binding binding : request.bindings()) {
                 binding.bind(workspace);
             }
-            sources.openDeferred(request.partitionBytes());
+            sources.openDeferred(request.partitionBytes(), request.bindings());
             Optional<Plan> plan = Optional.empty();
             while (plan.isEmpty()) {
                 plan = new Planner(request, workspace).planUnlessListingsChange(sources);

@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /** The places where a plan reads its sources, each with the conditions and the limit that apply directly to its rows. */
 final class Scans {
     /** Conditions are translated only for sources that ask for them. */
-    static final class Use {
+    final class Use {
         private final Origin origin;
         private final Map<Field, Column> columns;
         private final List<Supplier<Pushdown.Term>> terms = new ArrayList<>();
@@ -35,7 +35,7 @@ final class Scans {
 
         void where(JsonNode condition, Dialect dialect, Scope scope) {
             for (JsonNode term : Trees.conjuncts(condition)) {
-                terms.add(() -> new Filters(dialect, scope, columns).term(term));
+                terms.add(() -> new Filters(dialect, scope, columns, isUtc).term(term));
                 mayDropRows();
             }
         }
@@ -51,6 +51,11 @@ final class Scans {
 
     private final List<Use> all = new ArrayList<>();
     private final IdentityHashMap<JsonNode, Use> byNode = new IdentityHashMap<>();
+    private final boolean isUtc;
+
+    Scans(boolean isUtc) {
+        this.isUtc = isUtc;
+    }
 
     Use add(Origin origin, Map<Field, Column> columns) {
         Use use = new Use(origin, columns);

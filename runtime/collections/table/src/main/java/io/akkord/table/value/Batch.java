@@ -44,7 +44,7 @@ public record Batch(List<List<@Nullable Object>> rows, Size size) {
             long most = Math.min(rows, bytes / (OBJECT_BYTES + (long) REFERENCE_BYTES * types.size()) + 1);
             Size[] taken = {new Size(0, bytes)};
             List<List<@Nullable Object>> all =
-                    workspace.query(FromEngine.select(select, types) + " LIMIT " + most, row -> {
+                    workspace.query(FromEngine.select(workspace, select, types, " LIMIT " + most), row -> {
                         List<@Nullable Object> values = FromEngine.row(row, types);
                         taken[0] = taken[0].plus(new Size(bytesOf(values), bytes));
                         return values;

@@ -1,5 +1,7 @@
 package io.akkord.table.value;
 
+import java.util.regex.Pattern;
+import io.akkord.table.engine.Workspace;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.schema.Column;
 import java.math.BigInteger;
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** Makes plain Java values of what the driver gives. What it would change, or give as a class of its own, is asked for as text. */
 public final class FromEngine {
     private static final Set<String> AS_THEY_ARE = Set.of("BOOLEAN", "BLOB", "UUID");
+    private static final Pattern INSTANT = Pattern.compile("TIMESTAMP WITH TIME ZONE|TIMESTAMPTZ_NS");
 
     private FromEngine() {}
 
@@ -26,6 +29,19 @@ public final class FromEngine {
     public static String select(String select, List<SqlType> types) {
         return "SELECT " + Sql.list(types.size(), i -> types.get(i).castScalars("#" + (i + 1), FromEngine::fetchedAs))
                 + " FROM (" + select + ")";
+    }
+
+    /**
+     * As {@link #select(String, List)}, as the last query of a workspace in any time zone. The engine drops the seconds of historical
+     * offsets from its texts, so rows with instants are computed first, and then read in UTC.
+     */
+    static String select(Workspace workspace, String select, List<SqlType> types, String limit) throws SQLException {
+        if (!INSTANT.matcher(types.toString()).find() || TimeZoneBinding.isUtc(workspace)) {
+            return select(select, types) + limit;
+        }
+        workspace.execute("CREATE TEMP TABLE \"fetched#\" AS FROM (" + select + ")" + limit);
+        TimeZoneBinding.reset(workspace);
+        return select("FROM \"fetched#\"", types);
     }
 
     public static List<SqlType> types(List<Column> columns) {

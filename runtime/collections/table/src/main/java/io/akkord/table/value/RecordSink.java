@@ -24,7 +24,7 @@ public record RecordSink<T>(ClassToken type) implements Sink<List<T>> {
     public List<T> take(Workspace workspace, String select, List<Column> columns, int partition) throws SQLException {
         List<SqlType> types = FromEngine.types(columns);
         Function<List<@Nullable Object>, @Nullable Object> maker = new ToJava().rowsAs(type.type(), Names.of(columns));
-        return List.copyOf(workspace.query(FromEngine.select(select, types), row -> {
+        return List.copyOf(workspace.query(FromEngine.select(workspace, select, types, ""), row -> {
             Object made = maker.apply(FromEngine.row(row, types));
             if (made == null) {
                 throw new TableException(

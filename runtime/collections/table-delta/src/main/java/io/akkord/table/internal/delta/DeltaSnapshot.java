@@ -1,5 +1,6 @@
 package io.akkord.table.internal.delta;
 
+import io.akkord.table.internal.scan.Value;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.internal.lake.DeletionVector;
 import io.akkord.table.internal.lake.LakeSnapshot;
@@ -126,6 +127,8 @@ final class DeltaSnapshot implements LakeSnapshot {
         if (field.type().equals("TIMESTAMP WITH TIME ZONE") && !text.endsWith("Z")) {
             guesses.add("the log of " + engine.log().location() + " gives no time zone for the partition column "
                     + ColumnNames.quoted(field.name()) + ", so it is read as UTC; else shift it in the query");
+            // The engine would take the time zone of the query.
+            return Sql.text(Value.parse(field.type(), text).map(time -> time.asInstant().toString()).orElse(text));
         }
         return field.type().equals("BLOB")
                 ? "unhex('" + HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8)) + "')"

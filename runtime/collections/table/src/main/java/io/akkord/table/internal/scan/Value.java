@@ -83,7 +83,7 @@ public record Value(BigDecimal number, String bytes) implements Comparable<Value
             return Optional.empty();
         }
         ZoneOffset offset = ZoneOffset.of(Objects.requireNonNullElse(parts.group(3), "Z"));
-        if (!offset.equals(ZoneOffset.UTC) && !type.contains("Z")) {
+        if (!offset.equals(ZoneOffset.UTC) && !isInstant(type)) {
             return Optional.empty();
         }
         Instant time = LocalDate.parse(parts.group(1))
@@ -110,7 +110,16 @@ public record Value(BigDecimal number, String bytes) implements Comparable<Value
                 : Optional.empty();
     }
 
-    /** Whether a cast either keeps a value or fails. The engine's time zone is UTC. */
+    public static boolean isInstant(String type) {
+        return isTime(type) && type.contains("Z");
+    }
+
+    /** Whether a cast converts between instants and local times. */
+    public static boolean castUsesTimeZone(String from, String to) {
+        return isTime(from) && isTime(to) && isInstant(from) != isInstant(to);
+    }
+
+    /** Whether a cast in UTC either keeps a value or fails. */
     public static boolean survivesCast(String from, String to) {
         if (isTime(from) && isTime(to)) {
             return TIME_SCALES.getOrDefault(from, 0) <= TIME_SCALES.getOrDefault(to, 0);

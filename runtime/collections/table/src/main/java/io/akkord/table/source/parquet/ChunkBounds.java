@@ -36,6 +36,7 @@ final class ChunkBounds {
                 || field.type().kind() != SqlType.Kind.SCALAR
                 || !field.node().children().isEmpty()
                 || !Value.survivesCast(type, tableType)
+                || Value.castUsesTimeZone(type, tableType)
                 || !decoding.utf8Validation().equals("strict")) {
             return Bounds.UNKNOWN;
         }

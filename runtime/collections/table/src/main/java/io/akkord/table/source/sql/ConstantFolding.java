@@ -1,5 +1,6 @@
 package io.akkord.table.source.sql;
 
+import io.akkord.table.engine.Binding;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -17,15 +18,17 @@ final class ConstantFolding {
     private static final Set<String> CONTAINERS = Set.of("list_value", "struct_pack");
 
     private final String called;
+ private final List<Binding> settings;
 
-    private ConstantFolding(String called) {
+    private ConstantFolding(String called, List<Binding> settings) {
+ this.settings = settings;
         this.called = called;
     }
 
     /** Changes the tree of the call, so that {@link ReadCall} finds only literals. */
-    static void foldArguments(JsonNode function) throws IOException, SQLException {
+    static void foldArguments(JsonNode function, List<Binding> settings) throws IOException, SQLException {
         ConstantFolding folding =
-                new ConstantFolding(function.path("function_name").asText());
+                new ConstantFolding(function.path("function_name").asText(), settings);
         for (JsonNode argument : function.path("arguments")) {
             JsonNode value = argument.path("expression");
             folding.fold(
@@ -51,6 +54,7 @@ final class ConstantFolding {
             throw notConstant("a subquery or a placeholder has no value yet when files are looked for");
         }
         try (Workspace workspace = Workspace.forPlanning()) {
+ for (Binding setting : settings) { setting.bind(workspace); }
             JsonNode query = FileFinder.JSON.readTree(workspace.text("SELECT json_serialize_sql('SELECT 1')"));
             ((ArrayNode) query.at("/statements/0/node/select_list")).set(0, expression);
             try {

@@ -1,5 +1,6 @@
 package io.akkord.table.source.sql;
 
+import io.akkord.table.engine.Binding;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
@@ -39,10 +40,12 @@ final class FileFinder {
     private final SqlText text;
     private final String directory;
     private final VirtualColumns virtual;
+ private final List<Binding> settings;
     private final Map<String, FileFormat> detected = new HashMap<>();
     private final Map<TableSource, String> names = new LinkedHashMap<>();
 
-    FileFinder(SqlText text, String directory, List<String> virtualColumns) {
+    FileFinder(SqlText text, String directory, List<String> virtualColumns, List<Binding> settings) {
+ this.settings = settings;
         this.virtual = new VirtualColumns(virtualColumns, text);
         this.text = text;
         this.directory = directory;
@@ -112,18 +115,23 @@ final class FileFinder {
         return format;
     }
 
+    static boolean takesFiles(String function) {
+        String name = function.toLowerCase(Locale.ROOT);
+        return FileFormat.ofFunction(function).isPresent() || name.equals("glob") || FooterSource.FUNCTIONS.contains(name);
+    }
+
     private void visitCall(JsonNode table) throws IOException, SQLException {
         JsonNode function = table.path("function");
         String called = function.path("function_name").asText();
         String name = called.toLowerCase(Locale.ROOT);
         Optional<FileFormat> format = FileFormat.ofFunction(called);
-        if (format.isEmpty() && !name.equals("glob") && !FooterSource.FUNCTIONS.contains(name)) {
+        if (!takesFiles(called)) {
             return;
         }
         if (table.path("with_ordinality").asText().equals("WITH_ORDINALITY")) {
             throw new TableException(called + " has no WITH ORDINALITY; select row_number() OVER () instead");
         }
-        ConstantFolding.foldArguments(function);
+        ConstantFolding.foldArguments(function, settings);
         ReadCall call = ReadCall.of(function, format.orElse(FileFormat.PARQUET));
         List<String> patterns = call.patterns().stream().map(this::absolute).toList();
         replace(

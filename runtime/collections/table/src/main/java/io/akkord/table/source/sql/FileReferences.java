@@ -1,5 +1,6 @@
 package io.akkord.table.source.sql;
 
+import io.akkord.table.engine.Binding;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.akkord.api.Task;
 import io.akkord.storage.Storage;
@@ -21,8 +22,11 @@ public record FileReferences(String sql, List<Named> tables) {
     public record Named(String name, TableSource source) {}
 
     /** The task of {@link #resolve}, with the working directory of this process. */
-    public static Task<FileReferences> in(String sql, Collection<String> knownTables, List<String> virtualColumns) {
+    public static Task<FileReferences> in(String sql, Collection<String> knownTables, List<String> virtualColumns, List<Binding> settings) {
         List<String> known = knownTables.stream().sorted().toList();
+        if (!settings.isEmpty()) {
+            return Task.call(FileReferences::resolveUnder, sql, Storage.absolute("."), known, List.copyOf(virtualColumns), List.copyOf(settings));
+        }
         return virtualColumns.isEmpty()
                 ? Task.call(FileReferences::resolve, sql, Storage.absolute("."), known)
                 : Task.call(
@@ -43,8 +47,15 @@ public record FileReferences(String sql, List<Named> tables) {
     public static FileReferences resolveWith(
             String sql, String directory, List<String> knownTables, List<String> virtualColumns)
             throws IOException, SQLException {
+        return resolveUnder(sql, directory, knownTables, virtualColumns, List.of());
+    }
+
+    /** @param settings the time zone and the macros, for expressions in the names of files */
+    public static FileReferences resolveUnder(
+            String sql, String directory, List<String> knownTables, List<String> virtualColumns, List<Binding> settings)
+            throws IOException, SQLException {
         SqlText text = new SqlText(sql);
-        FileFinder finder = new FileFinder(text, directory, virtualColumns);
+        FileFinder finder = new FileFinder(text, directory, virtualColumns, settings);
         finder.visit(parse(text), knownTables);
         return new FileReferences(text.toString(), finder.tables());
     }
@@ -63,7 +74,7 @@ public record FileReferences(String sql, List<Named> tables) {
         }
         if (tree.path("error").asBoolean() && text.hasWord("pivot")) {
             throw new TableException(
-                    "PIVOT must list its values, as in ON year IN (2024, 2025); Table.pivot finds them itself");
+                    "This PIVOT must list its values, as in ON year IN (2024, 2025); they are found only in queries, not in macros");
         }
         if (tree.path("statements").size() != 1) {
             throw FileFinder.noQuery();

@@ -1,0 +1,66 @@
+package io.akkord.table;
+
+import java.util.ArrayList;
+import io.akkord.table.engine.Binding;
+import io.akkord.table.query.ColumnUse;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import io.akkord.table.query.Relation;
+import java.util.Set;
+import io.akkord.table.source.sql.SqlTokens;
+import java.util.stream.Stream;
+import io.akkord.table.schema.TableException;
+import io.akkord.table.value.TimeZoneBinding;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+/** The time zone and the macros of a {@link Tables}. */
+record SqlContext(ZoneId zone, List<Macro> macros) {
+    static final SqlContext DEFAULT = new SqlContext(ZoneOffset.UTC, List.of());
+
+    /** What a query needs to call a macro. This includes the needs of the macros that it calls, whose bindings come first. */
+    record Macro(String name, List<Binding> bindings, Map<String, Relation> tables) {}
+
+    SqlContext with(Macro macro) {
+        return new SqlContext(
+                zone,
+                Stream.concat(macros.stream().filter(other -> !other.name.equalsIgnoreCase(macro.name)), Stream.of(macro))
+                        .toList());
+    }
+
+    /** Adds the macros that a query calls, and the tables that these read. */
+    Relation.Select withMacros(Relation.Select select) {
+        if (macros.isEmpty()) {
+            return select;
+        }
+        SqlTokens tokens = new SqlTokens(select.sql());
+        Set<Binding> bindings = new LinkedHashSet<>(select.bindings());
+        Map<String, Relation> tables = new HashMap<>(select.tables());
+        for (Macro macro : macros) {
+            if (tokens.mayCall(macro.name)) {
+                bindings.addAll(macro.bindings);
+                macro.tables.forEach((name, table) -> {
+                    if (!tables.computeIfAbsent(name, any -> table).equals(table)) {
+                        throw new TableException("the macro " + macro.name + " and its query have different tables named "
+                                + name + "; rename one");
+                    }
+                });
+            }
+        }
+        return new Relation.Select(select.sql(), tables, List.copyOf(bindings), select.columnUse());
+    }
+
+    /** Adds the time zone to the result of a query. It then holds for all that the query reads. */
+    Relation applyTo(Relation result) {
+        List<Binding> bindings = new ArrayList<>(TimeZoneBinding.of(zone));
+        if (bindings.isEmpty()) {
+            return result;
+        }
+        if (result instanceof Relation.Select select) {
+            bindings.addAll(select.bindings());
+            return new Relation.Select(select.sql(), select.tables(), bindings, select.columnUse());
+        }
+        return new Relation.Select("FROM input", Map.of("input", result), bindings, ColumnUse.PASSED_ON);
+    }
+}

@@ -1,0 +1,204 @@
+package io.akkord.table.internal.statement;
+
+import java.time.DateTimeException;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Matcher;
+import org.jspecify.annotations.Nullable;
+import java.util.regex.Pattern;
+import io.akkord.table.engine.Sql;
+import io.akkord.table.source.sql.SqlTokens;
+import java.util.stream.Stream;
+import io.akkord.table.Table;
+import io.akkord.table.schema.TableException;
+import io.akkord.table.TableWriter;
+import io.akkord.table.Tables;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import io.akkord.table.schema.Column;
+/** Interprets statements, and keeps what they define. Only queries and macros reach an engine. For one thread at a time. */
+public final class SqlSession implements AutoCloseable {
+
+    public static final String STATEMENTS =
+            """
+            select ... from 'sales/*.csv';       a query on CSV, JSON or Parquet files, folders or patterns
+            describe QUERY;  describe 'FILE';    its columns and their types
+            summarize QUERY;  summarize 'FILE';  counts, least and greatest values, means
+            explain QUERY;                       its stages, without running it
+            explain analyze QUERY;               runs it, and shows the rows, bytes and time of each stage
+            create view NAME as QUERY;           a name for it, until the end; also drop view NAME; and show tables;
+            create table NAME as QUERY;          computes its rows, and keeps them until the end or drop table NAME;
+            create macro NAME(a, b) as a + b;    a function; also ... as table QUERY; and drop macro NAME;
+            set timezone = 'Europe/Berlin';      the time zone of later statements, instead of UTC
+            copy (QUERY) to 'FILE';              writes one file, in the format of its ending
+            copy ... (escape_formulas);          the same, for CSV that people will open in a spreadsheet""";
+
+    private static final String NAME = "([\\p{L}_][\\p{L}\\w]*+|(?:\"[^\"]*+\")++)";
+    private static final String TEXT = "((?:'[^']*+')++)";
+
+
+    private static final Pattern CREATE = statement("create\\s+(or\\s+replace\\s+)?(?:temp(?:orary)?\\s+)?"
+            + "(view|table|macro|function)\\s+(if\\s+not\\s+exists\\s+)?" + NAME + "\\s*((\\(.*?\\))?\\s*\\bas\\b(.+))");
+    private static final Pattern DROP =
+            statement("drop\\s+(view|table|macro|function)\\s+(?:table\\s+)?(if\\s+exists\\s+)?" + NAME);
+    private static final Pattern SET_ZONE =
+            statement("set\\s+(?:session\\s+)?time\\s*zone\\b\\s*(?:=|to\\b)?\\s*(" + NAME + "|" + TEXT + ")");
+    private static final Pattern RESET_ZONE =
+            statement("reset\\s+(?:session\\s+)?time\\s*zone|set\\s+(?:session\\s+)?time\\s*zone\\s*(?:=|to\\b)?\\s*default");
+    private static final Pattern ANALYZE = statement("explain\\s*(?:\\banaly[sz]e\\b|\\(\\s*analy[sz]e\\s*\\))(.+)");
+    private static final Pattern SHOW = statement("show\\s+(?:all\\s+)?(?:tables|views)");
+    private static final Pattern ABOUT = statement("(explain|describe|summarize)\\b(.+)");
+    private static final Pattern COPY = statement("copy\\b(.+)\\bto\\s*" + TEXT
+            + "(\\s*(?:with\\s*)?\\(\\s*escape_formulas\\b\\s*=?\\s*(true|false)?\\s*\\))?");
+    private static final Pattern OTHER =
+            statement("(create|drop|show|copy|insert|update|delete|alter|set|reset|pragma|install|load|attach|call)\\b.*");
+
+    /** Stands for all its rows. */
+    private static final Pattern TABLE = statement(NAME + "|" + TEXT + "|read_\\w+\\s*\\(.*");
+
+
+    /** What a statement can create. Views and tables share their names. */
+    public enum Kind {
+        TABLE,
+        VIEW,
+        MACRO;
+
+        private static Kind of(String word) {
+            return word.equalsIgnoreCase("function") ? MACRO : valueOf(word.toUpperCase(Locale.ROOT));
+        }
+
+        private String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** A row of {@code show tables}. */
+    public record TableName(String name) {}
+
+    private final Tables tables;
+    private final Catalog catalog;
+    private ZoneId zone = ZoneOffset.UTC;
+
+    public SqlSession(Tables tables) {
+        this.tables = tables;
+        this.catalog = new Catalog(tables);
+    }
+
+    private static Pattern statement(String form) {
+        return Pattern.compile(form, Pattern.CASE_INSENSITIVE | Pattern.DOTALL);
+    }
+
+    public static boolean isQuery(String statement) {
+        return Stream.of(ABOUT, OTHER).noneMatch(form -> form.matcher(statement).matches());
+    }
+
+    public ZoneId timeZone() {
+        return zone;
+    }
+
+    /** In alphabetical order. */
+    public List<String> names(Kind kind) {
+        return List.copyOf(catalog.names(kind));
+    }
+
+    /**
+     * @param statement one of {@link io.akkord.table.SqlScript#statements}
+     * @param values for {@code {0}}, {@code {1}} and so on; the statement need not use all
+     */
+    public StatementResult execute(String statement, List<@Nullable Object> values) {
+        Matcher parts = CREATE.matcher(SqlTokens.withoutComments(statement));
+        if (parts.matches()) {
+            create(parts, values);
+        } else if (parts.usePattern(DROP).matches()) {
+            drop(Kind.of(parts.group(1)), SqlTokens.unquoted(parts.group(3)), parts.group(2) != null);
+        } else if (parts.usePattern(RESET_ZONE).matches()) {
+            setTimeZone("Z");
+        } else if (parts.usePattern(SET_ZONE).matches()) {
+            setTimeZone(SqlTokens.unquoted(parts.group(1)));
+        } else {
+            return isQuery(statement) ? new StatementResult.OfRows(query(statement, values)) : answer(parts, values);
+        }
+        return new StatementResult.Done();
+    }
+
+    public Table query(String sql, List<@Nullable Object> values) {
+        return catalog.query(sql, values);
+    }
+
+    private StatementResult answer(Matcher parts, List<@Nullable Object> values) {
+        if (parts.usePattern(SHOW).matches()) {
+            List<TableName> all = Stream.concat(names(Kind.TABLE).stream(), names(Kind.VIEW).stream())
+                    .sorted(String.CASE_INSENSITIVE_ORDER)
+                    .map(TableName::new)
+                    .toList();
+            return new StatementResult.OfRows(tables.of(all, TableName.class));
+        } else if (parts.usePattern(ANALYZE).matches()) {
+            return new StatementResult.OfPlan(tableOrQuery(parts.group(1), values).explain());
+        } else if (parts.usePattern(ABOUT).matches()) {
+            Table table = tableOrQuery(parts.group(2), values);
+            return switch (parts.group(1).toLowerCase(Locale.ROOT)) {
+                case "explain" -> new StatementResult.OfPlan(table.explain());
+                case "describe" -> new StatementResult.OfRows(tables.of(table.schema(), Column.class));
+                default -> new StatementResult.OfRows(table.describe());
+            };
+        } else if (parts.usePattern(COPY).matches()) {
+            TableWriter table = tableOrQuery(parts.group(1), values).write();
+            boolean escapes = parts.group(3) != null && !"false".equalsIgnoreCase(parts.group(4));
+            return new StatementResult.ToWrite(escapes ? table.escapeFormulas() : table, SqlTokens.unquoted(parts.group(2)));
+        }
+        throw new TableException("this " + (parts.usePattern(OTHER).matches() ? parts.group(1) : "text")
+                + " is no statement of Akkord, which has these:\n" + STATEMENTS.indent(2).stripTrailing());
+    }
+
+    private void create(Matcher parts, List<@Nullable Object> values) {
+        Kind kind = Kind.of(parts.group(2));
+        String name = SqlTokens.unquoted(parts.group(4));
+        Kind taken = (kind == Kind.MACRO ? Stream.of(kind) : Stream.of(Kind.TABLE, Kind.VIEW))
+                .filter(each -> catalog.names(each).contains(name))
+                .findFirst()
+                .orElse(null);
+        if (taken != null && parts.group(3) != null) {
+            return;
+        }
+        if (taken != null && (taken != kind || parts.group(1) == null)) {
+            throw new TableException("there is a " + taken.word() + " " + name + " already; say: "
+                    + (taken == kind ? "create or replace " : "drop ") + taken.word());
+        }
+        String query = parts.group(6) == null ? parts.group(7) : "FROM (" + parts.group(7) + ") AS " + Sql.name("#") + parts.group(6);
+        switch (kind) {
+            case TABLE -> catalog.createTable(name, query(query, values));
+            case VIEW -> catalog.createView(name, query, values);
+            case MACRO -> catalog.createMacro(name, Sql.name(name) + parts.group(5));
+        }
+    }
+
+    private void drop(Kind kind, String name, boolean mayBeMissing) {
+        if (catalog.names(kind).contains(name)) {
+            catalog.drop(kind, name);
+        } else if (!mayBeMissing) {
+            throw new TableException("there is no " + kind.word() + " " + name + "; the " + kind.word() + "s are " + names(kind));
+        }
+    }
+
+    /** @param name of a region in any case, or an offset */
+    public void setTimeZone(String name) {
+        try {
+            ZoneId named = ZoneId.of(ZoneId.getAvailableZoneIds().stream().filter(name::equalsIgnoreCase).findFirst().orElse(name))
+                    .normalized();
+            catalog.setTimeZone(named);
+            zone = named;
+        } catch (DateTimeException unknown) {
+            throw new TableException("there is no time zone " + name + "; give one such as 'Europe/Berlin', 'UTC' or '+05:30'", unknown);
+        }
+    }
+
+    private Table tableOrQuery(String text, List<@Nullable Object> values) {
+        return query(TABLE.matcher(text.strip()).matches() ? "FROM " + text : text, values);
+    }
+
+    /** Deletes the rows of the tables that statements have created. */
+    @Override
+    public void close() {
+        catalog.close();
+    }
+}

@@ -1,0 +1,33 @@
+package io.akkord.table.value;
+
+import io.akkord.table.engine.Binding;
+import java.util.List;
+import java.sql.SQLException;
+import io.akkord.table.engine.Sql;
+import io.akkord.table.engine.Workspace;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+/** The time zone of a query. A query in UTC has no such binding. */
+public record TimeZoneBinding(String id) implements Binding {
+    private static final String UTC = "UTC";
+
+    public static List<Binding> of(ZoneId zone) {
+        if (zone.normalized() instanceof ZoneOffset offset) {
+            return offset.equals(ZoneOffset.UTC) ? List.of() : List.of(new TimeZoneBinding("GMT" + offset.getId()));
+        }
+        return List.of(new TimeZoneBinding(zone.getId()));
+    }
+
+    static boolean isUtc(Workspace workspace) throws SQLException {
+        return workspace.text("SELECT current_setting('TimeZone')").equals(UTC);
+    }
+
+    static void reset(Workspace workspace) throws SQLException {
+        new TimeZoneBinding(UTC).bind(workspace);
+    }
+
+    @Override
+    public void bind(Workspace workspace) throws SQLException {
+        workspace.execute("SET SESSION TimeZone = " + Sql.text(id));
+    }
+}
