@@ -133,7 +133,7 @@ public final class SqlSession implements AutoCloseable {
                     .toList();
             return new StatementResult.OfRows(tables.of(all, TableName.class));
         } else if (parts.usePattern(ANALYZE).matches()) {
-            return new StatementResult.OfPlan(tableOrQuery(parts.group(1), values).explain());
+            return new StatementResult.OfPlan(tableOrQuery(parts.group(1), values).explainAnalyze());
         } else if (parts.usePattern(ABOUT).matches()) {
             Table table = tableOrQuery(parts.group(2), values);
             return switch (parts.group(1).toLowerCase(Locale.ROOT)) {

@@ -49,22 +49,18 @@ public final class Dialect {
         this.workspace = workspace;
     }
 
-    /** The tree of the engine's own plan for a query: names resolved, casts written out, subqueries turned into joins. */
-    public JsonNode plan(String select) {
-        return parse(explain(select));
+    /**
+     * Returns the engine's own plan for a query as SQL: names resolved, casts written out, subqueries turned into joins.
+     * It holds the value of {@code now()}, so it is never cached.
+     */
+    public String explain(String select) {
+        return ask("EXPLAIN (SQL) " + select, 2).get(0);
     }
 
-    /** Returns that plan as SQL. It holds the value of {@code now()}, so it is never cached. */
-    public String explain(String select) {
-        String sql = ask("EXPLAIN (SQL) " + select, 2).get(0);
+    public JsonNode parse(String sql) {
         // Its printer cuts a text at the first, and the second may stand for bytes that were no text.
         NotDistributable.when(
                 sql.contains("\0") || sql.contains("\uFFFD"), "a text with the character U+0000 or U+FFFD");
-        return sql;
-    }
-
-    /** Returns the tree of what {@link #explain} gave. */
-    public JsonNode parse(String sql) {
         try {
             JsonNode parsed = JSON.readTree(
                     askOnce("SELECT json_serialize_sql(?::VARCHAR)", 1, sql).get(0));
