@@ -79,6 +79,7 @@
                 <addMavenDescriptor>false</addMavenDescriptor>
               </archive>
               <excludes>
+                <exclude>io/akkord/execution/direct/**</exclude>
                 <exclude>io/akkord/execution/executing/**</exclude>
                 <exclude>io/akkord/execution/call/CallingBody*</exclude>
                 <exclude>io/akkord/execution/call/Coroutine*</exclude>

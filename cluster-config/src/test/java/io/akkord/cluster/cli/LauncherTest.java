@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LauncherTest {
 
     private static final List<String> TOOLS = List.of(
-            "sh", "cat", "cksum", "dirname", "find", "head", "mkdir", "mv", "readlink", "rm", "sed", "sleep", "touch");
+            "sh", "cat", "cksum", "dirname", "find", "head", "mkdir", "mv", "readlink", "rm", "sed", "sleep", "touch", "wc");
 
     private static final String TARGET = "cluster-config/tools/launcher/target";
 
@@ -270,6 +270,26 @@ class LauncherTest {
     }
 
     @Test
+    void sqlUnpacksTheEnginePrivatelyAndAgainIfItIsTruncated() throws Exception {
+        Path lib = installed().resolve("lib");
+        Files.writeString(lib.resolve("classpath.txt"), "./duckdb_jdbc-1.jar");
+        Path unpacked = directory.resolve("home/.cache/akkord/duckdb_jdbc-1");
+
+        assertThat(run("sql").out()).contains(":" + unpacked.resolve("duckdb_jdbc-1.jar"));
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(unpacked))).isEqualTo("rwx------");
+        assertThat(run("node").out()).contains(":" + lib.resolve("duckdb_jdbc-1.jar"));
+        assertThat(run("sql").err()).isEmpty();
+
+        Files.writeString(unpacked.resolve("libduckdb"), "who");
+        run("sql");
+        assertThat(unpacked.resolve("libduckdb")).hasContent("whole");
+
+        Files.delete(unpacked.resolve("libduckdb"));
+        script(jdk("17.0.9").resolve("bin/java"), "case $* in *EngineUnpacker*) exit 1;; esac; echo \"$*\"");
+        assertThat(run("sql").out()).contains(":" + lib.resolve("duckdb_jdbc-1.jar"));
+    }
+
+    @Test
     void anInstallationStartsWithoutACache() throws Exception {
         installed();
         environment.remove("HOME");
@@ -375,7 +395,9 @@ class LauncherTest {
         Files.writeString(jdk.resolve("release"), "JAVA_VERSION=\"" + version + "\"\n");
         script(
                 jdk.resolve("bin/java"),
-                "for a in \"$@\"; do case $a in -XX:ArchiveClassesAtExit=*) echo x >\"${a#*=}\";; esac; done; echo \"$*\"");
+                "for a in \"$@\"; do case $a in -XX:ArchiveClassesAtExit=*) echo x >\"${a#*=}\";;"
+ + " */duckdb_jdbc-1.[0-9]*) echo jar >\"$a/duckdb_jdbc-1.jar\"; echo whole >\"$a/libduckdb\";;"
+ + " esac; done; echo \"$*\"");
         return jdk;
     }
 

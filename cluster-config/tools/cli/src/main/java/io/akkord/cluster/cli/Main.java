@@ -87,7 +87,7 @@ public final class Main {
                 .add("certs", () -> new CertsCommand(context))
                 .add("token", () -> new TokenCommand(context))
                 .add("settings", () -> new SettingsCommand(context))
-                .addContributions("");
+                .addContributions("", words);
         ErrorReport errors = new ErrorReport(context.terminal(), root::isVerbose);
         return commands.line(words)
                 .setOut(context.terminal().dataWriter())

@@ -1,5 +1,9 @@
 package io.akkord.cluster.launcher;
 
+import io.akkord.cluster.node.ClusterClient;
+import io.akkord.cluster.cli.command.CommandContext;
+import io.akkord.cluster.cli.Main;
+import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.Akkord;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.Session;
@@ -35,9 +39,9 @@ final class WarmUpCommand implements Callable<Integer> {
                     .toCompletableFuture()
                     .join();
             Path rows = Files.writeString(directory.resolve("rows.csv"), "key,amount\na,1.5\n");
-            Tables.in(session)
-                    .sql("select key, sum(amount) from " + Sql.text(rows) + " group by key")
-                    .toText(1);
+            String query = "select key, sum(amount) from " + Sql.text(rows) + " group by key";
+            Tables.in(session).sql(query).toText(1);
+            Main.run(new CommandContext(Terminal.system(), ClusterClient::connect), "sql", query);
         } finally {
             FileTrees.delete(directory);
         }

@@ -1,5 +1,7 @@
 package io.akkord.cluster.sql;
 
+import java.util.function.Function;
+import io.akkord.cluster.node.TemporarySessions;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import io.akkord.api.AkkordException;
@@ -27,7 +29,7 @@ public final class CommandSession implements AutoCloseable {
     /** A thread that writes to a full pipe takes no notice of an interrupt. */
     private static final int PATIENCE_SECONDS = 3;
 
-    private final ScratchFolder folder = new ScratchFolder(Path.of(System.getProperty("java.io.tmpdir")));
+    
     private final Thread command = Thread.currentThread();
     private final Thread hook = new Thread(this::endWithTheProcess, "akkord-sql-end");
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -45,9 +47,20 @@ public final class CommandSession implements AutoCloseable {
 
     /** Gives the exit code. What fails after the process was told to end needs no message. */
     public static int run(ClusterOptions options, Connector connector, Work work) throws IOException {
+        return run(session -> session.open(options, connector), work);
+    }
+
+    /** As {@link #run(ClusterOptions, Connector, Work)}, without a node unless there is a cluster or a setting. */
+    static int runQueries(ClusterOptions options, Connector connector, Work work) throws IOException {
+        return options.addresses().isEmpty() && options.properties().isEmpty() && !TemporarySessions.mayHaveSettings()
+                ? run(session -> session.own(EngineWarmUp.startIn(TemporarySessions.direct())), work)
+                : run(options, connector, work);
+    }
+
+    private static int run(Function<CommandSession, Session> opener, Work work) throws IOException {
         try (CommandSession session = new CommandSession()) {
             try {
-                work.run(session.open(options, connector));
+                work.run(opener.apply(session));
                 return ExitCode.OK;
             } catch (AkkordException failed) {
                 if (session.isEnding) {
@@ -66,15 +79,12 @@ public final class CommandSession implements AutoCloseable {
             end = cluster::close;
             return cluster.session();
         }
-        AkkordNode node = AkkordNode.startLocal(
-                options.properties().containsKey(DIRECTORY)
-                        ? config
-                        : config.withValue(
-                                DIRECTORY,
-                                ConfigValueFactory.fromAnyRef(
-                                        folder.path().resolve("node").toString())));
-        end = node::close;
-        return node.akkord();
+        return own(TemporarySessions.onNode(config, options.properties().containsKey(DIRECTORY)));
+    }
+
+    private Session own(Session session) {
+        end = session::close;
+        return session;
     }
 
     private void endWithTheProcess() {
@@ -86,19 +96,18 @@ public final class CommandSession implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        
         }
     }
 
     @Override
-    public synchronized void close() throws IOException {
+    public synchronized void close() {
         if (closed.getCount() == 0) {
             return;
         }
         // An interrupt has done its work by now, and would keep the node from ending in order.
         Thread.interrupted();
-        try (folder) {
+        try {
             end.run();
         } finally {
             closed.countDown();

@@ -68,7 +68,7 @@ final class SqlCommand implements Callable<Integer> {
     }
 
     private int run(ResultWriter writer, Consumer<Interpreter> work) throws IOException {
-        return CommandSession.run(
+        return CommandSession.runQueries(
                 cluster, context.connector(), session -> { try (Interpreter interpreter = new Interpreter(session, values, writer)) { work.accept(interpreter); } });
     }
 

@@ -1,5 +1,7 @@
 package io.akkord.cluster.sql;
 
+import java.util.List;
+import io.akkord.table.engine.NativeLibrary;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.CommandContribution;
 import io.akkord.cluster.cli.output.Terminal;
@@ -11,6 +13,13 @@ public final class SqlContribution implements CommandContribution {
     @Override
     public String name() {
         return "sql";
+    }
+
+    @Override
+    public void preload(List<String> words) {
+        if (words.stream().noneMatch(word -> word.startsWith("--cluster") || word.equals("--help"))) {
+            NativeLibrary.preload();
+        }
     }
 
     @Override

@@ -66,11 +66,10 @@ class PromptTest extends WithInterpreter {
     @Test
     void ctrlCCancelsTheQueryAndThePromptGoesOn() throws IOException {
         DumbTerminal keyboard = typing("select sum(hash(range)) from range(1e15::bigint);\rselect 1 as next;\r");
-        Thread prompt = Thread.currentThread();
         ScheduledExecutorService user = Executors.newSingleThreadScheduledExecutor();
         user.scheduleWithFixedDelay(
                 () -> {
-                    if (Stream.of(prompt.getStackTrace())
+                    if (Thread.getAllStackTraces().values().stream().flatMap(Stream::of)
                             .anyMatch(frame -> frame.getClassName().endsWith(".StageTask"))) {
                         keyboard.raise(Signal.INT);
                         user.shutdown();

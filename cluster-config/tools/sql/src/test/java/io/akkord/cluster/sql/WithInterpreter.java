@@ -1,5 +1,6 @@
 package io.akkord.cluster.sql;
 
+import io.akkord.cluster.node.TemporarySessions;
 import io.akkord.api.Session;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.execution.inline.InlineSession;
@@ -14,11 +15,11 @@ import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An inline session, and a terminal that keeps what is written. */
+/** The command's session, and a terminal that keeps what is written. */
 abstract class WithInterpreter {
     private final ByteArrayOutputStream data = new ByteArrayOutputStream();
     private final ByteArrayOutputStream messages = new ByteArrayOutputStream();
-    private final Session session = new InlineSession();
+    private final Session session = TemporarySessions.direct();
 
     final Terminal terminal = new Terminal(
             new PrintStream(data, true, StandardCharsets.UTF_8),

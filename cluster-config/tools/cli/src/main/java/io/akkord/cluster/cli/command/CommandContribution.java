@@ -1,5 +1,6 @@
 package io.akkord.cluster.cli.command;
 
+import java.util.List;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Terminal;
 
@@ -20,6 +21,9 @@ public interface CommandContribution {
 
     /** The command's name, by which it is found without making it. */
     String name();
+
+    /** Is called before a command line that names this command is parsed, so that slow work can start in the background. */
+    default void preload(List<String> words) {}
 
     /** A new command object, or a {@link CommandGroup}. */
     Object command();

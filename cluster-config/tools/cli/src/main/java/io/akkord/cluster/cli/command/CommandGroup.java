@@ -38,9 +38,15 @@ public final class CommandGroup {
 
     /** Adds the members that other modules have for this place: see {@link CommandContribution#group}. */
     public CommandGroup addContributions(String group) {
+        return addContributions(group, List.of());
+    }
+
+    /** As {@link #addContributions(String)}, and lets the member that the first word names preload. */
+    public CommandGroup addContributions(String group, List<String> words) {
         for (CommandContribution contribution : ServiceLoader.load(CommandContribution.class)) {
             if (contribution.group().equals(group)) {
                 add(contribution.name(), contribution::command);
+ if (words.indexOf(contribution.name()) == 0) { contribution.preload(words); }
             }
         }
         return this;

@@ -1,0 +1,127 @@
+package io.akkord.execution.direct;
+
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import io.akkord.api.Graph;
+import io.akkord.api.GraphHandle;
+import io.akkord.api.GraphId;
+import io.akkord.api.GraphNotFoundException;
+import io.akkord.api.GraphOptions;
+import io.akkord.api.GraphRejectedException;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.List;
+import java.util.Map;
+import io.akkord.api.OpenGraph;
+import java.util.Optional;
+import java.nio.file.Path;
+import io.akkord.api.scratch.Provisions;
+import io.akkord.api.Session;
+import io.akkord.api.StandingGraphs;
+import io.akkord.api.Task;
+import io.akkord.api.TaskEnvironment;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import java.util.UUID;
+/**
+ * Calls the operations of tasks on a pool of threads, without compiling or recording their graphs. It is only for graphs that
+ * Akkord's own libraries build, because it does not copy values or merge equal tasks, and has no timers, signals, choices or calls
+ * from within tasks. A graph has ended when its submission returns, and an interrupt cancels it. Safe for use by several threads.
+ */
+public final class DirectSession implements Session {
+    private static final int PATIENCE_SECONDS = 2;
+
+    private final Provisions provisions;
+    private final TaskEnvironment environment;
+    private final ThreadPoolExecutor pool;
+    private final DirectResults results;
+    private final Map<GraphId, DirectGraph> submitted = new ConcurrentHashMap<>();
+
+    /**
+     * @param parent of the scratch folder
+     * @param resultMemory the bytes of results above which these spill to disk
+     */
+    public DirectSession(Path parent, Provisions.Limits limits, long resultMemory) {
+        this.provisions = new Provisions(parent, limits, bytes -> {});
+        this.pool = new ThreadPoolExecutor(limits.slots(), limits.slots(), 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), DirectSession::daemon);
+        this.environment = new TaskEnvironment(provisions, () -> limits.slots() - pool.getActiveCount());
+        this.results = new DirectResults(provisions, resultMemory);
+    }
+
+    private static Thread daemon(Runnable work) {
+        Thread thread = new Thread(work, "akkord-direct-slot");
+        thread.setDaemon(true);
+        return thread;
+    }
+
+    static GraphRejectedException unsupported(Object what) {
+        return new GraphRejectedException("a session without a node cannot run " + what + "; set akkord.directory to get a node");
+    }
+
+    @Override
+    public <T> T compute(Task<T> task) {
+        try (DirectGraph graph = run(task)) {
+            return graph.value(StandingGraphs.VALUE);
+        }
+    }
+
+    @Override
+    public <T> List<T> compute(List<Task<T>> tasks) {
+        return compute(Task.gather(tasks));
+    }
+
+    private DirectGraph run(Task<?> task) {
+        DirectGraph graph = new DirectGraph(results, this::find);
+        graph.run(task, pool, environment);
+        return graph;
+    }
+
+    @Override
+    public <T> GraphHandle<T> submit(Task<T> task, GraphOptions options) {
+        GraphId id = options.id().orElseGet(() -> GraphId.of("g-" + UUID.randomUUID()));
+        if (submitted.containsKey(id)) {
+            throw unsupported("the graph " + id + " twice");
+        }
+        DirectGraph graph = run(task);
+        submitted.put(id, graph);
+        return new DirectHandle<>(id, graph, () -> graph.value(StandingGraphs.VALUE));
+    }
+
+    @Override
+    public GraphHandle<Map<String, Object>> submit(Graph graph, GraphOptions options) {
+        Task<?> only = graph.outputs().get(StandingGraphs.VALUE);
+        if (only == null || graph.outputs().size() > 1) {
+            throw unsupported("a graph with named outputs");
+        }
+        return attach(submit(only, options).id());
+    }
+
+    @Override
+    public GraphHandle<Map<String, Object>> attach(GraphId id) {
+        DirectGraph graph = find(id);
+        return new DirectHandle<>(id, graph, () -> Map.of(StandingGraphs.VALUE, graph.value(StandingGraphs.VALUE)));
+    }
+
+    private DirectGraph find(GraphId id) {
+        return Optional.ofNullable(submitted.get(id)).orElseThrow(() -> new GraphNotFoundException("there is no graph " + id + "; it may have been deleted"));
+    }
+
+    @Override
+    public void delete(GraphId id) {
+        Optional.ofNullable(submitted.remove(id)).ifPresent(DirectGraph::close);
+    }
+
+    @Override
+    public OpenGraph open(GraphOptions options) {
+        throw unsupported("an open graph");
+    }
+
+    @Override
+    public void close() {
+        pool.shutdownNow().forEach(waiting -> ((Future<?>) waiting).cancel(false));
+        try (provisions) {
+            pool.awaitTermination(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
