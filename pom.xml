@@ -52,6 +52,7 @@
     <module>cluster-config/spring</module>
     <module>cluster-config/opentelemetry</module>
     <module>cluster-config/tools/sql</module>
+    <module>cluster-config/tools/jdbc</module>
     <module>cluster-config/tools/predict</module>
     <module>cluster-config/tools/launcher</module>
     <module>samples/examples</module>

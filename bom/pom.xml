@@ -198,6 +198,11 @@
         <artifactId>akkord-opentelemetry</artifactId>
         <version>${project.version}</version>
       </dependency>
+      <dependency>
+        <groupId>io.akkord</groupId>
+        <artifactId>akkord-jdbc</artifactId>
+        <version>${project.version}</version>
+      </dependency>
     </dependencies>
   </dependencyManagement>
 

@@ -53,6 +53,7 @@ class ModulesTest {
             "testkit: " + TOOLS,
             "console: http " + TOOLS,
             "sql: storage table " + TOOLS,
+            "jdbc: table " + NODE,
             "predict: storage array image table learn sql " + TOOLS,
             "scaling: " + TOOLS,
             "kubernetes: scaling " + TOOLS,

@@ -30,24 +30,25 @@ record KeptPartitions<R>(Runner runner, GraphId graph, List<Extent> extents) {
 
     /** Kept until it is deleted. */
     static <R> KeptPartitions<R> published(Runner runner, Query query, Output<R, List<Extent>> output) {
-        Task<List<Extent>> all =
-                runner.labels().running().during(() -> runner.session().publish(nameOf(runner), query.run(output)));
-        return awaited(runner, ((Awaited.Result) all.awaited().orElseThrow()).graph(), () -> runner.labels()
-                .step("fetch")
-                .during(() -> runner.session().compute(all)));
+        String name = nameOf(runner);
+        Task<List<Extent>> all = runner.session().published(name);
+        return awaited(runner, ((Awaited.Result) all.awaited().orElseThrow()).graph(), () -> {
+            runner.labels().running().during(() -> runner.session().publish(name, query.run(output)));
+            return runner.labels().step("fetch").during(() -> runner.session().compute(all));
+        });
     }
 
     /** Kept as long as any graph that has ended, so nothing stays for good of a program that dies. */
     static <R> KeptPartitions<R> temporary(Runner runner, Query query, Output<R, List<Extent>> output) {
-        GraphHandle<List<Extent>> graph =
-                runner.labels().running().during(() -> runner.session().submit(nameOf(runner), query.run(output)));
-        return awaited(runner, graph.id(), graph::await);
+        String name = nameOf(runner);
+        return awaited(runner, GraphId.of(name), () -> runner.labels().running().during(() -> runner.session().submit(name, query.run(output))).await());
     }
 
     private static String nameOf(Runner runner) {
         return runner.name().orElseGet(() -> "table-" + UUID.randomUUID());
     }
 
+    /** @param end includes the submission, because an interrupt during that must delete the graph too */
     private static <R> KeptPartitions<R> awaited(Runner runner, GraphId graph, Supplier<List<Extent>> end) {
         try {
             return new KeptPartitions<>(runner, graph, Runner.reported(end));

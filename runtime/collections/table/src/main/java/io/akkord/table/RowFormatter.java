@@ -41,7 +41,7 @@ final class RowFormatter {
         cells.add(columns.stream().map(column -> cell(column.name())).toList());
         for (Row row : rows) {
             cells.add(IntStream.range(0, columns.size())
-                    .mapToObj(i -> cell(plain(row.get(i), zone)))
+                    .mapToObj(i -> cell(Printable.value(row.get(i), zone)))
                     .toList());
         }
         cells.add(
@@ -59,23 +59,7 @@ final class RowFormatter {
     }
 
     static String plain(@Nullable Object value) {
-        return plain(value, ZoneOffset.UTC);
+        return Printable.value(value, ZoneOffset.UTC);
     }
 
-    private static String plain(@Nullable Object value, ZoneId zone) {
-        if (value instanceof Instant time && !zone.equals(ZoneOffset.UTC) && time.isAfter(Instant.MIN) && time.isBefore(Instant.MAX)) {
-            return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(time.atZone(zone));
-        } else if (value instanceof BigDecimal decimal) {
-            return decimal.toPlainString();
-        } else if (value instanceof Double number && Math.abs(number) >= 1e7 && Math.abs(number) < 1e16) {
-            return BigDecimal.valueOf(number).toPlainString();
-        } else if (value instanceof byte[] bytes) {
-            return "0x" + HexFormat.of().formatHex(bytes);
-        } else if (value instanceof List<?> list) {
-            return "[" + Sql.list(list, element -> plain(element, zone)) + "]";
-        } else if (value instanceof Map<?, ?> map) {
-            return "{" + Sql.list(map.entrySet(), entry -> plain(entry.getKey(), zone) + "=" + plain(entry.getValue(), zone)) + "}";
-        }
-        return value == null ? "NULL" : value.toString();
-    }
 }

@@ -1,5 +1,14 @@
 package io.akkord.table.value;
 
+import java.math.BigDecimal;
+import java.time.format.DateTimeFormatter;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import io.akkord.table.engine.Sql;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.HexFormat;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,5 +37,23 @@ public final class Printable {
                     case "\t" -> "\\t";
                     default -> "\\u" + HexFormat.of().toHexDigits(found.group().charAt(0));
                 }));
+    }
+
+    /** Returns a value of a row as text for people. Control characters are not escaped. */
+    public static String value(@Nullable Object value, ZoneId zone) {
+        if (value instanceof Instant time && !zone.equals(ZoneOffset.UTC) && time.isAfter(Instant.MIN) && time.isBefore(Instant.MAX)) {
+            return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(time.atZone(zone));
+        } else if (value instanceof BigDecimal decimal) {
+            return decimal.toPlainString();
+        } else if (value instanceof Double number && Math.abs(number) >= 1e7 && Math.abs(number) < 1e16) {
+            return BigDecimal.valueOf(number).toPlainString();
+        } else if (value instanceof byte[] bytes) {
+            return "0x" + HexFormat.of().formatHex(bytes);
+        } else if (value instanceof List<?> list) {
+            return "[" + Sql.list(list, element -> value(element, zone)) + "]";
+        } else if (value instanceof Map<?, ?> map) {
+            return "{" + Sql.list(map.entrySet(), entry -> value(entry.getKey(), zone) + "=" + value(entry.getValue(), zone)) + "}";
+        }
+        return value == null ? "NULL" : value.toString();
     }
 }

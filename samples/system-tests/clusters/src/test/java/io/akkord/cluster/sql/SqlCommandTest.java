@@ -1,5 +1,15 @@
 package io.akkord.cluster.sql;
 
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.util.concurrent.FutureTask;
+import io.akkord.api.GraphStatus;
+import io.akkord.cluster.settings.HostPort;
+import io.akkord.cluster.tls.OwnerOnly;
+import java.sql.ResultSet;
+import io.akkord.api.Results;
+import io.akkord.cluster.settings.SettingsFiles;
+import java.sql.Statement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -191,6 +201,40 @@ class SqlCommandTest {
             assertThat(messages()).last().asString().startsWith("error: ").contains("other.csv", "akkord.files.allow");
             assertThatThrownBy(() -> inThisJvm(cluster, "from sniff_csv('" + other + "')"))
                     .hasMessageContainingAll("other.csv", "akkord.files.allow");
+            assertJdbcHasTheSameRightsAndCancelsGraphs(node.address(), other);
         }
+    }
+
+    private void assertJdbcHasTheSameRightsAndCancelsGraphs(HostPort address, Path forbidden) throws Exception {
+        String url = "jdbc:akkord://" + address + "?timeZone=Asia/Tokyo";
+        Path wrongSecret = logs.resolve("secret");
+        OwnerOnly.write(wrongSecret, "0123456789abcdef".repeat(4));
+        try (ClusterClient observer = ClusterClient.connect(SettingsFiles.load(), List.of(address))) {
+            try (Connection connection = DriverManager.getConnection(url)) {
+                Statement statement = connection.createStatement();
+                statement.execute("create macro sales() as table from '" + work.resolve("sales") + "'");
+                statement.execute("create table totals as pivot sales() on city using sum(price)");
+                ResultSet rows = statement.executeQuery("select Paris + hour(to_timestamp(Paris)) from totals");
+                assertThat(rows.next()).isTrue();
+                assertThat(rows.getInt(1)).isEqualTo(29);
+                assertThat(connection.isValid(60)).isTrue();
+                assertThatThrownBy(() -> statement.execute("from '" + forbidden + "'")).hasMessageContaining("akkord.files.allow");
+                assertThatThrownBy(() -> DriverManager.getConnection(url + "&secretFile=" + wrongSecret)).hasMessageContaining("secret");
+
+                FutureTask<Boolean> endless = new FutureTask<>(() -> statement.execute("select sum(hash(range)) from range(1e15::bigint)"));
+                new Thread(endless).start();
+                while (graphsOfTables(observer).noneMatch(graph -> graph.state() == GraphStatus.State.RUNNING)) {
+                    assertThat(endless).isNotDone();
+                }
+                statement.cancel();
+                assertThatThrownBy(endless::get).hasMessageContaining("cancelled");
+                assertThat(statement.execute("from totals")).isTrue();
+            }
+            assertThat(graphsOfTables(observer)).isEmpty();
+        }
+    }
+
+    private static Stream<GraphStatus> graphsOfTables(ClusterClient cluster) {
+        return Results.await(cluster.graphs()).stream().filter(graph -> graph.id().value().contains("table-"));
     }
 }

@@ -1,0 +1,186 @@
+package io.akkord.jdbc;
+
+import java.util.Arrays;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.sql.Connection;
+import java.sql.DatabaseMetaData;
+import java.time.Duration;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import io.akkord.api.GraphFilter;
+import java.util.HashMap;
+import java.io.IOException;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import java.sql.PreparedStatement;
+import java.util.Properties;
+import java.util.concurrent.locks.ReentrantLock;
+import java.sql.ResultSet;
+import io.akkord.api.Results;
+import java.sql.SQLException;
+import io.akkord.api.Session;
+import java.util.Set;
+import io.akkord.table.internal.statement.SqlSession;
+import java.sql.Statement;
+import io.akkord.table.Tables;
+import java.lang.reflect.Method;
+/** A connection has its own views, tables, macros and time zone. It accepts the calls for transactions, which have nothing to undo. */
+final class JdbcConnection extends JdbcObject<Connection> {
+    final ConnectionUrl url;
+    final Warnings warnings = new Warnings();
+    final Set<JdbcStatement> statements = ConcurrentHashMap.newKeySet();
+
+    private final SharedSession shared;
+    private final Session session;
+    private final SqlSession sql;
+    private final ReentrantLock sqlLock = new ReentrantLock();
+    private final AtomicBoolean closed = new AtomicBoolean();
+    private volatile boolean autoCommit = true;
+
+    private JdbcConnection(ConnectionUrl url) {
+        super(Connection.class);
+        this.url = url;
+        this.shared = SharedSession.of(url.session());
+        this.session = shared.acquire();
+        this.sql = new SqlSession(Tables.in(session).onGuess(Warnings::report));
+    }
+
+    static Connection open(ConnectionUrl url) throws SQLException, IOException {
+        List<String> script = url.initStatements();
+        JdbcConnection connection = new JdbcConnection(url);
+        try {
+            connection.sql.setTimeZone(url.timeZone());
+            JdbcStatement init = new JdbcStatement(connection, Statement.class, connection.warnings);
+            for (String statement : script) {
+                init.run(statement, List.of());
+            }
+            init.close();
+            return connection.proxy;
+        } catch (SQLException | RuntimeException refused) {
+            connection.close();
+            throw refused;
+        }
+    }
+
+    /** Statements of several threads take turns here, and compute their rows side by side. */
+    <R> R withSql(Function<SqlSession, R> work) throws SQLException {
+        try (DriverLoader loader = new DriverLoader()) {
+            sqlLock.lockInterruptibly();
+            try {
+                return work.apply(sql);
+            } finally {
+                sqlLock.unlock();
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new SQLException("interrupted while waiting for another statement of the connection", "HY008", e);
+        }
+    }
+
+    public Statement createStatement() {
+        return new JdbcStatement(this, Statement.class, new Warnings()).proxy;
+    }
+
+    public Statement createStatement(int type, int concurrency) {
+        warnUnlessForwardOnly(type, concurrency);
+        return createStatement();
+    }
+
+    public Statement createStatement(int type, int concurrency, int holdability) {
+        return createStatement(type, concurrency);
+    }
+
+    public PreparedStatement prepareStatement(String text) throws SQLException {
+        return (PreparedStatement) new JdbcPreparedStatement(this, JdbcSyntax.translate(text)).proxy;
+    }
+
+    public PreparedStatement prepareStatement(String text, int generatedKeys) throws SQLException {
+        return prepareStatement(text);
+    }
+
+    public PreparedStatement prepareStatement(String text, int type, int concurrency) throws SQLException {
+        warnUnlessForwardOnly(type, concurrency);
+        return prepareStatement(text);
+    }
+
+    public PreparedStatement prepareStatement(String text, int type, int concurrency, int holdability) throws SQLException {
+        return prepareStatement(text, type, concurrency);
+    }
+
+    private void warnUnlessForwardOnly(int type, int concurrency) {
+        if (type != ResultSet.TYPE_FORWARD_ONLY || concurrency != ResultSet.CONCUR_READ_ONLY) {
+            warnings.add("results are forward-only and read-only");
+        }
+    }
+
+    public String nativeSQL(String text) throws SQLException {
+        return JdbcSyntax.translate(text);
+    }
+
+    public java.sql.Array createArrayOf(String type, Object[] elements) {
+        return new JdbcArray(type, Arrays.asList(elements.clone())).proxy;
+    }
+
+    public DatabaseMetaData getMetaData() {
+        return new JdbcDatabaseMetaData(this).proxy;
+    }
+
+    public void setAutoCommit(boolean value) {
+        autoCommit = value;
+    }
+
+    public void clearWarnings() {
+        warnings.clear();
+    }
+
+    /** Asks a coordinator, which runs no graph for that. */
+    public boolean isValid(int seconds) throws SQLException {
+        Duration limit = Duration.ofSeconds(JdbcStatement.notNegative(seconds) == 0 ? Integer.MAX_VALUE : seconds);
+        if (isClosed() || url.session().coordinators().isEmpty()) {
+            return !isClosed();
+        }
+        CompletableFuture<?> answer = session.graphs(GraphFilter.ALL.withPrefix("jdbc-is-valid")).toCompletableFuture();
+        return Results.awaitAny(List.of(answer), limit) && !answer.isCompletedExceptionally();
+    }
+
+    @Override
+    @Nullable Object otherwise(Method method, Object[] arguments) throws SQLException {
+        return switch (method.getName()) {
+            case "getAutoCommit" -> autoCommit;
+            case "getWarnings" -> warnings.chain();
+            case "isReadOnly" -> true;
+            case "getTransactionIsolation" -> Connection.TRANSACTION_NONE;
+            case "getHoldability" -> ResultSet.HOLD_CURSORS_OVER_COMMIT;
+            case "getTypeMap" -> new HashMap<String, Class<?>>();
+            case "getClientInfo" -> arguments.length == 0 ? new Properties() : null;
+            case "getCatalog", "getSchema", "setCatalog", "setSchema", "setClientInfo", "setHoldability", "setReadOnly" -> null;
+            case "setTransactionIsolation", "commit", "rollback", "beginRequest", "endRequest" -> null;
+            default -> super.otherwise(method, arguments);
+        };
+    }
+
+    @Override
+    public boolean isClosed() {
+        return closed.get();
+    }
+
+    public void abort(Executor executor) {
+        if (!closed.getAndSet(true)) {
+            executor.execute(this::release);
+        }
+    }
+
+    public void close() {
+        abort(Runnable::run);
+    }
+
+    private void release() {
+        try (DriverLoader loader = new DriverLoader(); sql) {
+            statements.forEach(JdbcStatement::close);
+        } finally {
+            shared.release();
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package io.akkord.jdbc;
+
+import java.util.ArrayList;
+import java.math.BigDecimal;
+import java.util.BitSet;
+import java.util.Collections;
+import io.akkord.table.Exprs;
+import java.util.List;
+import java.time.LocalDateTime;
+import org.jspecify.annotations.Nullable;
+import java.sql.ParameterMetaData;
+import java.sql.PreparedStatement;
+import java.sql.ResultSetMetaData;
+import java.sql.SQLException;
+import java.sql.SQLType;
+import io.akkord.table.engine.Sql;
+import io.akkord.table.SqlScript;
+import io.akkord.table.internal.statement.SqlSession;
+import java.sql.Types;
+import java.lang.reflect.Method;
+/** Each execution is planned with its values, which lets these prune files. They never become part of the text. */
+final class JdbcPreparedStatement extends JdbcStatement {
+    private final String sql;
+    private final List<@Nullable Object> values;
+    private final BitSet given = new BitSet();
+
+    /** A parameter has the type of its value, so nothing is known beforehand. */
+    private final class Parameters extends JdbcObject<ParameterMetaData> {
+        Parameters() { super(ParameterMetaData.class); }
+
+        @Override
+        @Nullable Object otherwise(Method method, Object[] arguments) throws SQLException {
+            return switch (method.getName()) {
+                case "getParameterCount" -> values.size();
+                case "getParameterType" -> Types.OTHER;
+                case "getParameterTypeName" -> "ANY";
+                case "getParameterClassName" -> Object.class.getName();
+                case "getParameterMode" -> ParameterMetaData.parameterModeIn;
+                case "isNullable" -> ParameterMetaData.parameterNullable;
+                case "getPrecision", "getScale" -> 0;
+                case "isSigned" -> true;
+                default -> super.otherwise(method, arguments);
+            };
+        }
+    }
+
+    JdbcPreparedStatement(JdbcConnection connection, String sql) {
+        super(connection, PreparedStatement.class, new Warnings());
+        this.sql = sql;
+        this.values = new ArrayList<>(Collections.nCopies(SqlScript.placeholders(sql).size(), null));
+    }
+
+    @Override
+    boolean runWith(Object[] arguments) throws SQLException {
+        if (arguments.length > 0) {
+            throw new SQLException("a prepared statement has its text already; execute it without arguments", "HY010");
+        }
+        if (given.cardinality() < values.size()) {
+            throw new SQLException("parameter " + (given.nextClearBit(0) + 1) + " has no value; set it first", "07001");
+        }
+        return run(sql, new ArrayList<>(values));
+    }
+
+    /** Plans the query, with NULL for the values that were never set. */
+    public @Nullable ResultSetMetaData getMetaData() throws SQLException {
+        return SqlSession.isQuery(sql)
+                ? new JdbcResultSetMetaData(connection.withSql(session -> session.query(sql, values).schema())).proxy
+                : null;
+    }
+
+    public ParameterMetaData getParameterMetaData() { return new Parameters().proxy; }
+
+    public void clearParameters() { given.clear(); }
+
+    @Override
+    @Nullable Object otherwise(Method method, Object[] arguments) throws SQLException {
+        if (!method.getName().startsWith("set") || arguments.length < 2) {
+            return super.otherwise(method, arguments);
+        }
+        int index = indexOf("parameter", (Integer) arguments[0], values.size());
+        Object detail = arguments.length > 2 ? arguments[2] : null;
+        Object value = method.getName().equals("setNull") ? null : JdbcValues.parameter(arguments[1], JdbcValues.zoneOf(detail));
+        values.set(index, method.getName().equals("setObject") && detail != null ? cast(value, detail) : value);
+        given.set(index);
+        return null;
+    }
+
+    /** A decimal keeps its own precision, and a value that already has the type keeps its nanoseconds. */
+    private static @Nullable Object cast(@Nullable Object value, Object target) {
+        int code = target instanceof SQLType type ? type.getVendorTypeNumber() : (Integer) target;
+        if (value == null || (code == Types.TIMESTAMP && value instanceof LocalDateTime)) {
+            return value;
+        }
+        if (code == Types.DECIMAL || code == Types.NUMERIC) {
+            return new BigDecimal(value.toString());
+        }
+        return JdbcType.ALL.stream()
+                .filter(type -> type.code() == code && code != Types.OTHER)
+                .findFirst()
+                .<Object>map(type -> Exprs.expr(Sql.cast("{0}", type.name()), value))
+                .orElse(value);
+    }
+}
