@@ -38,6 +38,7 @@ final class WarmUpCommand implements Callable<Integer> {
                     .result()
                     .toCompletableFuture()
                     .join();
+            WarmUpQuery.run(session, directory);
             Path rows = Files.writeString(directory.resolve("rows.csv"), "key,amount\na,1.5\n");
             String query = "select key, sum(amount) from " + Sql.text(rows) + " group by key";
             Tables.in(session).sql(query).toText(1);
