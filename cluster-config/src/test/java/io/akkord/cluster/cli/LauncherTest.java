@@ -23,7 +23,20 @@ import org.junit.jupiter.api.io.TempDir;
 class LauncherTest {
 
     private static final List<String> TOOLS = List.of(
-            "sh", "cat", "cksum", "dirname", "find", "head", "mkdir", "mv", "readlink", "rm", "sed", "sleep", "touch", "wc");
+            "sh",
+            "cat",
+            "cksum",
+            "dirname",
+            "find",
+            "head",
+            "mkdir",
+            "mv",
+            "readlink",
+            "rm",
+            "sed",
+            "sleep",
+            "touch",
+            "wc");
 
     private static final String TARGET = "cluster-config/tools/launcher/target";
 
@@ -276,7 +289,8 @@ class LauncherTest {
         Path unpacked = directory.resolve("home/.cache/akkord/duckdb_jdbc-1");
 
         assertThat(run("sql").out()).contains(":" + unpacked.resolve("duckdb_jdbc-1.jar"));
-        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(unpacked))).isEqualTo("rwx------");
+        assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(unpacked)))
+                .isEqualTo("rwx------");
         assertThat(run("node").out()).contains(":" + lib.resolve("duckdb_jdbc-1.jar"));
         assertThat(run("sql").err()).isEmpty();
 
@@ -396,8 +410,8 @@ class LauncherTest {
         script(
                 jdk.resolve("bin/java"),
                 "for a in \"$@\"; do case $a in -XX:ArchiveClassesAtExit=*) echo x >\"${a#*=}\";;"
- + " */duckdb_jdbc-1.[0-9]*) echo jar >\"$a/duckdb_jdbc-1.jar\"; echo whole >\"$a/libduckdb\";;"
- + " esac; done; echo \"$*\"");
+                        + " */duckdb_jdbc-1.[0-9]*) echo jar >\"$a/duckdb_jdbc-1.jar\"; echo whole >\"$a/libduckdb\";;"
+                        + " esac; done; echo \"$*\"");
         return jdk;
     }
 

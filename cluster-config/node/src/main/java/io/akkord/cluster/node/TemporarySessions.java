@@ -2,15 +2,16 @@ package io.akkord.cluster.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
-import io.akkord.execution.direct.DirectSession;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
+import io.akkord.api.Session;
 import io.akkord.api.scratch.Provisions;
 import io.akkord.api.scratch.ScratchFolder;
-import io.akkord.api.Session;
-import java.util.stream.Stream;
+import io.akkord.execution.direct.DirectSession;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
 /** Opens sessions in this JVM for tools. Nothing stays of them when they are closed. */
 public final class TemporarySessions {
 
@@ -19,8 +20,10 @@ public final class TemporarySessions {
     /** Whether a file or a system property may hold settings. This does not load them, which takes longer than a small query. */
     public static boolean mayHaveSettings() {
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
-        return System.getProperties().stringPropertyNames().stream().anyMatch(name -> name.startsWith("akkord.") || name.startsWith("config."))
-                || Stream.of("conf", "json", "properties").anyMatch(ending -> loader.getResource("application." + ending) != null);
+        return System.getProperties().stringPropertyNames().stream()
+                        .anyMatch(name -> name.startsWith("akkord.") || name.startsWith("config."))
+                || Stream.of("conf", "json", "properties")
+                        .anyMatch(ending -> loader.getResource("application." + ending) != null);
     }
 
     /** Has no node, and the limits that a local node has by default. */
@@ -36,9 +39,13 @@ public final class TemporarySessions {
     public static Session onNode(Config config, boolean hasDirectory) {
         ScratchFolder folder = new ScratchFolder(temporaryFolder());
         try {
-            AkkordNode node = AkkordNode.startLocal(hasDirectory
-                    ? config
-                    : config.withValue("akkord.directory", ConfigValueFactory.fromAnyRef(folder.path().resolve("node").toString())));
+            AkkordNode node = AkkordNode.startLocal(
+                    hasDirectory
+                            ? config
+                            : config.withValue(
+                                    "akkord.directory",
+                                    ConfigValueFactory.fromAnyRef(
+                                            folder.path().resolve("node").toString())));
             return new OwningSession(node::akkord, () -> close(node::close, folder));
         } catch (RuntimeException refused) {
             close(() -> {}, folder);

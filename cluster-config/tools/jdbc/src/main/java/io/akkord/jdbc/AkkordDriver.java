@@ -1,17 +1,18 @@
 package io.akkord.jdbc;
 
-import java.util.ArrayList;
+import java.io.IOException;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.DriverManager;
 import java.sql.DriverPropertyInfo;
-import java.io.IOException;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Properties;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Properties;
 import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
 /** The read-only driver for {@code jdbc:akkord:local} and {@code jdbc:akkord://host:port}. It registers itself. */
 public final class AkkordDriver implements Driver {
     static final String PREFIX = "jdbc:akkord:";
@@ -47,7 +48,8 @@ public final class AkkordDriver implements Driver {
     public DriverPropertyInfo[] getPropertyInfo(String url, @Nullable Properties properties) {
         List<DriverPropertyInfo> all = new ArrayList<>();
         ConnectionUrl.PROPERTIES.forEach((name, description) -> {
-            DriverPropertyInfo info = new DriverPropertyInfo(name, properties == null ? null : properties.getProperty(name));
+            DriverPropertyInfo info =
+                    new DriverPropertyInfo(name, properties == null ? null : properties.getProperty(name));
             info.description = description;
             all.add(info);
         });
@@ -55,13 +57,19 @@ public final class AkkordDriver implements Driver {
     }
 
     @Override
-    public int getMajorVersion() { return MAJOR_VERSION; }
+    public int getMajorVersion() {
+        return MAJOR_VERSION;
+    }
 
     @Override
-    public int getMinorVersion() { return MINOR_VERSION; }
+    public int getMinorVersion() {
+        return MINOR_VERSION;
+    }
 
     @Override
-    public boolean jdbcCompliant() { return false; }
+    public boolean jdbcCompliant() {
+        return false;
+    }
 
     @Override
     public Logger getParentLogger() throws SQLFeatureNotSupportedException {

@@ -1,11 +1,12 @@
 package io.akkord.jdbc;
 
-import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
 /** Stops one execution of a statement. It interrupts the thread that waits for a graph, which then cancels that graph. */
 final class Cancellation {
 
@@ -27,8 +28,11 @@ final class Cancellation {
         begin();
         try (DriverLoader loader = new DriverLoader()) {
             if (timeoutSeconds > 0) {
-                SQLException late = new SQLTimeoutException("the query was cancelled after its timeout of " + timeoutSeconds + " s", "HYT00");
-                timer.completeOnTimeout(late, timeoutSeconds, TimeUnit.SECONDS).minimalCompletionStage().thenAccept(this::stop);
+                SQLException late = new SQLTimeoutException(
+                        "the query was cancelled after its timeout of " + timeoutSeconds + " s", "HYT00");
+                timer.completeOnTimeout(late, timeoutSeconds, TimeUnit.SECONDS)
+                        .minimalCompletionStage()
+                        .thenAccept(this::stop);
             }
             return work.run();
         } catch (SQLException | RuntimeException failure) {

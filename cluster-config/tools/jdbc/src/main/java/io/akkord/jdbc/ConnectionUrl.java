@@ -1,23 +1,24 @@
 package io.akkord.jdbc;
 
-import java.nio.file.Files;
-import java.util.HashMap;
+import io.akkord.api.SettingsException;
 import io.akkord.cluster.settings.HostPort;
+import io.akkord.table.SqlScript;
 import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.ZoneId;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
 import java.util.Properties;
-import io.akkord.api.SettingsException;
-import io.akkord.table.SqlScript;
-import java.nio.charset.StandardCharsets;
 import java.util.TreeMap;
-import java.net.URLDecoder;
-import java.time.ZoneId;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
 /**
  * What a URL and its properties ask for. The URL wins.
  *
@@ -31,14 +32,21 @@ record ConnectionUrl(String address, SharedSession.Key session, Optional<String>
             "secretFile", "The cluster's secret, where it has no certificates",
             "tokenFile", "Your token, where the cluster lists users"));
 
-    private static final Map<String, String> SETTINGS =
-            Map.of("certs", SharedSession.CERTIFICATES, "secretFile", "akkord.secret-file", "tokenFile", "akkord.access.token-file");
-    private static final Pattern FORM = Pattern.compile("(" + AkkordDriver.PREFIX + "(?:local|//([^/?@;]+)/?)?)(?:\\?(.*))?");
+    private static final Map<String, String> SETTINGS = Map.of(
+            "certs",
+            SharedSession.CERTIFICATES,
+            "secretFile",
+            "akkord.secret-file",
+            "tokenFile",
+            "akkord.access.token-file");
+    private static final Pattern FORM =
+            Pattern.compile("(" + AkkordDriver.PREFIX + "(?:local|//([^/?@;]+)/?)?)(?:\\?(.*))?");
 
     static ConnectionUrl parse(String url, Properties properties) {
         Matcher parts = FORM.matcher(url);
         if (!parts.matches()) {
-            throw new SettingsException("the URL must be jdbc:akkord:local or jdbc:akkord://HOST:PORT, with any properties as ?NAME=VALUE&NAME=VALUE");
+            throw new SettingsException(
+                    "the URL must be jdbc:akkord:local or jdbc:akkord://HOST:PORT, with any properties as ?NAME=VALUE&NAME=VALUE");
         }
         Map<String, String> given = new HashMap<>();
         // Tools add properties of their own, such as user, so only those of the URL must be known.
@@ -46,7 +54,8 @@ record ConnectionUrl(String address, SharedSession.Key session, Optional<String>
         for (String property : split(parts.group(3), "&")) {
             String[] pair = property.split("=", 2);
             if (pair.length < 2 || !(PROPERTIES.containsKey(pair[0]) || isSetting(pair[0]))) {
-                throw new SettingsException("the URL has " + (pair.length < 2 ? "a property without a value" : "the unknown property " + pair[0])
+                throw new SettingsException("the URL has "
+                        + (pair.length < 2 ? "a property without a value" : "the unknown property " + pair[0])
                         + "; there are " + PROPERTIES.keySet() + " and the settings akkord.*");
             }
             given.put(pair[0], URLDecoder.decode(pair[1].replace("+", "%2B"), StandardCharsets.UTF_8));
@@ -57,7 +66,8 @@ record ConnectionUrl(String address, SharedSession.Key session, Optional<String>
         settings.keySet().removeIf(name -> !isSetting(name));
         return new ConnectionUrl(
                 parts.group(1),
-                new SharedSession.Key(split(parts.group(2), ",").stream().map(HostPort::parse).toList(), Map.copyOf(settings)),
+                new SharedSession.Key(
+                        split(parts.group(2), ",").stream().map(HostPort::parse).toList(), Map.copyOf(settings)),
                 Optional.ofNullable(given.get("init")),
                 given.getOrDefault("timeZone", ZoneId.systemDefault().getId()));
     }
@@ -77,7 +87,8 @@ record ConnectionUrl(String address, SharedSession.Key session, Optional<String>
         try {
             return SqlScript.statements(Files.readString(Path.of(init.get())).replaceFirst("^\\uFEFF", ""));
         } catch (IOException e) {
-            throw new IOException("the init script " + init.get() + " cannot be read; name a file with SQL in UTF-8", e);
+            throw new IOException(
+                    "the init script " + init.get() + " cannot be read; name a file with SQL in UTF-8", e);
         }
     }
 }

@@ -1,12 +1,13 @@
 package io.akkord.jdbc;
 
+import java.sql.SQLException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.sql.SQLException;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** A position in a stream of rows. It takes many rows at a time, because only that can wait for a graph. */
 final class Cursor {
     private static final int BUFFERED_ROWS = 1024;
@@ -52,14 +53,19 @@ final class Cursor {
         return isOnRow();
     }
 
-    boolean isOnRow() { return current != null; }
+    boolean isOnRow() {
+        return current != null;
+    }
 
     /** The number of rows up to and including the current one. */
-    long count() { return count; }
+    long count() {
+        return count;
+    }
 
     List<?> row() throws SQLException {
         if (current == null) {
-            throw new SQLException("the result is not on a row; call next() first, and stop when it returns false", "24000");
+            throw new SQLException(
+                    "the result is not on a row; call next() first, and stop when it returns false", "24000");
         }
         return current;
     }

@@ -1,13 +1,14 @@
 package io.akkord.jdbc;
 
-import java.util.Arrays;
 import io.akkord.table.schema.Column;
-import java.util.stream.IntStream;
-import java.util.List;
 import io.akkord.table.value.Printable;
+import java.sql.Array;
 import java.sql.ResultSet;
 import java.time.ZoneOffset;
-import java.sql.Array;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.IntStream;
+
 /** A list as a value or a parameter. */
 final class JdbcArray extends JdbcObject<Array> {
     private final Column element;
@@ -19,19 +20,28 @@ final class JdbcArray extends JdbcObject<Array> {
         this.elements = elements;
     }
 
-    public String getBaseTypeName() { return element.type(); }
+    public String getBaseTypeName() {
+        return element.type();
+    }
 
-    public int getBaseType() { return JdbcType.of(element.type()).code(); }
+    public int getBaseType() {
+        return JdbcType.of(element.type()).code();
+    }
 
-    public Object getArray() { return elements.toArray(); }
+    public Object getArray() {
+        return elements.toArray();
+    }
 
     public ResultSet getResultSet() {
-        return JdbcResultSet.of(List.of(new Column("INDEX", "INTEGER"), element),
+        return JdbcResultSet.of(
+                List.of(new Column("INDEX", "INTEGER"), element),
                 IntStream.range(0, elements.size()).mapToObj(i -> Arrays.asList(i + 1, elements.get(i))));
     }
 
     public void free() {}
 
     @Override
-    public String toString() { return Printable.value(elements, ZoneOffset.UTC); }
+    public String toString() {
+        return Printable.value(elements, ZoneOffset.UTC);
+    }
 }

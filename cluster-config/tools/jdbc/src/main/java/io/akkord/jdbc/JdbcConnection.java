@@ -1,31 +1,32 @@
 package io.akkord.jdbc;
 
-import java.util.Arrays;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import io.akkord.api.GraphFilter;
+import io.akkord.api.Results;
+import io.akkord.api.Session;
+import io.akkord.table.Tables;
+import io.akkord.table.internal.statement.SqlSession;
+import java.io.IOException;
+import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
-import java.time.Duration;
-import java.util.concurrent.Executor;
-import java.util.function.Function;
-import io.akkord.api.GraphFilter;
-import java.util.HashMap;
-import java.io.IOException;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.sql.PreparedStatement;
-import java.util.Properties;
-import java.util.concurrent.locks.ReentrantLock;
 import java.sql.ResultSet;
-import io.akkord.api.Results;
 import java.sql.SQLException;
-import io.akkord.api.Session;
-import java.util.Set;
-import io.akkord.table.internal.statement.SqlSession;
 import java.sql.Statement;
-import io.akkord.table.Tables;
-import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Properties;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
 /** A connection has its own views, tables, macros and time zone. It accepts the calls for transactions, which have nothing to undo. */
 final class JdbcConnection extends JdbcObject<Connection> {
     final ConnectionUrl url;
@@ -105,7 +106,8 @@ final class JdbcConnection extends JdbcObject<Connection> {
         return prepareStatement(text);
     }
 
-    public PreparedStatement prepareStatement(String text, int type, int concurrency, int holdability) throws SQLException {
+    public PreparedStatement prepareStatement(String text, int type, int concurrency, int holdability)
+            throws SQLException {
         return prepareStatement(text, type, concurrency);
     }
 
@@ -141,12 +143,14 @@ final class JdbcConnection extends JdbcObject<Connection> {
         if (isClosed() || url.session().coordinators().isEmpty()) {
             return !isClosed();
         }
-        CompletableFuture<?> answer = session.graphs(GraphFilter.ALL.withPrefix("jdbc-is-valid")).toCompletableFuture();
+        CompletableFuture<?> answer =
+                session.graphs(GraphFilter.ALL.withPrefix("jdbc-is-valid")).toCompletableFuture();
         return Results.awaitAny(List.of(answer), limit) && !answer.isCompletedExceptionally();
     }
 
     @Override
-    @Nullable Object otherwise(Method method, Object[] arguments) throws SQLException {
+    @Nullable
+    Object otherwise(Method method, Object[] arguments) throws SQLException {
         return switch (method.getName()) {
             case "getAutoCommit" -> autoCommit;
             case "getWarnings" -> warnings.chain();
@@ -155,7 +159,13 @@ final class JdbcConnection extends JdbcObject<Connection> {
             case "getHoldability" -> ResultSet.HOLD_CURSORS_OVER_COMMIT;
             case "getTypeMap" -> new HashMap<String, Class<?>>();
             case "getClientInfo" -> arguments.length == 0 ? new Properties() : null;
-            case "getCatalog", "getSchema", "setCatalog", "setSchema", "setClientInfo", "setHoldability", "setReadOnly" -> null;
+            case "getCatalog",
+                    "getSchema",
+                    "setCatalog",
+                    "setSchema",
+                    "setClientInfo",
+                    "setHoldability",
+                    "setReadOnly" -> null;
             case "setTransactionIsolation", "commit", "rollback", "beginRequest", "endRequest" -> null;
             default -> super.otherwise(method, arguments);
         };
@@ -177,7 +187,8 @@ final class JdbcConnection extends JdbcObject<Connection> {
     }
 
     private void release() {
-        try (DriverLoader loader = new DriverLoader(); sql) {
+        try (DriverLoader loader = new DriverLoader();
+                sql) {
             statements.forEach(JdbcStatement::close);
         } finally {
             shared.release();

@@ -1,30 +1,31 @@
 package io.akkord.jdbc;
 
-import java.util.ArrayList;
+import io.akkord.table.engine.Sql;
+import io.akkord.table.internal.statement.SqlSession;
 import io.akkord.table.schema.Column;
-import java.util.Comparator;
+import io.akkord.table.schema.TableException;
+import io.akkord.table.value.Names;
+import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
-import io.akkord.table.value.Names;
-import org.jspecify.annotations.Nullable;
-import java.util.regex.Pattern;
 import java.sql.ResultSet;
 import java.sql.RowIdLifetime;
 import java.sql.SQLException;
-import java.util.Set;
-import io.akkord.table.engine.Sql;
-import io.akkord.table.internal.statement.SqlSession;
-import java.util.stream.Stream;
-import io.akkord.table.schema.TableException;
-import java.util.TreeSet;
-import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.ResourceBundle;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** Shows the views, tables and macros of a connection. All constant answers are in {@code metadata.properties}. */
 final class JdbcDatabaseMetaData extends JdbcObject<DatabaseMetaData> {
     private static final ResourceBundle CONSTANTS = ResourceBundle.getBundle("io.akkord.jdbc.metadata", Locale.ROOT);
@@ -42,17 +43,22 @@ final class JdbcDatabaseMetaData extends JdbcObject<DatabaseMetaData> {
         return result("getTableTypes", TABLE_TYPES.stream().map(kind -> Map.of("TABLE_TYPE", kind.name())));
     }
 
-    public ResultSet getTables(@Nullable String catalog, @Nullable String schema, @Nullable String table, String @Nullable [] types) throws SQLException {
+    public ResultSet getTables(
+            @Nullable String catalog, @Nullable String schema, @Nullable String table, String @Nullable [] types)
+            throws SQLException {
         List<Map<String, ?>> rows = new ArrayList<>();
         for (SqlSession.Kind kind : TABLE_TYPES) {
             if (types == null || Stream.of(types).anyMatch(kind.name()::equalsIgnoreCase)) {
-                names(kind, catalog, schema, table).forEach(name -> rows.add(Map.of("TABLE_NAME", name, "TABLE_TYPE", kind.name())));
+                names(kind, catalog, schema, table)
+                        .forEach(name -> rows.add(Map.of("TABLE_NAME", name, "TABLE_TYPE", kind.name())));
             }
         }
         return result("getTables", rows.stream());
     }
 
-    public ResultSet getColumns(@Nullable String catalog, @Nullable String schema, @Nullable String table, @Nullable String column) throws SQLException {
+    public ResultSet getColumns(
+            @Nullable String catalog, @Nullable String schema, @Nullable String table, @Nullable String column)
+            throws SQLException {
         Set<String> tables = new TreeSet<>();
         for (SqlSession.Kind kind : TABLE_TYPES) {
             tables.addAll(names(kind, catalog, schema, table));
@@ -70,7 +76,8 @@ final class JdbcDatabaseMetaData extends JdbcObject<DatabaseMetaData> {
     /** A view whose files are gone must not hide all other tables. */
     private List<Column> columnsOf(String table, boolean isOnlyTable) throws SQLException {
         try {
-            return connection.withSql(session -> session.query("FROM " + Sql.name(table), List.of()).schema());
+            return connection.withSql(session ->
+                    session.query("FROM " + Sql.name(table), List.of()).schema());
         } catch (TableException broken) {
             if (isOnlyTable) {
                 throw broken;
@@ -82,31 +89,71 @@ final class JdbcDatabaseMetaData extends JdbcObject<DatabaseMetaData> {
 
     private static Map<String, ?> describe(String table, Column column, int position) {
         JdbcType type = JdbcType.of(column.type());
-        return Map.ofEntries(Map.entry("TABLE_NAME", table), Map.entry("COLUMN_NAME", column.name()), Map.entry("DATA_TYPE", type.code()), Map.entry("TYPE_NAME", type.name()), Map.entry("COLUMN_SIZE", type.precision()), Map.entry("DECIMAL_DIGITS", type.scale()), Map.entry("NUM_PREC_RADIX", 10), Map.entry("NULLABLE", DatabaseMetaData.columnNullable), Map.entry("ORDINAL_POSITION", position), Map.entry("IS_NULLABLE", "YES"), Map.entry("IS_AUTOINCREMENT", "NO"), Map.entry("IS_GENERATEDCOLUMN", "NO"));
+        return Map.ofEntries(
+                Map.entry("TABLE_NAME", table),
+                Map.entry("COLUMN_NAME", column.name()),
+                Map.entry("DATA_TYPE", type.code()),
+                Map.entry("TYPE_NAME", type.name()),
+                Map.entry("COLUMN_SIZE", type.precision()),
+                Map.entry("DECIMAL_DIGITS", type.scale()),
+                Map.entry("NUM_PREC_RADIX", 10),
+                Map.entry("NULLABLE", DatabaseMetaData.columnNullable),
+                Map.entry("ORDINAL_POSITION", position),
+                Map.entry("IS_NULLABLE", "YES"),
+                Map.entry("IS_AUTOINCREMENT", "NO"),
+                Map.entry("IS_GENERATEDCOLUMN", "NO"));
     }
 
-    public ResultSet getFunctions(@Nullable String catalog, @Nullable String schema, @Nullable String function) throws SQLException {
-        return result("getFunctions", names(SqlSession.Kind.MACRO, catalog, schema, function).stream()
-                .map(name -> Map.of("FUNCTION_NAME", name, "SPECIFIC_NAME", name, "FUNCTION_TYPE", DatabaseMetaData.functionResultUnknown)));
+    public ResultSet getFunctions(@Nullable String catalog, @Nullable String schema, @Nullable String function)
+            throws SQLException {
+        return result(
+                "getFunctions",
+                names(SqlSession.Kind.MACRO, catalog, schema, function).stream()
+                        .map(name -> Map.of(
+                                "FUNCTION_NAME",
+                                name,
+                                "SPECIFIC_NAME",
+                                name,
+                                "FUNCTION_TYPE",
+                                DatabaseMetaData.functionResultUnknown)));
     }
 
     public ResultSet getTypeInfo() {
-        return result("getTypeInfo", JdbcType.ALL.stream().sorted(Comparator.comparingInt(JdbcType::code)).map(JdbcDatabaseMetaData::typeInfo));
+        return result(
+                "getTypeInfo",
+                JdbcType.ALL.stream()
+                        .sorted(Comparator.comparingInt(JdbcType::code))
+                        .map(JdbcDatabaseMetaData::typeInfo));
     }
 
     private static Map<String, ?> typeInfo(JdbcType type) {
-        return Map.ofEntries(Map.entry("TYPE_NAME", type.name()), Map.entry("DATA_TYPE", type.code()), Map.entry("PRECISION", type.precision()), Map.entry("NULLABLE", DatabaseMetaData.typeNullable), Map.entry("CASE_SENSITIVE", type.isText()), Map.entry("SEARCHABLE", DatabaseMetaData.typeSearchable), Map.entry("UNSIGNED_ATTRIBUTE", type.isNumber()&&!type.isSigned()), Map.entry("FIXED_PREC_SCALE", false), Map.entry("AUTO_INCREMENT", false), Map.entry("MINIMUM_SCALE", 0), Map.entry("MAXIMUM_SCALE", type.scale()), Map.entry("NUM_PREC_RADIX", 10));
+        return Map.ofEntries(
+                Map.entry("TYPE_NAME", type.name()),
+                Map.entry("DATA_TYPE", type.code()),
+                Map.entry("PRECISION", type.precision()),
+                Map.entry("NULLABLE", DatabaseMetaData.typeNullable),
+                Map.entry("CASE_SENSITIVE", type.isText()),
+                Map.entry("SEARCHABLE", DatabaseMetaData.typeSearchable),
+                Map.entry("UNSIGNED_ATTRIBUTE", type.isNumber() && !type.isSigned()),
+                Map.entry("FIXED_PREC_SCALE", false),
+                Map.entry("AUTO_INCREMENT", false),
+                Map.entry("MINIMUM_SCALE", 0),
+                Map.entry("MAXIMUM_SCALE", type.scale()),
+                Map.entry("NUM_PREC_RADIX", 10));
     }
 
     /** There are no catalogs and no schemas. */
-    private List<String> names(SqlSession.Kind kind, @Nullable String catalog, @Nullable String schema, @Nullable String pattern) throws SQLException {
+    private List<String> names(
+            SqlSession.Kind kind, @Nullable String catalog, @Nullable String schema, @Nullable String pattern)
+            throws SQLException {
         return connection.withSql(session -> session.names(kind)).stream()
                 .filter(name -> matches(catalog, "") && matches(schema, "") && matches(pattern, name))
                 .toList();
     }
 
     private static boolean matches(@Nullable String pattern, String name) {
-        return pattern == null || name.matches("(?is)" + LIKE_PART.matcher(pattern).replaceAll(JdbcDatabaseMetaData::asRegex));
+        return pattern == null
+                || name.matches("(?is)" + LIKE_PART.matcher(pattern).replaceAll(JdbcDatabaseMetaData::asRegex));
     }
 
     private static String asRegex(MatchResult part) {
@@ -122,7 +169,9 @@ final class JdbcDatabaseMetaData extends JdbcObject<DatabaseMetaData> {
                 .map(column -> column.split(":"))
                 .map(column -> new Column(column[0], column.length > 1 ? column[1] : "VARCHAR"))
                 .toList();
-        return JdbcResultSet.of(columns, rows.map(row -> Names.of(columns).stream().map(row::get).toList()));
+        return JdbcResultSet.of(
+                columns,
+                rows.map(row -> Names.of(columns).stream().map(row::get).toList()));
     }
 
     @Override
@@ -132,11 +181,13 @@ final class JdbcDatabaseMetaData extends JdbcObject<DatabaseMetaData> {
             case "getURL" -> connection.url.address();
             case "getDriverMajorVersion", "getDatabaseMajorVersion" -> AkkordDriver.MAJOR_VERSION;
             case "getDriverMinorVersion", "getDatabaseMinorVersion" -> AkkordDriver.MINOR_VERSION;
-            case "getDriverVersion", "getDatabaseProductVersion" -> AkkordDriver.MAJOR_VERSION + "." + AkkordDriver.MINOR_VERSION;
+            case "getDriverVersion", "getDatabaseProductVersion" -> AkkordDriver.MAJOR_VERSION + "."
+                    + AkkordDriver.MINOR_VERSION;
             case "getRowIdLifetime" -> RowIdLifetime.ROWID_UNSUPPORTED;
             case "getMaxLogicalLobSize" -> 0L;
             case "supportsResultSetType" -> arguments[0].equals(ResultSet.TYPE_FORWARD_ONLY);
-            case "supportsResultSetConcurrency" -> arguments[0].equals(ResultSet.TYPE_FORWARD_ONLY) && arguments[1].equals(ResultSet.CONCUR_READ_ONLY);
+            case "supportsResultSetConcurrency" -> arguments[0].equals(ResultSet.TYPE_FORWARD_ONLY)
+                    && arguments[1].equals(ResultSet.CONCUR_READ_ONLY);
             case "supportsResultSetHoldability" -> arguments[0].equals(ResultSet.HOLD_CURSORS_OVER_COMMIT);
             case "supportsTransactionIsolationLevel" -> arguments[0].equals(Connection.TRANSACTION_NONE);
             case "getImportedKeys", "getExportedKeys" -> result("getCrossReference", Stream.empty());

@@ -1,23 +1,24 @@
 package io.akkord.jdbc;
 
-import java.util.ArrayList;
-import java.math.BigDecimal;
-import java.util.BitSet;
-import java.util.Collections;
 import io.akkord.table.Exprs;
-import java.util.List;
-import java.time.LocalDateTime;
-import org.jspecify.annotations.Nullable;
+import io.akkord.table.SqlScript;
+import io.akkord.table.engine.Sql;
+import io.akkord.table.internal.statement.SqlSession;
+import java.lang.reflect.Method;
+import java.math.BigDecimal;
 import java.sql.ParameterMetaData;
 import java.sql.PreparedStatement;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.SQLType;
-import io.akkord.table.engine.Sql;
-import io.akkord.table.SqlScript;
-import io.akkord.table.internal.statement.SqlSession;
 import java.sql.Types;
-import java.lang.reflect.Method;
+import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /** Each execution is planned with its values, which lets these prune files. They never become part of the text. */
 final class JdbcPreparedStatement extends JdbcStatement {
     private final String sql;
@@ -26,10 +27,13 @@ final class JdbcPreparedStatement extends JdbcStatement {
 
     /** A parameter has the type of its value, so nothing is known beforehand. */
     private final class Parameters extends JdbcObject<ParameterMetaData> {
-        Parameters() { super(ParameterMetaData.class); }
+        Parameters() {
+            super(ParameterMetaData.class);
+        }
 
         @Override
-        @Nullable Object otherwise(Method method, Object[] arguments) throws SQLException {
+        @Nullable
+        Object otherwise(Method method, Object[] arguments) throws SQLException {
             return switch (method.getName()) {
                 case "getParameterCount" -> values.size();
                 case "getParameterType" -> Types.OTHER;
@@ -47,7 +51,8 @@ final class JdbcPreparedStatement extends JdbcStatement {
     JdbcPreparedStatement(JdbcConnection connection, String sql) {
         super(connection, PreparedStatement.class, new Warnings());
         this.sql = sql;
-        this.values = new ArrayList<>(Collections.nCopies(SqlScript.placeholders(sql).size(), null));
+        this.values =
+                new ArrayList<>(Collections.nCopies(SqlScript.placeholders(sql).size(), null));
     }
 
     @Override
@@ -64,22 +69,31 @@ final class JdbcPreparedStatement extends JdbcStatement {
     /** Plans the query, with NULL for the values that were never set. */
     public @Nullable ResultSetMetaData getMetaData() throws SQLException {
         return SqlSession.isQuery(sql)
-                ? new JdbcResultSetMetaData(connection.withSql(session -> session.query(sql, values).schema())).proxy
+                ? new JdbcResultSetMetaData(connection.withSql(
+                                session -> session.query(sql, values).schema()))
+                        .proxy
                 : null;
     }
 
-    public ParameterMetaData getParameterMetaData() { return new Parameters().proxy; }
+    public ParameterMetaData getParameterMetaData() {
+        return new Parameters().proxy;
+    }
 
-    public void clearParameters() { given.clear(); }
+    public void clearParameters() {
+        given.clear();
+    }
 
     @Override
-    @Nullable Object otherwise(Method method, Object[] arguments) throws SQLException {
+    @Nullable
+    Object otherwise(Method method, Object[] arguments) throws SQLException {
         if (!method.getName().startsWith("set") || arguments.length < 2) {
             return super.otherwise(method, arguments);
         }
         int index = indexOf("parameter", (Integer) arguments[0], values.size());
         Object detail = arguments.length > 2 ? arguments[2] : null;
-        Object value = method.getName().equals("setNull") ? null : JdbcValues.parameter(arguments[1], JdbcValues.zoneOf(detail));
+        Object value = method.getName().equals("setNull")
+                ? null
+                : JdbcValues.parameter(arguments[1], JdbcValues.zoneOf(detail));
         values.set(index, method.getName().equals("setObject") && detail != null ? cast(value, detail) : value);
         given.set(index);
         return null;

@@ -1,22 +1,23 @@
 package io.akkord.jdbc;
 
-import java.util.concurrent.atomic.AtomicBoolean;
+import io.akkord.table.engine.Sql;
 import io.akkord.table.schema.Column;
-import java.time.DateTimeException;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
+import io.akkord.table.schema.TableException;
 import io.akkord.table.value.Names;
-import org.jspecify.annotations.Nullable;
+import java.lang.reflect.Method;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLDataException;
 import java.sql.SQLException;
-import io.akkord.table.engine.Sql;
-import java.util.stream.Stream;
-import io.akkord.table.schema.TableException;
+import java.time.DateTimeException;
 import java.time.ZoneOffset;
-import java.lang.reflect.Method;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** Every getter, by number or by label, converts the value to the type that the method returns. */
 final class JdbcResultSet extends JdbcObject<ResultSet> {
     private final List<Column> columns;
@@ -39,7 +40,8 @@ final class JdbcResultSet extends JdbcObject<ResultSet> {
 
     /** A result that no statement has made. */
     static ResultSet of(List<Column> columns, Stream<List<?>> rows) {
-        return new JdbcResultSet(columns, new Cursor(rows, new Cancellation(0)), new JdbcValues(ZoneOffset.UTC), null).proxy;
+        return new JdbcResultSet(columns, new Cursor(rows, new Cancellation(0)), new JdbcValues(ZoneOffset.UTC), null)
+                .proxy;
     }
 
     public int findColumn(String label) {
@@ -47,7 +49,8 @@ final class JdbcResultSet extends JdbcObject<ResultSet> {
     }
 
     @Override
-    @Nullable Object otherwise(Method method, Object[] arguments) throws SQLException {
+    @Nullable
+    Object otherwise(Method method, Object[] arguments) throws SQLException {
         if (arguments.length > 0 && method.getName().startsWith("get")) {
             return get(method.getReturnType(), arguments[0], arguments.length > 1 ? arguments[1] : null);
         }
@@ -74,18 +77,22 @@ final class JdbcResultSet extends JdbcObject<ResultSet> {
 
     /** @param detail the class of {@code getObject}, or a calendar */
     private @Nullable Object get(Class<?> returned, Object column, @Nullable Object detail) throws SQLException {
-        int index = indexOf("column", column instanceof String label ? findColumn(label) : (Integer) column, columns.size());
+        int index = indexOf(
+                "column", column instanceof String label ? findColumn(label) : (Integer) column, columns.size());
         Object value = cursor.row().get(index);
         wasNull = value == null;
         try {
             return values.convert(value, columns.get(index), detail instanceof Class<?> type ? type : returned, detail);
         } catch (TableException | IllegalArgumentException | DateTimeException unfit) {
-            throw new SQLDataException("column " + Sql.name(columns.get(index).name()) + ": " + unfit.getMessage(), "22018", unfit);
+            throw new SQLDataException(
+                    "column " + Sql.name(columns.get(index).name()) + ": " + unfit.getMessage(), "22018", unfit);
         }
     }
 
     @Override
-    public boolean isClosed() { return closed.get(); }
+    public boolean isClosed() {
+        return closed.get();
+    }
 
     /** Returns whether it was open. */
     boolean release() {

@@ -1,11 +1,12 @@
 package io.akkord.jdbc;
 
 import io.akkord.table.schema.Column;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.lang.reflect.Method;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
-import java.lang.reflect.Method;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
 /** The names and types of a result's columns. */
 final class JdbcResultSetMetaData extends JdbcObject<ResultSetMetaData> {
     /** Some tools pad each cell to the display size. */
@@ -23,10 +24,13 @@ final class JdbcResultSetMetaData extends JdbcObject<ResultSetMetaData> {
         this.types = columns.stream().map(column -> JdbcType.of(column.type())).toList();
     }
 
-    public int getColumnCount() { return columns.size(); }
+    public int getColumnCount() {
+        return columns.size();
+    }
 
     @Override
-    @Nullable Object otherwise(Method method, Object[] arguments) throws SQLException {
+    @Nullable
+    Object otherwise(Method method, Object[] arguments) throws SQLException {
         int index = indexOf("column", (Integer) arguments[0], columns.size());
         JdbcType type = types.get(index);
         return switch (method.getName()) {
@@ -36,7 +40,9 @@ final class JdbcResultSetMetaData extends JdbcObject<ResultSetMetaData> {
             case "getColumnClassName" -> type.javaClass().getName();
             case "getPrecision" -> type.precision();
             case "getScale" -> type.scale();
-            case "getColumnDisplaySize" -> type.precision() == 0 || type.precision() > WIDTH_WITHOUT_LIMIT ? WIDTH_WITHOUT_LIMIT : type.precision() + WIDTH_BESIDE_DIGITS;
+            case "getColumnDisplaySize" -> type.precision() == 0 || type.precision() > WIDTH_WITHOUT_LIMIT
+                    ? WIDTH_WITHOUT_LIMIT
+                    : type.precision() + WIDTH_BESIDE_DIGITS;
             case "isSigned" -> type.isSigned();
             case "isCaseSensitive" -> type.isText();
             case "isNullable" -> ResultSetMetaData.columnNullable;

@@ -1,20 +1,21 @@
 package io.akkord.jdbc;
 
-import io.akkord.table.schema.Column;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.sql.ResultSet;
 import io.akkord.table.Row;
-import java.sql.SQLException;
-import io.akkord.table.engine.Sql;
 import io.akkord.table.SqlScript;
-import io.akkord.table.internal.statement.SqlSession;
-import java.sql.Statement;
-import io.akkord.table.internal.statement.StatementResult;
-import java.util.stream.Stream;
 import io.akkord.table.Table;
+import io.akkord.table.engine.Sql;
+import io.akkord.table.internal.statement.SqlSession;
+import io.akkord.table.internal.statement.StatementResult;
+import io.akkord.table.schema.Column;
 import java.lang.reflect.Method;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** Runs one statement at a time. A query returns when the workers have stored its rows, which are then fetched in slices. */
 class JdbcStatement extends JdbcObject<Statement> {
     final JdbcConnection connection;
@@ -75,8 +76,12 @@ class JdbcStatement extends JdbcObject<Statement> {
             return new JdbcResultSet(table.schema(), new Cursor(rows, cancellation), values, this);
         }
         if (answer instanceof StatementResult.OfPlan plan) {
-            Stream<List<?>> lines = plan.text().lines().limit(maxRows == 0 ? Long.MAX_VALUE : maxRows).map(List::of);
-            return new JdbcResultSet(List.of(new Column("plan", "VARCHAR")), new Cursor(lines, cancellation), values, this);
+            Stream<List<?>> lines = plan.text()
+                    .lines()
+                    .limit(maxRows == 0 ? Long.MAX_VALUE : maxRows)
+                    .map(List::of);
+            return new JdbcResultSet(
+                    List.of(new Column("plan", "VARCHAR")), new Cursor(lines, cancellation), values, this);
         }
         return null;
     }
@@ -88,7 +93,8 @@ class JdbcStatement extends JdbcObject<Statement> {
             return hasRows;
         }
         if (hasRows != (expected == ResultSet.class)) {
-            throw new SQLException("the statement has run, but gives " + (hasRows ? "rows" : "no rows") + "; use execute", "07005");
+            throw new SQLException(
+                    "the statement has run, but gives " + (hasRows ? "rows" : "no rows") + "; use execute", "07005");
         }
         return hasRows ? getResultSet() : expected == long.class ? (Object) 0L : (Object) 0;
     }
@@ -112,17 +118,29 @@ class JdbcStatement extends JdbcObject<Statement> {
         return getMoreResults();
     }
 
-    public void setMaxRows(int rows) throws SQLException { setLargeMaxRows(rows); }
+    public void setMaxRows(int rows) throws SQLException {
+        setLargeMaxRows(rows);
+    }
 
-    public void setLargeMaxRows(long rows) throws SQLException { maxRows = notNegative(rows); }
+    public void setLargeMaxRows(long rows) throws SQLException {
+        maxRows = notNegative(rows);
+    }
 
-    public void setQueryTimeout(int seconds) throws SQLException { timeoutSeconds = (int) notNegative(seconds); }
+    public void setQueryTimeout(int seconds) throws SQLException {
+        timeoutSeconds = (int) notNegative(seconds);
+    }
 
-    public void cancel() { cancellation.cancel(); }
+    public void cancel() {
+        cancellation.cancel();
+    }
 
-    public void clearWarnings() { warnings.clear(); }
+    public void clearWarnings() {
+        warnings.clear();
+    }
 
-    public void closeOnCompletion() { closesOnCompletion = true; }
+    public void closeOnCompletion() {
+        closesOnCompletion = true;
+    }
 
     final void resultWasClosed() {
         if (closesOnCompletion) {
@@ -131,9 +149,11 @@ class JdbcStatement extends JdbcObject<Statement> {
     }
 
     @Override
-    @Nullable Object otherwise(Method method, Object[] arguments) throws SQLException {
+    @Nullable
+    Object otherwise(Method method, Object[] arguments) throws SQLException {
         return switch (method.getName()) {
-            case "execute", "executeQuery", "executeUpdate", "executeLargeUpdate" -> execute(method.getReturnType(), arguments);
+            case "execute", "executeQuery", "executeUpdate", "executeLargeUpdate" -> execute(
+                    method.getReturnType(), arguments);
             case "getConnection" -> connection.proxy;
             case "getWarnings" -> warnings.chain();
             case "getUpdateCount" -> updateCount;
@@ -149,13 +169,20 @@ class JdbcStatement extends JdbcObject<Statement> {
             case "getFetchSize", "getMaxFieldSize" -> 0;
             case "isPoolable" -> false;
             case "enquoteLiteral" -> Sql.text(arguments[0]);
-            case "setFetchSize", "setFetchDirection", "setMaxFieldSize", "setPoolable", "setEscapeProcessing", "clearBatch" -> null;
+            case "setFetchSize",
+                    "setFetchDirection",
+                    "setMaxFieldSize",
+                    "setPoolable",
+                    "setEscapeProcessing",
+                    "clearBatch" -> null;
             default -> super.otherwise(method, arguments);
         };
     }
 
     @Override
-    public boolean isClosed() { return closed || connection.isClosed(); }
+    public boolean isClosed() {
+        return closed || connection.isClosed();
+    }
 
     public void close() {
         closed = true;

@@ -1,17 +1,18 @@
 package io.akkord.jdbc;
 
+import io.akkord.table.SqlScript;
+import io.akkord.table.source.sql.SqlTokens;
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
-import java.util.Set;
-import io.akkord.table.SqlScript;
-import io.akkord.table.source.sql.SqlTokens;
+
 /** Translates the question marks and escapes of JDBC to Akkord's SQL. */
 final class JdbcSyntax {
     /** A struct such as {@code {d : 1}} has a colon after its first word. */
@@ -55,7 +56,8 @@ final class JdbcSyntax {
 
     private static void requireSameMeaning(String function) throws SQLException {
         if (Set.of("log", "dayofweek", "length").contains(function.toLowerCase(Locale.ROOT))) {
-            throw new SQLFeatureNotSupportedException("DuckDB's " + function + " differs from that of JDBC; call it without {fn}", "0A000");
+            throw new SQLFeatureNotSupportedException(
+                    "DuckDB's " + function + " differs from that of JDBC; call it without {fn}", "0A000");
         }
     }
 }

@@ -1,49 +1,57 @@
 package io.akkord.jdbc;
 
-import java.util.ArrayList;
+import io.akkord.table.schema.Column;
+import io.akkord.table.value.Printable;
+import io.akkord.table.value.SqlType;
+import io.akkord.table.value.ToJava;
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.io.Reader;
+import java.io.StringReader;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.io.ByteArrayInputStream;
-import io.akkord.table.schema.Column;
-import java.time.format.DateTimeFormatter;
-import java.time.format.DateTimeFormatterBuilder;
-import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.sql.Array;
+import java.sql.Date;
+import java.sql.SQLException;
+import java.sql.Time;
+import java.sql.Timestamp;
 import java.time.Instant;
-import java.util.List;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
-import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 import java.time.OffsetDateTime;
-import io.akkord.table.value.Printable;
-import java.sql.SQLException;
-import java.util.Set;
-import io.akkord.table.value.SqlType;
-import java.nio.charset.StandardCharsets;
-import java.sql.Timestamp;
-import io.akkord.table.value.ToJava;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
-import java.sql.Array;
-import java.sql.Date;
-import java.sql.Time;
-import java.util.Calendar;
-import java.io.Reader;
-import java.io.StringReader;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.Temporal;
+import java.util.ArrayList;
+import java.util.Calendar;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
 /** Converts between the values of tables and those of JDBC. For one thread. */
 final class JdbcValues {
     private static final DateTimeFormatter TIMESTAMP = new DateTimeFormatterBuilder()
-            .append(DateTimeFormatter.ISO_LOCAL_DATE).appendLiteral(' ').append(DateTimeFormatter.ISO_LOCAL_TIME)
-            .optionalStart().appendOffset("+HH:MM:ss", "+00:00").toFormatter(Locale.ROOT);
-    private static final Set<Object> INFINITE = Set.of(Instant.MIN, Instant.MAX, LocalDate.MIN, LocalDate.MAX, LocalDateTime.MIN, LocalDateTime.MAX);
+            .append(DateTimeFormatter.ISO_LOCAL_DATE)
+            .appendLiteral(' ')
+            .append(DateTimeFormatter.ISO_LOCAL_TIME)
+            .optionalStart()
+            .appendOffset("+HH:MM:ss", "+00:00")
+            .toFormatter(Locale.ROOT);
+    private static final Set<Object> INFINITE =
+            Set.of(Instant.MIN, Instant.MAX, LocalDate.MIN, LocalDate.MAX, LocalDateTime.MIN, LocalDateTime.MAX);
 
     private final ToJava exact = new ToJava();
     private final ZoneId zone;
 
     /** @param zone of the connection */
-    JdbcValues(ZoneId zone) { this.zone = zone; }
+    JdbcValues(ZoneId zone) {
+        this.zone = zone;
+    }
 
     /** The zone in which JDBC's own date classes stand for local times. */
     static ZoneId zoneOf(@Nullable Object calendar) {
@@ -69,24 +77,32 @@ final class JdbcValues {
 
     /** In the JVM's zone the fields are kept, although the old and the new calendar disagree about early dates. */
     private static LocalDateTime toLocal(Timestamp time, ZoneId local) {
-        return local.equals(ZoneId.systemDefault()) ? time.toLocalDateTime() : LocalDateTime.ofInstant(time.toInstant(), local);
+        return local.equals(ZoneId.systemDefault())
+                ? time.toLocalDateTime()
+                : LocalDateTime.ofInstant(time.toInstant(), local);
     }
 
     private static Timestamp fromLocal(LocalDateTime time, ZoneId local) {
-        return local.equals(ZoneId.systemDefault()) ? Timestamp.valueOf(time) : Timestamp.from(time.atZone(local).toInstant());
+        return local.equals(ZoneId.systemDefault())
+                ? Timestamp.valueOf(time)
+                : Timestamp.from(time.atZone(local).toInstant());
     }
 
-    @Nullable Object convert(@Nullable Object value, Column column, Class<?> type, @Nullable Object calendar) {
+    @Nullable
+    Object convert(@Nullable Object value, Column column, Class<?> type, @Nullable Object calendar) {
         if (value == null) {
             return type.isPrimitive() ? convert(0, column, type, calendar) : null;
         } else if (type == String.class) {
             return text(value);
-        } else if (value instanceof List<?> list && (type == Object.class || type == Array.class) && column.type().endsWith("]")) {
+        } else if (value instanceof List<?> list
+                && (type == Object.class || type == Array.class)
+                && column.type().endsWith("]")) {
             return new JdbcArray(SqlType.parse(column.type()).child(0).toString(), list).proxy;
         } else if (type == Reader.class) {
             return new StringReader(text(value));
         } else if (type == InputStream.class) {
-            return new ByteArrayInputStream(value instanceof byte[] bytes ? bytes : text(value).getBytes(StandardCharsets.UTF_8));
+            return new ByteArrayInputStream(
+                    value instanceof byte[] bytes ? bytes : text(value).getBytes(StandardCharsets.UTF_8));
         } else if (value instanceof Temporal && !INFINITE.contains(value)) {
             return time(value, type == Object.class ? JdbcType.of(column.type()).javaClass() : type, zoneOf(calendar));
         } else if (type == Object.class) {
@@ -117,10 +133,13 @@ final class JdbcValues {
         if (type.isInstance(value)) {
             return value;
         } else if (value instanceof Instant instant) {
-            return type == Timestamp.class ? Timestamp.from(instant)
-                    : type == OffsetDateTime.class ? instant.atZone(zone).toOffsetDateTime()
-                    : type == ZonedDateTime.class ? instant.atZone(zone)
-                    : time(LocalDateTime.ofInstant(instant, zone), type, local);
+            return type == Timestamp.class
+                    ? Timestamp.from(instant)
+                    : type == OffsetDateTime.class
+                            ? instant.atZone(zone).toOffsetDateTime()
+                            : type == ZonedDateTime.class
+                                    ? instant.atZone(zone)
+                                    : time(LocalDateTime.ofInstant(instant, zone), type, local);
         } else if (value instanceof LocalDate date) {
             return time(date.atStartOfDay(), type, local);
         } else if (value instanceof LocalTime time && type == Time.class) {
@@ -143,6 +162,8 @@ final class JdbcValues {
         } else if (value instanceof LocalDateTime time) {
             return TIMESTAMP.format(time);
         }
-        return value instanceof LocalTime time ? DateTimeFormatter.ISO_LOCAL_TIME.format(time) : Printable.value(value, zone);
+        return value instanceof LocalTime time
+                ? DateTimeFormatter.ISO_LOCAL_TIME.format(time)
+                : Printable.value(value, zone);
     }
 }

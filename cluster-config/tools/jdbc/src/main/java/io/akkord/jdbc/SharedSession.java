@@ -1,20 +1,21 @@
 package io.akkord.jdbc;
 
-import io.akkord.cluster.node.ClusterClient;
-import java.util.concurrent.ConcurrentHashMap;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.akkord.api.Session;
+import io.akkord.cluster.classpath.JacksonVersion;
+import io.akkord.cluster.node.ClusterClient;
+import io.akkord.cluster.node.OwningSession;
+import io.akkord.cluster.node.TemporarySessions;
 import io.akkord.cluster.settings.ConfigLayers;
 import io.akkord.cluster.settings.HostPort;
-import io.akkord.cluster.classpath.JacksonVersion;
+import io.akkord.cluster.settings.SettingsFiles;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import io.akkord.cluster.node.OwningSession;
-import io.akkord.api.Session;
-import io.akkord.cluster.settings.SettingsFiles;
-import io.akkord.cluster.node.TemporarySessions;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
 /** The session of all connections that have the same coordinators, credentials and settings. It ends with the last of them. */
 final class SharedSession {
     static final String CERTIFICATES = "akkord.tls.directory";
@@ -64,7 +65,8 @@ final class SharedSession {
     }
 
     private Config config() {
-        Config config = ConfigFactory.parseMap(key.settings, "the JDBC connection").withFallback(SettingsFiles.load());
+        Config config =
+                ConfigFactory.parseMap(key.settings, "the JDBC connection").withFallback(SettingsFiles.load());
         return key.settings.containsKey(CERTIFICATES) ? ConfigLayers.withProfiles(config, List.of("secure")) : config;
     }
 }

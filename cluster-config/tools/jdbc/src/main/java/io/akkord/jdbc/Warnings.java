@@ -1,18 +1,18 @@
 package io.akkord.jdbc;
 
-import java.util.HashSet;
-import java.util.LinkedHashSet;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
 import java.sql.SQLException;
 import java.sql.SQLWarning;
+import java.util.HashSet;
+import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
 /** The guesses about files and the reports of skipped rows, for a statement or a connection. */
 final class Warnings {
     private static final ThreadLocal<@Nullable Warnings> COLLECTING = new ThreadLocal<>();
 
     private final Set<String> texts = new HashSet<>();
- private @Nullable SQLWarning first;
+    private @Nullable SQLWarning first;
 
     /** Tables report in the thread that runs the statement. */
     static void report(String text) {
@@ -29,16 +29,22 @@ final class Warnings {
     }
 
     synchronized void add(String text) {
-        if (!texts.add(text)) { return; }
- SQLWarning warning = new SQLWarning(text, "01000");
- // Some tools print the stack trace, which says nothing about the files.
- warning.setStackTrace(new StackTraceElement[0]);
- if (first == null) { first = warning; } else { first.setNextWarning(warning); }
+        if (!texts.add(text)) {
+            return;
+        }
+        SQLWarning warning = new SQLWarning(text, "01000");
+        // Some tools print the stack trace, which says nothing about the files.
+        warning.setStackTrace(new StackTraceElement[0]);
+        if (first == null) {
+            first = warning;
+        } else {
+            first.setNextWarning(warning);
+        }
     }
 
     synchronized void clear() {
         texts.clear();
- first = null;
+        first = null;
     }
 
     synchronized @Nullable SQLWarning chain() {

@@ -1,15 +1,17 @@
 package io.akkord.jdbc;
 
-import java.util.stream.Collectors;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
+import java.sql.Date;
 import java.sql.DriverManager;
-import java.nio.file.Files;
-import java.util.List;
-import java.util.Map;
 import java.sql.ParameterMetaData;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
@@ -18,18 +20,18 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLTimeoutException;
 import java.sql.Statement;
+import java.sql.Types;
+import java.util.Calendar;
+import java.util.List;
+import java.util.Map;
+import java.util.ResourceBundle;
+import java.util.TimeZone;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import java.sql.Types;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
-import java.sql.Date;
-import java.util.Calendar;
-import java.util.TimeZone;
-import java.util.ResourceBundle;
 import org.junit.jupiter.api.Timeout;
+
 @Timeout(120)
 class DriverTest extends WithConnection {
     private static final String ENDLESS = "select sum(hash(range)) from range(1e15::bigint)";
@@ -43,19 +45,23 @@ class DriverTest extends WithConnection {
     @Test
     void everyTypeHasTheClassThatItsMetadataNames() throws Exception {
         ResultSet row = firstRow("select [1], {d: 1}, map {1: 2}, '1'::json, 'a'::enum('a'), uuid(), to_days(1), "
-                + JdbcType.ALL.stream().filter(type -> type.code() != Types.OTHER)
-                        .map(type -> (type.name().matches("DATE|TIME.*") ? "'2026-01-02 03:04:05'::" : "'1'::") + type.name())
+                + JdbcType.ALL.stream()
+                        .filter(type -> type.code() != Types.OTHER)
+                        .map(type -> (type.name().matches("DATE|TIME.*") ? "'2026-01-02 03:04:05'::" : "'1'::")
+                                + type.name())
                         .collect(Collectors.joining(", ")));
 
         for (int i = 1; i <= row.getMetaData().getColumnCount(); i++) {
-            assertThat(row.getObject(i)).isInstanceOf(Class.forName(row.getMetaData().getColumnClassName(i)));
+            assertThat(row.getObject(i))
+                    .isInstanceOf(Class.forName(row.getMetaData().getColumnClassName(i)));
             assertThat(row.getString(i)).isNotEmpty();
         }
     }
 
     @Test
     void gettersConvertButNeverCutANumber() throws SQLException {
-        ResultSet row = firstRow("select 1.5 d, null::int n, '7' t, timestamptz '2026-01-01 01:00:00' z, {ts '2026-01-01 09:00:00'} l");
+        ResultSet row = firstRow(
+                "select 1.5 d, null::int n, '7' t, timestamptz '2026-01-01 01:00:00' z, {ts '2026-01-01 09:00:00'} l");
 
         assertThat(row.getDouble("D")).isEqualTo(1.5);
         assertThatThrownBy(() -> row.getInt("d")).isInstanceOf(SQLDataException.class);
@@ -64,7 +70,9 @@ class DriverTest extends WithConnection {
         assertThat(row.getObject("t", Integer.class)).isEqualTo(7);
         assertThat(row.getString("z")).isEqualTo("2026-01-01 01:00:00+02:00");
         assertThat(row.getTimestamp("z").toInstant()).isEqualTo("2025-12-31T23:00:00Z");
-        assertThat(row.getTimestamp("l", Calendar.getInstance(TimeZone.getTimeZone("Asia/Tokyo"))).toInstant()).isEqualTo("2026-01-01T00:00:00Z");
+        assertThat(row.getTimestamp("l", Calendar.getInstance(TimeZone.getTimeZone("Asia/Tokyo")))
+                        .toInstant())
+                .isEqualTo("2026-01-01T00:00:00Z");
         assertThatThrownBy(() -> row.getString(6)).hasMessageContaining("no column 6");
         assertThatThrownBy(row::previous).isInstanceOf(SQLFeatureNotSupportedException.class);
     }
@@ -119,23 +127,32 @@ class DriverTest extends WithConnection {
     @Test
     void definitionsBelongToTheirConnectionAndAppearInItsMetadata() throws SQLException {
         try (Connection other = DriverManager.getConnection(url)) {
-            assertThat(other.createStatement().executeUpdate("create table allxsales as pivot all_sales on city group by day")).isZero();
+            assertThat(other.createStatement()
+                            .executeUpdate("create table allxsales as pivot all_sales on city group by day"))
+                    .isZero();
             DatabaseMetaData about = other.getMetaData();
 
-            assertThat(column(about.getTables(null, "%", "ALL_s%", null), "TABLE_TYPE")).containsExactly("TABLE", "VIEW");
-            assertThat(column(about.getColumns(null, null, "all\\_sales", null), "TYPE_NAME")).containsExactly("VARCHAR", "DOUBLE", "DATE");
-            assertThat(column(other.createStatement().executeQuery("from allxsales order by day"), "Ulm")).containsExactly("1", "0");
-            assertThat(column(connection.getMetaData().getTables(null, null, null, null), "TABLE_NAME")).containsExactly("all_sales");
+            assertThat(column(about.getTables(null, "%", "ALL_s%", null), "TABLE_TYPE"))
+                    .containsExactly("TABLE", "VIEW");
+            assertThat(column(about.getColumns(null, null, "all\\_sales", null), "TYPE_NAME"))
+                    .containsExactly("VARCHAR", "DOUBLE", "DATE");
+            assertThat(column(other.createStatement().executeQuery("from allxsales order by day"), "Ulm"))
+                    .containsExactly("1", "0");
+            assertThat(column(connection.getMetaData().getTables(null, null, null, null), "TABLE_NAME"))
+                    .containsExactly("all_sales");
         }
     }
 
     @Test
     void writingAndWrongUrlsAreRefused() {
-        assertThatThrownBy(() -> firstRow("copy all_sales to '" + folder + "/copy.csv'")).hasMessageContaining("read-only");
+        assertThatThrownBy(() -> firstRow("copy all_sales to '" + folder + "/copy.csv'"))
+                .hasMessageContaining("read-only");
         assertThatThrownBy(() -> firstRow("delete from all_sales")).isInstanceOf(SQLException.class);
-        assertThatThrownBy(() -> DriverManager.getConnection(url + "&cert=x")).hasMessageContaining("unknown property cert");
+        assertThatThrownBy(() -> DriverManager.getConnection(url + "&cert=x"))
+                .hasMessageContaining("unknown property cert");
         assertThatThrownBy(() -> DriverManager.getConnection(url + ".gone")).hasMessageContaining("cannot be read");
-        assertThatThrownBy(() -> DriverManager.getConnection("jdbc:akkord:nearby")).hasMessageContaining("HOST:PORT");
+        assertThatThrownBy(() -> DriverManager.getConnection("jdbc:akkord:nearby"))
+                .hasMessageContaining("HOST:PORT");
     }
 
     @Test
@@ -148,7 +165,12 @@ class DriverTest extends WithConnection {
     void everyQuestionAboutTheDatabaseHasAnAnswer() throws Exception {
         Map<Class<?>, Object> primitives = Map.of(int.class, 1, boolean.class, false, Class.class, Object.class);
         for (Method method : DatabaseMetaData.class.getMethods()) {
-            assertThat(method.invoke(connection.getMetaData(), Stream.of(method.getParameterTypes()).map(primitives::get).toArray())).isNotNull();
+            assertThat(method.invoke(
+                            connection.getMetaData(),
+                            Stream.of(method.getParameterTypes())
+                                    .map(primitives::get)
+                                    .toArray()))
+                    .isNotNull();
         }
         assertThat(Stream.of(DatabaseMetaData.class.getMethods()).map(Method::getName))
                 .containsAll(ResourceBundle.getBundle("io.akkord.jdbc.metadata").keySet());
@@ -157,17 +179,32 @@ class DriverTest extends WithConnection {
     /** The compiler cannot check what a proxy calls. */
     @Test
     void eachPublicMethodAndEachCaseIsAMethodOfJdbc() throws Exception {
-        for (Class<?> api : List.of(Connection.class, Statement.class, PreparedStatement.class, ResultSet.class, ResultSetMetaData.class, DatabaseMetaData.class)) {
+        for (Class<?> api : List.of(
+                Connection.class,
+                Statement.class,
+                PreparedStatement.class,
+                ResultSet.class,
+                ResultSetMetaData.class,
+                DatabaseMetaData.class)) {
             String name = "io.akkord.jdbc.Jdbc" + api.getSimpleName();
             for (Method method : Class.forName(name).getDeclaredMethods()) {
                 if (Modifier.isPublic(method.getModifiers())) {
-                    assertThat(api.getMethod(method.getName(), method.getParameterTypes()).getReturnType()).isEqualTo(method.getReturnType());
+                    assertThat(api.getMethod(method.getName(), method.getParameterTypes())
+                                    .getReturnType())
+                            .isEqualTo(method.getReturnType());
                 }
             }
             String source = Files.readString(Path.of("src/main/java", name.replace('.', '/') + ".java"));
-            List<String> cases = Pattern.compile("case (\"[a-z][^>]*)->").matcher(source).results()
-                    .flatMap(found -> Stream.of(found.group(1).replaceAll("[\"\\s]", "").split(","))).toList();
-            assertThat(Stream.of(api, ParameterMetaData.class).flatMap(type -> Stream.of(type.getMethods())).map(Method::getName)).containsAll(cases);
+            List<String> cases = Pattern.compile("case (\"[a-z][^>]*)->")
+                    .matcher(source)
+                    .results()
+                    .flatMap(found ->
+                            Stream.of(found.group(1).replaceAll("[\"\\s]", "").split(",")))
+                    .toList();
+            assertThat(Stream.of(api, ParameterMetaData.class)
+                            .flatMap(type -> Stream.of(type.getMethods()))
+                            .map(Method::getName))
+                    .containsAll(cases);
         }
     }
 }

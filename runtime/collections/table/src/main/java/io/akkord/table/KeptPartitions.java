@@ -2,7 +2,6 @@ package io.akkord.table;
 
 import io.akkord.api.AkkordException;
 import io.akkord.api.Awaited;
-import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.Results;
 import io.akkord.api.Task;
@@ -41,7 +40,10 @@ record KeptPartitions<R>(Runner runner, GraphId graph, List<Extent> extents) {
     /** Kept as long as any graph that has ended, so nothing stays for good of a program that dies. */
     static <R> KeptPartitions<R> temporary(Runner runner, Query query, Output<R, List<Extent>> output) {
         String name = nameOf(runner);
-        return awaited(runner, GraphId.of(name), () -> runner.labels().running().during(() -> runner.session().submit(name, query.run(output))).await());
+        return awaited(runner, GraphId.of(name), () -> runner.labels()
+                .running()
+                .during(() -> runner.session().submit(name, query.run(output)))
+                .await());
     }
 
     private static String nameOf(Runner runner) {

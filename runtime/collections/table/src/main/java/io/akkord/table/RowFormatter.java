@@ -1,19 +1,13 @@
 package io.akkord.table;
 
-import java.time.format.DateTimeFormatter;
-import java.time.Instant;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
 import io.akkord.api.internal.TextColumns;
-import io.akkord.table.engine.Sql;
 import io.akkord.table.schema.Column;
 import io.akkord.table.value.Printable;
 import io.akkord.table.value.SqlType;
-import java.math.BigDecimal;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -61,5 +55,4 @@ final class RowFormatter {
     static String plain(@Nullable Object value) {
         return Printable.value(value, ZoneOffset.UTC);
     }
-
 }

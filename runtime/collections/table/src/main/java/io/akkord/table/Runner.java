@@ -71,8 +71,12 @@ record Runner(
     private Query plan(Relation relation, boolean adapts) {
         Query query = reported(
                 labels.planning(relation),
-
-                () -> Query.plan(session, context.applyTo(relation), partitionBytes, step("plan").name(), adapts));
+                () -> Query.plan(
+                        session,
+                        context.applyTo(relation),
+                        partitionBytes,
+                        step("plan").name(),
+                        adapts));
         notices.planned(query);
         return query;
     }

@@ -1,20 +1,21 @@
 package io.akkord.table;
 
-import java.util.ArrayList;
 import io.akkord.table.engine.Binding;
 import io.akkord.table.query.ColumnUse;
+import io.akkord.table.query.Relation;
+import io.akkord.table.schema.TableException;
+import io.akkord.table.source.sql.SqlTokens;
+import io.akkord.table.value.TimeZoneBinding;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import io.akkord.table.query.Relation;
 import java.util.Set;
-import io.akkord.table.source.sql.SqlTokens;
 import java.util.stream.Stream;
-import io.akkord.table.schema.TableException;
-import io.akkord.table.value.TimeZoneBinding;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
+
 /** The time zone and the macros of a {@link Tables}. */
 record SqlContext(ZoneId zone, List<Macro> macros) {
     static final SqlContext DEFAULT = new SqlContext(ZoneOffset.UTC, List.of());
@@ -25,7 +26,9 @@ record SqlContext(ZoneId zone, List<Macro> macros) {
     SqlContext with(Macro macro) {
         return new SqlContext(
                 zone,
-                Stream.concat(macros.stream().filter(other -> !other.name.equalsIgnoreCase(macro.name)), Stream.of(macro))
+                Stream.concat(
+                                macros.stream().filter(other -> !other.name.equalsIgnoreCase(macro.name)),
+                                Stream.of(macro))
                         .toList());
     }
 
@@ -42,8 +45,8 @@ record SqlContext(ZoneId zone, List<Macro> macros) {
                 bindings.addAll(macro.bindings);
                 macro.tables.forEach((name, table) -> {
                     if (!tables.computeIfAbsent(name, any -> table).equals(table)) {
-                        throw new TableException("the macro " + macro.name + " and its query have different tables named "
-                                + name + "; rename one");
+                        throw new TableException("the macro " + macro.name
+                                + " and its query have different tables named " + name + "; rename one");
                     }
                 });
             }

@@ -1,27 +1,28 @@
 package io.akkord.table;
 
-import java.util.ArrayList;
+import io.akkord.api.Task;
+import io.akkord.api.internal.RuntimeSession;
 import io.akkord.table.engine.Binding;
+import io.akkord.table.engine.Sql;
+import io.akkord.table.function.MacroBinding;
 import io.akkord.table.query.ColumnUse;
+import io.akkord.table.query.Notices;
+import io.akkord.table.query.Relation;
+import io.akkord.table.schema.TableException;
 import io.akkord.table.source.sql.DynamicPivot;
 import io.akkord.table.source.sql.FileReferences;
+import io.akkord.table.source.sql.MacroText;
+import io.akkord.table.source.sql.VirtualColumns;
+import io.akkord.table.value.TimeZoneBinding;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import io.akkord.table.function.MacroBinding;
-import io.akkord.table.source.sql.MacroText;
 import java.util.Map;
-import io.akkord.table.query.Notices;
-import org.jspecify.annotations.Nullable;
 import java.util.Optional;
-import io.akkord.table.query.Relation;
-import io.akkord.api.internal.RuntimeSession;
-import io.akkord.table.engine.Sql;
-import java.util.stream.Stream;
-import io.akkord.table.schema.TableException;
-import io.akkord.api.Task;
-import io.akkord.table.value.TimeZoneBinding;
 import java.util.TreeMap;
-import io.akkord.table.source.sql.VirtualColumns;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /** Turns the SQL text of a user into a relation or a macro: finds its tables, its files and the values of its pivots. */
 record SqlResolver(Runner runner) {
 
@@ -44,7 +45,6 @@ record SqlResolver(Runner runner) {
         return withFiles(text, withPivotValues(BoundSql.filled(text, filled), inputs), inputs, List.of());
     }
 
-
     private BoundSql withPivotValues(BoundSql query, Map<String, Relation> inputs) {
         DynamicPivot pivot = DynamicPivot.firstIn(query.sql()).orElse(null);
         if (pivot == null) {
@@ -53,18 +53,19 @@ record SqlResolver(Runner runner) {
         requireNewestVersion("a PIVOT without a list of values");
         Table found = new SqlResolver(runner.forStatement().telling(Notices.to(guess -> {})))
                 .withFiles(pivot.valuesQuery(), new BoundSql(pivot.valuesQuery(), query.bindings()), inputs, List.of());
-        DynamicPivot.Values values = new DynamicPivot.Values(found.toList(String.class).stream().distinct().toList());
+        DynamicPivot.Values values = new DynamicPivot.Values(
+                found.toList(String.class).stream().distinct().toList());
         return withPivotValues(new BoundSql(pivot.withValues(values), plus(query.bindings(), values)), inputs);
     }
 
     /** A virtual column is added only when the query fails without it, because a file or another table may have such a column. */
     private Table withFiles(String text, BoundSql query, Map<String, Relation> named, List<String> virtual) {
-        FileReferences files =
-                parse(text, query.sql(), named, virtual);
+        FileReferences files = parse(text, query.sql(), named, virtual);
         runner.labels().parsed(text, files.sql());
         Map<String, Relation> inputs = new HashMap<>(named);
         files.tables().forEach(file -> inputs.put(file.name(), new Relation.Scan(file.source())));
-        Relation relation = runner.context().withMacros(new BoundSql(files.sql(), query.bindings()).over(inputs, ColumnUse.ANY));
+        Relation relation =
+                runner.context().withMacros(new BoundSql(files.sql(), query.bindings()).over(inputs, ColumnUse.ANY));
         boolean mayLackOne = !files.tables().isEmpty()
                 && VirtualColumns.NAMES.stream()
                         .anyMatch(name -> !virtual.contains(name) && SqlScript.mayName(files.sql(), name));
@@ -86,7 +87,6 @@ record SqlResolver(Runner runner) {
         return new Table(runner, relation);
     }
 
-
     SqlContext.Macro macro(String definition, Map<String, ? extends Table> tables) {
         requireNewestVersion("a macro");
         MacroText text = MacroText.parse(BoundSql.filled(definition, List.of()).sql());
@@ -105,10 +105,13 @@ record SqlResolver(Runner runner) {
             }
             overloads.add(overload.withQuery(body));
         }
-        Relation.Select all = runner.context().withMacros(new Relation.Select(String.join(", ", overloads), inputs, List.of()));
-        List<MacroBinding.TableSchema> schemas = new TreeMap<>(all.tables()).entrySet().stream()
-                .map(table -> new MacroBinding.TableSchema(table.getKey(), new Table(runner, table.getValue()).sampledSchema()))
-                .toList();
+        Relation.Select all =
+                runner.context().withMacros(new Relation.Select(String.join(", ", overloads), inputs, List.of()));
+        List<MacroBinding.TableSchema> schemas = new TreeMap<>(all.tables())
+                .entrySet().stream()
+                        .map(table -> new MacroBinding.TableSchema(
+                                table.getKey(), new Table(runner, table.getValue()).sampledSchema()))
+                        .toList();
         List<Binding> bindings = plus(all.bindings(), new MacroBinding(Sql.name(text.name()) + all.sql(), schemas));
         runner.compute(runner.labels().parsing(definition), Task.call(MacroText::check, text.name(), bindings));
         return new SqlContext.Macro(text.name(), bindings, all.tables());
@@ -117,13 +120,17 @@ record SqlResolver(Runner runner) {
     /** Workers of the last release do not know the bindings of these features. */
     void requireNewestVersion(String feature) {
         if (!RuntimeSession.of(runner.session()).hasNewestVersion()) {
-            throw new TableException(feature + " needs a newer cluster version; upgrade all nodes, and then raise it with akkord upgrade");
+            throw new TableException(feature
+                    + " needs a newer cluster version; upgrade all nodes, and then raise it with akkord upgrade");
         }
     }
 
     private FileReferences parse(String text, String sql, Map<String, Relation> named, List<String> virtual) {
-        List<Binding> settings = new ArrayList<>(TimeZoneBinding.of(runner.context().zone()));
-        settings.addAll(runner.context().withMacros(new Relation.Select(sql, Map.of(), List.of())).bindings());
+        List<Binding> settings =
+                new ArrayList<>(TimeZoneBinding.of(runner.context().zone()));
+        settings.addAll(runner.context()
+                .withMacros(new Relation.Select(sql, Map.of(), List.of()))
+                .bindings());
         return runner.compute(runner.labels().parsing(text), FileReferences.in(sql, named.keySet(), virtual, settings));
     }
 

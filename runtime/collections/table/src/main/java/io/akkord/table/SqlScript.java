@@ -1,9 +1,8 @@
 package io.akkord.table;
 
-import io.akkord.table.source.sql.SqlTokens;
 import io.akkord.table.schema.TableException;
+import io.akkord.table.source.sql.SqlTokens;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntFunction;

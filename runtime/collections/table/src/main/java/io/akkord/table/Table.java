@@ -234,6 +234,8 @@ public sealed class Table extends TableActions permits CachedTable {
     }
 
     private Relation query(BoundSql columns, Object clauses, ColumnUse columnUse) {
-        return runner.context().withMacros(BoundSql.of("SELECT ", columns, " FROM ", Sql.name(INPUT), clauses).over(Map.of(INPUT, relation), columnUse));
+        return runner.context()
+                .withMacros(BoundSql.of("SELECT ", columns, " FROM ", Sql.name(INPUT), clauses)
+                        .over(Map.of(INPUT, relation), columnUse));
     }
 }

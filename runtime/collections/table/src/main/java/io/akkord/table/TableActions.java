@@ -128,7 +128,8 @@ public abstract sealed class TableActions permits Table {
     /** The first rows in aligned columns; the last line says whether there are more. */
     public String toText(int rows) {
         FirstRows head = FirstRows.of(self(), rowCount(rows) + 1);
-        return RowFormatter.of(head.columns(), head.rows(), rows, runner.context().zone());
+        return RowFormatter.of(
+                head.columns(), head.rows(), rows, runner.context().zone());
     }
 
     /** Prints the first 20 rows. */

@@ -62,7 +62,10 @@ record TablePair(Table left, Table right) {
     private Table table(BoundSql query, List<String> names, ColumnUse columnUse) {
         return new Table(
                 left.runner,
-                left.runner.context().withMacros(query.over(Map.of(LEFT_NAME, left.relation, RIGHT_NAME, right.relation), columnUse)),
+                left.runner
+                        .context()
+                        .withMacros(
+                                query.over(Map.of(LEFT_NAME, left.relation, RIGHT_NAME, right.relation), columnUse)),
                 SchemaCache.ofNames(names));
     }
 

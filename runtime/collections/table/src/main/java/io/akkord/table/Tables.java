@@ -1,7 +1,5 @@
 package io.akkord.table;
 
-import io.akkord.table.value.TimeZoneBinding;
-import java.time.ZoneId;
 import io.akkord.api.Operation1;
 import io.akkord.api.Operation2;
 import io.akkord.api.Operation3;
@@ -9,7 +7,6 @@ import io.akkord.api.Session;
 import io.akkord.api.Task;
 import io.akkord.bag.Bag;
 import io.akkord.table.engine.Partition;
-import io.akkord.table.engine.Sql;
 import io.akkord.table.format.AvroOptions;
 import io.akkord.table.format.CsvOptions;
 import io.akkord.table.format.ExcelOptions;
@@ -20,7 +17,6 @@ import io.akkord.table.format.TableVersion;
 import io.akkord.table.internal.avro.AvroSource;
 import io.akkord.table.internal.excel.ExcelSource;
 import io.akkord.table.internal.lake.LakeSource;
-import io.akkord.table.query.ColumnUse;
 import io.akkord.table.query.Notices;
 import io.akkord.table.query.QueryLabels;
 import io.akkord.table.query.RejectTables;
@@ -33,17 +29,14 @@ import io.akkord.table.source.csv.CsvSource;
 import io.akkord.table.source.jdbc.JdbcSource;
 import io.akkord.table.source.json.JsonSource;
 import io.akkord.table.source.parquet.ParquetSource;
-import io.akkord.table.source.sql.FileReferences;
-import io.akkord.table.source.sql.VirtualColumns;
 import io.akkord.table.value.GivenRows;
+import io.akkord.table.value.TimeZoneBinding;
 import io.akkord.table.value.TypeInference;
-import java.util.ArrayList;
-import java.util.HashMap;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes tables in a session. Immutable; nothing is read until an action or a question about columns needs it. */
@@ -68,7 +61,7 @@ public final class Tables {
                 new Notices.Logged(),
                 new RejectTables(),
                 new QueryLabels(),
- SqlContext.DEFAULT,
+                SqlContext.DEFAULT,
                 Optional.empty()));
     }
 

@@ -1,6 +1,5 @@
 package io.akkord.table;
 
-import java.time.ZoneId;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.storage.testkit.MockS3;
@@ -11,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -113,13 +113,17 @@ class RemoteParquetTest extends WithTables {
 
     @Test
     void rowGroupsAndPartitionsArePrunedInTheTimeZoneOfTheQuery() throws Exception {
-        byte[] file = parquet("SELECT TIMESTAMPTZ '2026-01-01 20:00:00+00' + to_days(i // 8192) AS time, hash(i) AS n FROM range(50 * 8192) t(i)", 8192);
+        byte[] file = parquet(
+                "SELECT TIMESTAMPTZ '2026-01-01 20:00:00+00' + to_days(i // 8192) AS time, hash(i) AS n FROM range(50 * 8192) t(i)",
+                8192);
         bucket.put("events/day=2026-01-01/a.parquet", file);
         Table events = whole.withTimeZone(ZoneId.of("Asia/Tokyo")).parquet("s3://shop/events");
 
-        assertThat(lines(events.where("time::DATE = '2026-01-20'").agg(Exprs.expr("count(n % 2)")))).containsExactly("8192");
+        assertThat(lines(events.where("time::DATE = '2026-01-20'").agg(Exprs.expr("count(n % 2)"))))
+                .containsExactly("8192");
         assertThat(bucket.bytesRead()).isLessThan(file.length / 5);
-        assertThat(events.where("day < TIMESTAMPTZ '2025-12-31 16:00:00+00'").count()).isEqualTo(50 * 8192);
+        assertThat(events.where("day < TIMESTAMPTZ '2025-12-31 16:00:00+00'").count())
+                .isEqualTo(50 * 8192);
     }
 
     @Test

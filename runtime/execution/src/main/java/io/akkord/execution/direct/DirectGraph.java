@@ -1,41 +1,42 @@
 package io.akkord.execution.direct;
 
 import io.akkord.api.AkkordException;
-import java.util.ArrayDeque;
 import io.akkord.api.Awaited;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CancellationException;
-import java.util.Comparator;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Deque;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
-import java.util.function.Function;
-import java.util.concurrent.FutureTask;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphStatus;
-import java.util.HashMap;
-import java.util.HashSet;
-import io.akkord.api.scratch.Holds;
-import java.util.IdentityHashMap;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
-import io.akkord.core.graph.PartColumn;
-import java.util.PriorityQueue;
-import java.util.Queue;
-import java.util.concurrent.RejectedExecutionException;
 import io.akkord.api.Results;
-import java.util.Set;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.api.TaskEnvironment;
 import io.akkord.api.TaskFailedException;
+import io.akkord.api.scratch.Holds;
+import io.akkord.core.graph.PartColumn;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
 /**
  * One graph of a {@link DirectSession}. The thread that runs it hands ready tasks to the pool, depth first, and releases each result
  * after its last reader. Afterwards any thread may read its output and the results that have keys.
@@ -161,11 +162,13 @@ final class DirectGraph implements AutoCloseable {
     }
 
     /** Runs in a slot. */
-    private DirectResults.Kept call(DirectTask task, TaskEnvironment environment, boolean isAmongFirst) throws Exception {
+    private DirectResults.Kept call(DirectTask task, TaskEnvironment environment, boolean isAmongFirst)
+            throws Exception {
         try (Holds holds = new Holds();
                 TaskEnvironment.Binding bound = environment.bind(holds)) {
             Object value = task.call();
-            if (task.task.kind() == Task.Kind.GROW || (isAmongFirst && holds.files().isEmpty())) {
+            if (task.task.kind() == Task.Kind.GROW
+                    || (isAmongFirst && holds.files().isEmpty())) {
                 // Returned tasks may have blobs among their literals.
                 holds.abandon();
                 return DirectResults.plain(value);
@@ -185,7 +188,8 @@ final class DirectGraph implements AutoCloseable {
         List<DirectTask> read = task.inputs;
         try {
             if (task.task.kind() == Task.Kind.GROW) {
-                Task<?> returned = (Task<?>) Objects.requireNonNull(attempt.get().read(PartColumn.WHOLE));
+                Task<?> returned =
+                        (Task<?>) Objects.requireNonNull(attempt.get().read(PartColumn.WHOLE));
                 task.hasGrown = true;
                 connect(task, List.of(add(returned)));
             } else {
@@ -231,10 +235,12 @@ final class DirectGraph implements AutoCloseable {
         if (failure != null) {
             throw failure;
         }
-        return Optional.ofNullable(keyed.get(key)).orElseThrow(() -> new GraphNotFoundException("the graph has no task with the key " + key));
+        return Optional.ofNullable(keyed.get(key))
+                .orElseThrow(() -> new GraphNotFoundException("the graph has no task with the key " + key));
     }
 
-    @SuppressWarnings({"unchecked", "NullAway", "TypeParameterUnusedInFormals"}) // The task says what it returns, which may be null.
+    @SuppressWarnings({"unchecked", "NullAway", "TypeParameterUnusedInFormals"
+    }) // The task says what it returns, which may be null.
     <T> T value(String key) {
         return (T) find(key).read(PartColumn.WHOLE);
     }

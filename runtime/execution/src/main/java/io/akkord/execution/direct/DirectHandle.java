@@ -1,12 +1,13 @@
 package io.akkord.execution.direct;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphStatus;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+
 /** A graph of a {@link DirectSession}, which has ended. */
 record DirectHandle<T>(GraphId id, DirectGraph graph, Supplier<T> output) implements GraphHandle<T> {
     @Override

@@ -1,27 +1,28 @@
 package io.akkord.execution.direct;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.Future;
 import io.akkord.api.Graph;
 import io.akkord.api.GraphHandle;
 import io.akkord.api.GraphId;
 import io.akkord.api.GraphNotFoundException;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.GraphRejectedException;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.List;
-import java.util.Map;
 import io.akkord.api.OpenGraph;
-import java.util.Optional;
-import java.nio.file.Path;
-import io.akkord.api.scratch.Provisions;
 import io.akkord.api.Session;
 import io.akkord.api.StandingGraphs;
 import io.akkord.api.Task;
 import io.akkord.api.TaskEnvironment;
+import io.akkord.api.scratch.Provisions;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.UUID;
+
 /**
  * Calls the operations of tasks on a pool of threads, without compiling or recording their graphs. It is only for graphs that
  * Akkord's own libraries build, because it does not copy values or merge equal tasks, and has no timers, signals, choices or calls
@@ -42,7 +43,13 @@ public final class DirectSession implements Session {
      */
     public DirectSession(Path parent, Provisions.Limits limits, long resultMemory) {
         this.provisions = new Provisions(parent, limits, bytes -> {});
-        this.pool = new ThreadPoolExecutor(limits.slots(), limits.slots(), 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), DirectSession::daemon);
+        this.pool = new ThreadPoolExecutor(
+                limits.slots(),
+                limits.slots(),
+                0,
+                TimeUnit.SECONDS,
+                new LinkedBlockingQueue<>(),
+                DirectSession::daemon);
         this.environment = new TaskEnvironment(provisions, () -> limits.slots() - pool.getActiveCount());
         this.results = new DirectResults(provisions, resultMemory);
     }
@@ -54,7 +61,8 @@ public final class DirectSession implements Session {
     }
 
     static GraphRejectedException unsupported(Object what) {
-        return new GraphRejectedException("a session without a node cannot run " + what + "; set akkord.directory to get a node");
+        return new GraphRejectedException(
+                "a session without a node cannot run " + what + "; set akkord.directory to get a node");
     }
 
     @Override
@@ -102,7 +110,9 @@ public final class DirectSession implements Session {
     }
 
     private DirectGraph find(GraphId id) {
-        return Optional.ofNullable(submitted.get(id)).orElseThrow(() -> new GraphNotFoundException("there is no graph " + id + "; it may have been deleted"));
+        return Optional.ofNullable(submitted.get(id))
+                .orElseThrow(
+                        () -> new GraphNotFoundException("there is no graph " + id + "; it may have been deleted"));
     }
 
     @Override

@@ -1,16 +1,6 @@
 package io.akkord.execution.direct;
 
-import io.akkord.api.internal.FirstParts;
-import java.util.ArrayList;
-import java.util.Collections;
-import io.akkord.api.internal.ExchangeInputs;
-import io.akkord.api.internal.ExchangeProducers;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import io.akkord.api.Operation;
-import io.akkord.core.graph.PartColumn;
-import io.akkord.api.Task;
 import io.akkord.api.Operation0;
 import io.akkord.api.Operation1;
 import io.akkord.api.Operation2;
@@ -20,6 +10,16 @@ import io.akkord.api.Operation5;
 import io.akkord.api.Operation6;
 import io.akkord.api.Operation7;
 import io.akkord.api.Operation8;
+import io.akkord.api.Task;
+import io.akkord.api.internal.ExchangeInputs;
+import io.akkord.api.internal.ExchangeProducers;
+import io.akkord.api.internal.FirstParts;
+import io.akkord.core.graph.PartColumn;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A task of a {@link DirectGraph}. Only calls have results of their own. Lists and parts are read through their inputs, so they keep
@@ -40,8 +40,11 @@ final class DirectTask {
     DirectResults.@Nullable Kept result;
 
     DirectTask(Task<?> task, int number) {
-        if (task.choice().isPresent() || task.kind() == Task.Kind.METHOD || task.kind() == Task.Kind.ANSWER
-                || task.options().effect() || !task.options().limits().isEmpty()) {
+        if (task.choice().isPresent()
+                || task.kind() == Task.Kind.METHOD
+                || task.kind() == Task.Kind.ANSWER
+                || task.options().effect()
+                || !task.options().limits().isEmpty()) {
             throw DirectSession.unsupported(task);
         }
         this.task = task;
@@ -57,16 +60,18 @@ final class DirectTask {
         return task.operation().isPresent() && !hasGrown;
     }
 
-    @Nullable Object read(int part) {
+    @Nullable
+    Object read(int part) {
         if (hasGrown) {
             return inputs.get(0).read(part);
         }
-        DirectResults.Kept value = switch (task.kind()) {
-            case LITERAL -> DirectResults.plain(task.literalValue().orElseThrow());
-            case PART -> DirectResults.plain(inputs.get(0).read(selectedPart()));
-            case GATHER -> DirectResults.plain(Collections.unmodifiableList(arguments()));
-            default -> Objects.requireNonNull(result);
-        };
+        DirectResults.Kept value =
+                switch (task.kind()) {
+                    case LITERAL -> DirectResults.plain(task.literalValue().orElseThrow());
+                    case PART -> DirectResults.plain(inputs.get(0).read(selectedPart()));
+                    case GATHER -> DirectResults.plain(Collections.unmodifiableList(arguments()));
+                    default -> Objects.requireNonNull(result);
+                };
         return value.read(part);
     }
 
@@ -86,11 +91,15 @@ final class DirectTask {
         return values;
     }
 
-    @Nullable Object call() throws Exception {
+    @Nullable
+    Object call() throws Exception {
         Operation operation = task.operation().orElseThrow();
         List<@Nullable Object> arguments = arguments();
         if (task.inputs() instanceof FirstParts parts) {
-            return apply(operation, arguments, parts.stream().map(part -> part.inputs().get(0)).toList());
+            return apply(
+                    operation,
+                    arguments,
+                    parts.stream().map(part -> part.inputs().get(0)).toList());
         }
         if (task.kind() != Task.Kind.FOLD) {
             return apply(operation, arguments.toArray());
@@ -102,7 +111,8 @@ final class DirectTask {
         return folded;
     }
 
-    @SuppressWarnings({"unchecked", "rawtypes", "NullAway"}) // The methods of Task have checked the types, and a result may be null.
+    @SuppressWarnings({"unchecked", "rawtypes", "NullAway"
+    }) // The methods of Task have checked the types, and a result may be null.
     private static @Nullable Object apply(Operation operation, @Nullable Object... a) throws Exception {
         return switch (a.length) {
             case 0 -> ((Operation0) operation).apply();

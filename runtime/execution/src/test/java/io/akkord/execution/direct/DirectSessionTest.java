@@ -1,27 +1,29 @@
 package io.akkord.execution.direct;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import io.akkord.api.Blob;
-import java.util.concurrent.CountDownLatch;
-import java.nio.file.Files;
-import io.akkord.api.GraphId;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import java.util.List;
-import io.akkord.api.Parts;
-import java.nio.file.Path;
-import io.akkord.api.scratch.Provisions;
-import io.akkord.api.Session;
-import java.util.stream.Stream;
-import io.akkord.api.Task;
-import io.akkord.api.TaskFailedException;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.concurrent.TimeUnit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.akkord.api.Blob;
+import io.akkord.api.GraphId;
+import io.akkord.api.Parts;
+import io.akkord.api.Session;
+import io.akkord.api.Task;
+import io.akkord.api.TaskFailedException;
+import io.akkord.api.scratch.Provisions;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
 @Timeout(60)
 class DirectSessionTest {
     @TempDir
@@ -42,31 +44,46 @@ class DirectSessionTest {
 
     private long bytesOnDisk() throws IOException {
         try (Stream<Path> files = Files.walk(folder)) {
-            return files.filter(Files::isRegularFile).mapToLong(file -> file.toFile().length()).sum();
+            return files.filter(Files::isRegularFile)
+                    .mapToLong(file -> file.toFile().length())
+                    .sum();
         }
     }
 
     @Test
     void aWideExchangeThatIsAddedLaterSpillsAndKeepsItsOrder() {
         List<Task<Parts<String>>> writers = IntStream.range(0, 40)
-                .mapToObj(writer -> Task.call(() -> Parts.of(IntStream.range(0, 20).mapToObj(part -> writer + "/" + part + " ".repeat(5000)).toList())))
+                .mapToObj(writer -> Task.call(() -> Parts.of(IntStream.range(0, 20)
+                        .mapToObj(part -> writer + "/" + part + " ".repeat(5000))
+                        .toList())))
                 .toList();
 
-        List<String> read = session.compute(Parts.flatMap((first, wholes) -> {
-            assertThat(first).hasSize(40);
-            assertThat(bytesOnDisk()).isGreaterThan(1_000_000);
-            return Parts.exchange(wholes, 20).get(19).map(texts -> texts.stream().map(String::strip).toList());
-        }, writers));
+        List<String> read = session.compute(Parts.flatMap(
+                (first, wholes) -> {
+                    assertThat(first).hasSize(40);
+                    assertThat(bytesOnDisk()).isGreaterThan(1_000_000);
+                    return Parts.exchange(wholes, 20)
+                            .get(19)
+                            .map(texts -> texts.stream().map(String::strip).toList());
+                },
+                writers));
 
-        assertThat(read).isEqualTo(IntStream.range(0, 40).mapToObj(writer -> writer + "/19").toList());
+        assertThat(read)
+                .isEqualTo(IntStream.range(0, 40)
+                        .mapToObj(writer -> writer + "/19")
+                        .toList());
     }
 
     @Test
     void aBlobIsKeptByItsKeyUntilItsGraphIsDeleted() throws IOException {
         Task<Blob> blob = Task.call(() -> Blob.write(out -> out.write(new byte[50_000])));
-        GraphId id = session.submit("kept", blob.map(same -> same).withKey("blob").map(Blob::size)).id();
+        GraphId id = session.submit(
+                        "kept", blob.map(same -> same).withKey("blob").map(Blob::size))
+                .id();
 
-        assertThat(session.<Boolean>compute(Task.<Blob>of(id, "blob").map(kept -> kept.equals(Blob.of(new byte[50_000]))))).isTrue();
+        assertThat(session.<Boolean>compute(
+                        Task.<Blob>of(id, "blob").map(kept -> kept.equals(Blob.of(new byte[50_000])))))
+                .isTrue();
         session.delete(id);
         assertThat(bytesOnDisk()).isZero();
     }
@@ -81,7 +98,8 @@ class DirectSessionTest {
         });
 
         assertThatThrownBy(() -> session.compute(List.of(endless(began::countDown, ended), failing)))
-                .isInstanceOf(TaskFailedException.class).hasRootCauseMessage("broken");
+                .isInstanceOf(TaskFailedException.class)
+                .hasRootCauseMessage("broken");
         ended.await();
     }
 
@@ -93,7 +111,8 @@ class DirectSessionTest {
         assertThatThrownBy(() -> session.compute(task)).hasMessageContaining("interrupted");
         assertThat(Thread.interrupted()).isTrue();
         ended.await();
-        assertThat(session.compute(Task.reduce(List.of(Task.literal(1), Task.literal(2)), 2, Integer::sum))).isEqualTo(3);
+        assertThat(session.compute(Task.reduce(List.of(Task.literal(1), Task.literal(2)), 2, Integer::sum)))
+                .isEqualTo(3);
     }
 
     private static Task<Boolean> endless(Runnable first, CountDownLatch ended) {

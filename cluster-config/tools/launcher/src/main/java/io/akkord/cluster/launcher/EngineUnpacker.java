@@ -1,16 +1,17 @@
 package io.akkord.cluster.launcher;
 
-import java.util.Collections;
+import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.util.Locale;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
 import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import java.util.zip.ZipFile;
+import java.util.zip.ZipOutputStream;
+
 /**
  * Splits DuckDB's jar for the script {@code akkord}. The driver unpacks its native library at each start if the jar has one, and
  * otherwise loads it from the jar's folder.
@@ -48,6 +49,7 @@ public final class EngineUnpacker {
     private static String platform() {
         String system = System.getProperty("os.name", "").toLowerCase(Locale.ROOT);
         String processor = System.getProperty("os.arch", "");
-        return (system.startsWith("mac") ? "macos" : system) + "_" + processor.replace("x86_64", "amd64").replace("aarch64", "arm64");
+        return (system.startsWith("mac") ? "macos" : system) + "_"
+                + processor.replace("x86_64", "amd64").replace("aarch64", "arm64");
     }
 }

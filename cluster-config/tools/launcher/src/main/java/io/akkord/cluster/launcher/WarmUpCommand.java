@@ -1,14 +1,14 @@
 package io.akkord.cluster.launcher;
 
-import io.akkord.cluster.node.ClusterClient;
-import io.akkord.cluster.cli.command.CommandContext;
-import io.akkord.cluster.cli.Main;
-import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.Akkord;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.cluster.cli.Main;
+import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.output.ExitCode;
+import io.akkord.cluster.cli.output.Terminal;
+import io.akkord.cluster.node.ClusterClient;
 import io.akkord.cluster.node.FileTrees;
 import io.akkord.table.Tables;
 import io.akkord.table.engine.Sql;

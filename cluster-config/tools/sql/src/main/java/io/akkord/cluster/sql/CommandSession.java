@@ -1,22 +1,18 @@
 package io.akkord.cluster.sql;
 
-import java.util.function.Function;
-import io.akkord.cluster.node.TemporarySessions;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import io.akkord.api.AkkordException;
 import io.akkord.api.Session;
-import io.akkord.api.scratch.ScratchFolder;
 import io.akkord.cluster.cli.command.ClusterOptions;
 import io.akkord.cluster.cli.command.Connector;
 import io.akkord.cluster.cli.output.ExitCode;
-import io.akkord.cluster.node.AkkordNode;
 import io.akkord.cluster.node.ClusterAccess;
+import io.akkord.cluster.node.TemporarySessions;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * The session of one command, of which nothing stays. When the process is told to end, the command's thread is interrupted and waited
@@ -29,7 +25,6 @@ public final class CommandSession implements AutoCloseable {
     /** A thread that writes to a full pipe takes no notice of an interrupt. */
     private static final int PATIENCE_SECONDS = 3;
 
-    
     private final Thread command = Thread.currentThread();
     private final Thread hook = new Thread(this::endWithTheProcess, "akkord-sql-end");
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -96,7 +91,6 @@ public final class CommandSession implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        
         }
     }
 

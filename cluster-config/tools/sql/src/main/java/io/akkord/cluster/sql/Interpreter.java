@@ -1,22 +1,22 @@
 package io.akkord.cluster.sql;
 
-import java.math.BigDecimal;
-import java.io.IOException;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.regex.Pattern;
 import io.akkord.api.Session;
 import io.akkord.api.SettingsException;
 import io.akkord.table.SqlScript;
+import io.akkord.table.Tables;
 import io.akkord.table.internal.statement.SqlSession;
 import io.akkord.table.internal.statement.StatementResult;
 import io.akkord.table.schema.TableException;
-import io.akkord.table.Tables;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
 /** Runs statements with the values of the command line, and prints or writes their results. */
 final class Interpreter implements AutoCloseable {
 
     private static final Pattern FRACTION = Pattern.compile("[-+]?\\d{0,19}\\.\\d{1,19}");
-
 
     private final SqlSession statements;
     private final List<String> values;
@@ -48,7 +48,9 @@ final class Interpreter implements AutoCloseable {
 
     private void carryOut(String statement) throws IOException {
         requireValues(SqlScript.placeholders(statement), values);
-        StatementResult result = statements.execute(statement, values.stream().<@Nullable Object>map(Interpreter::typed).toList());
+        StatementResult result = statements.execute(
+                statement,
+                values.stream().<@Nullable Object>map(Interpreter::typed).toList());
         if (result instanceof StatementResult.OfRows rows) {
             writer.print(rows.table());
         } else if (result instanceof StatementResult.OfPlan plan) {

@@ -1,11 +1,11 @@
 package io.akkord.cluster.sql;
 
-import io.akkord.table.internal.statement.SqlSession;
 import io.akkord.api.AkkordException;
 import io.akkord.cluster.cli.output.OutputLostException;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.cluster.tls.OwnerOnly;
 import io.akkord.table.SqlScript;
+import io.akkord.table.internal.statement.SqlSession;
 import java.io.IOError;
 import java.io.IOException;
 import java.io.UncheckedIOException;

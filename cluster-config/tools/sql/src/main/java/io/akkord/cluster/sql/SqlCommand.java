@@ -68,8 +68,11 @@ final class SqlCommand implements Callable<Integer> {
     }
 
     private int run(ResultWriter writer, Consumer<Interpreter> work) throws IOException {
-        return CommandSession.runQueries(
-                cluster, context.connector(), session -> { try (Interpreter interpreter = new Interpreter(session, values, writer)) { work.accept(interpreter); } });
+        return CommandSession.runQueries(cluster, context.connector(), session -> {
+            try (Interpreter interpreter = new Interpreter(session, values, writer)) {
+                work.accept(interpreter);
+            }
+        });
     }
 
     private List<String> statements(String script) {

@@ -1,11 +1,11 @@
 package io.akkord.cluster.sql;
 
-import java.util.List;
-import io.akkord.table.engine.NativeLibrary;
 import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.CommandContribution;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.cluster.node.ClusterClient;
+import io.akkord.table.engine.NativeLibrary;
+import java.util.List;
 
 /** Adds {@code akkord sql}. */
 public final class SqlContribution implements CommandContribution {

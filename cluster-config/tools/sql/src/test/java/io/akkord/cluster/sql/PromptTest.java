@@ -69,7 +69,8 @@ class PromptTest extends WithInterpreter {
         ScheduledExecutorService user = Executors.newSingleThreadScheduledExecutor();
         user.scheduleWithFixedDelay(
                 () -> {
-                    if (Thread.getAllStackTraces().values().stream().flatMap(Stream::of)
+                    if (Thread.getAllStackTraces().values().stream()
+                            .flatMap(Stream::of)
                             .anyMatch(frame -> frame.getClassName().endsWith(".StageTask"))) {
                         keyboard.raise(Signal.INT);
                         user.shutdown();

@@ -1,9 +1,8 @@
 package io.akkord.cluster.sql;
 
-import io.akkord.cluster.node.TemporarySessions;
 import io.akkord.api.Session;
 import io.akkord.cluster.cli.output.Terminal;
-import io.akkord.execution.inline.InlineSession;
+import io.akkord.cluster.node.TemporarySessions;
 import io.akkord.table.SqlScript;
 import io.akkord.table.schema.OutputFormat;
 import java.io.ByteArrayOutputStream;

@@ -68,7 +68,8 @@ final class Engine implements AutoCloseable {
                     "SET temp_directory = " + Sql.text(temporary),
                     "SET memory_limit = '" + environment.workingMemory() + "B'",
                     "SET enable_external_file_cache = false",
-                    // For database files: shredding would sort the keys of a variant, and a sync is of no use in scratch.
+                    // For database files: shredding would sort the keys of a variant, and a sync is of no use in
+                    // scratch.
                     "SET variant_minimum_shredding_size = -1",
                     "SET fsync_mode = 'none'",
                     "SET GLOBAL TimeZone = 'UTC'",

@@ -1,14 +1,14 @@
 package io.akkord.table.engine;
 
 import io.akkord.api.internal.DaemonThreads;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 

@@ -1,11 +1,12 @@
 package io.akkord.table.function;
 
 import io.akkord.table.engine.Binding;
-import io.akkord.table.schema.Column;
-import java.util.List;
-import java.sql.SQLException;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
+import io.akkord.table.schema.Column;
+import java.sql.SQLException;
+import java.util.List;
+
 /**
  * A temporary macro of the engine.
  *

@@ -1,6 +1,5 @@
 package io.akkord.table.plan;
 
-import java.time.Instant;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.akkord.table.internal.scan.Filter;
 import io.akkord.table.internal.scan.Filter.Operator;
@@ -13,6 +12,7 @@ import io.akkord.table.plan.syntax.Scope;
 import io.akkord.table.plan.syntax.Trees;
 import io.akkord.table.schema.Column;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -107,8 +107,9 @@ record Filters(Dialect dialect, Scope scope, Map<Field, Column> columns, boolean
     }
 
     private Filter compare(Column column, Operator operator, Value value, String type) {
-        if (!isUtc && (Value.castUsesTimeZone(column.type(), type)
-                || (Value.isInstant(type) && value.asInstant().isBefore(WHOLE_MINUTES_SINCE)))) {
+        if (!isUtc
+                && (Value.castUsesTimeZone(column.type(), type)
+                        || (Value.isInstant(type) && value.asInstant().isBefore(WHOLE_MINUTES_SINCE)))) {
             return Value.isTime(column.type()) ? near(column, operator, value) : Filter.ALL;
         }
         if (Value.survivesCast(column.type(), type)) {

@@ -1,11 +1,11 @@
 package io.akkord.table.plan;
 
 import io.akkord.table.engine.Binding;
-import io.akkord.table.value.TimeZoneBinding;
 import io.akkord.table.engine.Workspace;
 import io.akkord.table.internal.scan.PrunableSource;
 import io.akkord.table.internal.scan.Pushdown;
 import io.akkord.table.source.TableSource;
+import io.akkord.table.value.TimeZoneBinding;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -36,9 +36,13 @@ final class Listings implements AutoCloseable {
         for (int i = 0; i < current.size(); i++) {
             if (current.get(i).partitions().get(0) instanceof PrunableSource.Deferred deferred) {
                 if (workspace == null) {
- workspace = Workspace.open();
- for (Binding binding : bindings) { if (binding instanceof TimeZoneBinding) { binding.bind(workspace); } }
-}
+                    workspace = Workspace.open();
+                    for (Binding binding : bindings) {
+                        if (binding instanceof TimeZoneBinding) {
+                            binding.bind(workspace);
+                        }
+                    }
+                }
                 PrunableSource source = deferred.source(workspace, partitionBytes);
                 prunable.put(i, source);
                 current.set(i, source.outline());

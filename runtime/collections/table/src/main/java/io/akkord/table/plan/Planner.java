@@ -1,6 +1,5 @@
 package io.akkord.table.plan;
 
-import io.akkord.table.value.TimeZoneBinding;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.akkord.api.internal.Added;
 import io.akkord.table.engine.Binding;
@@ -22,6 +21,7 @@ import io.akkord.table.source.TableSource;
 import io.akkord.table.stage.Input;
 import io.akkord.table.stage.Origin;
 import io.akkord.table.stage.Plan;
+import io.akkord.table.value.TimeZoneBinding;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
@@ -101,12 +101,13 @@ public final class Planner {
     public static Plan replan(Request request, Adaptation adaptation, Measurements measurements)
             throws SQLException, IOException {
         return DeepStack.call(() -> {
-        try (Workspace workspace = Workspace.forPlanning()) {
-            bind(request, workspace);
-            Planner planner = new Planner(request, workspace, measurements);
-            planner.enginePlans.putAll(adaptation.enginePlans());
-            return planner.plan(adaptation.sources());
-        }});
+            try (Workspace workspace = Workspace.forPlanning()) {
+                bind(request, workspace);
+                Planner planner = new Planner(request, workspace, measurements);
+                planner.enginePlans.putAll(adaptation.enginePlans());
+                return planner.plan(adaptation.sources());
+            }
+        });
     }
 
     private static void bind(Request request, Workspace workspace) throws SQLException {
@@ -234,7 +235,8 @@ public final class Planner {
         try {
             JsonNode plan = enginePlan(text);
             Fallbacks fallbacks = new Fallbacks(plan, dialect);
-            StoredTable result = end.apply(new QueryWalk(dialect, stages, standIns, scans, fallbacks, Map.of()).walk(plan, true));
+            StoredTable result =
+                    end.apply(new QueryWalk(dialect, stages, standIns, scans, fallbacks, Map.of()).walk(plan, true));
             remarks.addAll(fallbacks.remarks());
             return result;
         } catch (NotDistributable cause) {

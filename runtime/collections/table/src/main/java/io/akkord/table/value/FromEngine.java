@@ -1,8 +1,7 @@
 package io.akkord.table.value;
 
-import java.util.regex.Pattern;
-import io.akkord.table.engine.Workspace;
 import io.akkord.table.engine.Sql;
+import io.akkord.table.engine.Workspace;
 import io.akkord.table.schema.Column;
 import java.math.BigInteger;
 import java.sql.Array;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Makes plain Java values of what the driver gives. What it would change, or give as a class of its own, is asked for as text. */

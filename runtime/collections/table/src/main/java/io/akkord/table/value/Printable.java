@@ -1,17 +1,17 @@
 package io.akkord.table.value;
 
-import java.math.BigDecimal;
-import java.time.format.DateTimeFormatter;
-import java.time.Instant;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import io.akkord.table.engine.Sql;
+import java.math.BigDecimal;
+import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Texts for a terminal: what would move its cursor, or turn the text around, is escaped as in JSON. */
 public final class Printable {
@@ -41,7 +41,10 @@ public final class Printable {
 
     /** Returns a value of a row as text for people. Control characters are not escaped. */
     public static String value(@Nullable Object value, ZoneId zone) {
-        if (value instanceof Instant time && !zone.equals(ZoneOffset.UTC) && time.isAfter(Instant.MIN) && time.isBefore(Instant.MAX)) {
+        if (value instanceof Instant time
+                && !zone.equals(ZoneOffset.UTC)
+                && time.isAfter(Instant.MIN)
+                && time.isBefore(Instant.MAX)) {
             return DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(time.atZone(zone));
         } else if (value instanceof BigDecimal decimal) {
             return decimal.toPlainString();
@@ -52,7 +55,10 @@ public final class Printable {
         } else if (value instanceof List<?> list) {
             return "[" + Sql.list(list, element -> value(element, zone)) + "]";
         } else if (value instanceof Map<?, ?> map) {
-            return "{" + Sql.list(map.entrySet(), entry -> value(entry.getKey(), zone) + "=" + value(entry.getValue(), zone)) + "}";
+            return "{"
+                    + Sql.list(
+                            map.entrySet(), entry -> value(entry.getKey(), zone) + "=" + value(entry.getValue(), zone))
+                    + "}";
         }
         return value == null ? "NULL" : value.toString();
     }

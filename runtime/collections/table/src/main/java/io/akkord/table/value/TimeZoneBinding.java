@@ -1,12 +1,13 @@
 package io.akkord.table.value;
 
 import io.akkord.table.engine.Binding;
-import java.util.List;
-import java.sql.SQLException;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
+import java.sql.SQLException;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.List;
+
 /** The time zone of a query. A query in UTC has no such binding. */
 public record TimeZoneBinding(String id) implements Binding {
     private static final String UTC = "UTC";

@@ -1,18 +1,10 @@
 package io.akkord.cluster.sql;
 
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.util.concurrent.FutureTask;
-import io.akkord.api.GraphStatus;
-import io.akkord.cluster.settings.HostPort;
-import io.akkord.cluster.tls.OwnerOnly;
-import java.sql.ResultSet;
-import io.akkord.api.Results;
-import io.akkord.cluster.settings.SettingsFiles;
-import java.sql.Statement;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.akkord.api.GraphStatus;
+import io.akkord.api.Results;
 import io.akkord.api.SettingsException;
 import io.akkord.cluster.cli.Main;
 import io.akkord.cluster.cli.command.CommandContext;
@@ -21,15 +13,23 @@ import io.akkord.cluster.node.ClusterClient;
 import io.akkord.cluster.process.JavaCommand;
 import io.akkord.cluster.process.JvmFlags;
 import io.akkord.cluster.process.NodeProcess;
+import io.akkord.cluster.settings.HostPort;
+import io.akkord.cluster.settings.SettingsFiles;
 import io.akkord.cluster.terminal.TestTerminal;
+import io.akkord.cluster.tls.OwnerOnly;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -218,10 +218,13 @@ class SqlCommandTest {
                 assertThat(rows.next()).isTrue();
                 assertThat(rows.getInt(1)).isEqualTo(29);
                 assertThat(connection.isValid(60)).isTrue();
-                assertThatThrownBy(() -> statement.execute("from '" + forbidden + "'")).hasMessageContaining("akkord.files.allow");
-                assertThatThrownBy(() -> DriverManager.getConnection(url + "&secretFile=" + wrongSecret)).hasMessageContaining("secret");
+                assertThatThrownBy(() -> statement.execute("from '" + forbidden + "'"))
+                        .hasMessageContaining("akkord.files.allow");
+                assertThatThrownBy(() -> DriverManager.getConnection(url + "&secretFile=" + wrongSecret))
+                        .hasMessageContaining("secret");
 
-                FutureTask<Boolean> endless = new FutureTask<>(() -> statement.execute("select sum(hash(range)) from range(1e15::bigint)"));
+                FutureTask<Boolean> endless =
+                        new FutureTask<>(() -> statement.execute("select sum(hash(range)) from range(1e15::bigint)"));
                 new Thread(endless).start();
                 while (graphsOfTables(observer).noneMatch(graph -> graph.state() == GraphStatus.State.RUNNING)) {
                     assertThat(endless).isNotDone();
@@ -235,6 +238,7 @@ class SqlCommandTest {
     }
 
     private static Stream<GraphStatus> graphsOfTables(ClusterClient cluster) {
-        return Results.await(cluster.graphs()).stream().filter(graph -> graph.id().value().contains("table-"));
+        return Results.await(cluster.graphs()).stream()
+                .filter(graph -> graph.id().value().contains("table-"));
     }
 }

@@ -1,8 +1,8 @@
 package io.akkord.cluster.cli.command;
 
-import java.util.List;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Terminal;
+import java.util.List;
 
 /**
  * A command that another module adds to the command line, found by {@link java.util.ServiceLoader}: name the class in

@@ -46,7 +46,9 @@ public final class CommandGroup {
         for (CommandContribution contribution : ServiceLoader.load(CommandContribution.class)) {
             if (contribution.group().equals(group)) {
                 add(contribution.name(), contribution::command);
- if (words.indexOf(contribution.name()) == 0) { contribution.preload(words); }
+                if (words.indexOf(contribution.name()) == 0) {
+                    contribution.preload(words);
+                }
             }
         }
         return this;

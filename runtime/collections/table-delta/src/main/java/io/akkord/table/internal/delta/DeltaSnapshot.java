@@ -1,12 +1,12 @@
 package io.akkord.table.internal.delta;
 
-import io.akkord.table.internal.scan.Value;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.internal.lake.DeletionVector;
 import io.akkord.table.internal.lake.LakeSnapshot;
 import io.akkord.table.internal.lake.LakeSource;
 import io.akkord.table.internal.scan.Bounds;
 import io.akkord.table.internal.scan.Filter;
+import io.akkord.table.internal.scan.Value;
 import io.akkord.table.source.file.ColumnNames;
 import io.akkord.table.source.parquet.Deletes;
 import io.akkord.table.source.parquet.TableField;
@@ -128,7 +128,9 @@ final class DeltaSnapshot implements LakeSnapshot {
             guesses.add("the log of " + engine.log().location() + " gives no time zone for the partition column "
                     + ColumnNames.quoted(field.name()) + ", so it is read as UTC; else shift it in the query");
             // The engine would take the time zone of the query.
-            return Sql.text(Value.parse(field.type(), text).map(time -> time.asInstant().toString()).orElse(text));
+            return Sql.text(Value.parse(field.type(), text)
+                    .map(time -> time.asInstant().toString())
+                    .orElse(text));
         }
         return field.type().equals("BLOB")
                 ? "unhex('" + HexFormat.of().formatHex(text.getBytes(StandardCharsets.UTF_8)) + "')"

@@ -15,7 +15,8 @@ public record Bounds(
     /** Of a column that has one value, such as a partition key. */
     public static Bounds ofConstant(String type, Optional<String> text) {
         // An instant without an offset depends on the time zone of the query.
-        Optional<Value> value = text.filter(present -> !Value.isInstant(type) || present.matches(".*:.*[-+Z].*")).flatMap(present -> Value.parse(type, present));
+        Optional<Value> value = text.filter(present -> !Value.isInstant(type) || present.matches(".*:.*[-+Z].*"))
+                .flatMap(present -> Value.parse(type, present));
         return text.isEmpty() ? ONLY_NULL : new Bounds(value, value, false, true, false);
     }
 

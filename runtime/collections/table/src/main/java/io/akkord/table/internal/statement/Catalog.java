@@ -1,24 +1,25 @@
 package io.akkord.table.internal.statement;
 
 import io.akkord.table.CachedTable;
+import io.akkord.table.SqlScript;
+import io.akkord.table.Table;
+import io.akkord.table.Tables;
+import io.akkord.table.schema.TableException;
 import io.akkord.table.source.sql.DynamicPivot;
+import io.akkord.table.source.sql.SqlTokens;
+import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 import java.util.Objects;
-import java.util.function.Predicate;
 import java.util.Set;
-import io.akkord.table.SqlScript;
-import io.akkord.table.source.sql.SqlTokens;
-import java.util.stream.Stream;
-import io.akkord.table.Table;
-import io.akkord.table.schema.TableException;
-import io.akkord.table.Tables;
 import java.util.TreeMap;
-import java.time.ZoneId;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
 /**
  * The views, tables, macros and time zone of a {@link SqlSession}. A view keeps the views that it was made of, and sees the current
  * tables and macros. So views and macros are kept as texts, and resolved again after a change. For one thread at a time.
@@ -59,7 +60,8 @@ final class Catalog implements AutoCloseable {
 
     Table query(String sql, List<@Nullable Object> values) {
         // The columns of such a view change with its files.
-        if (resolvedViews.keySet().stream().anyMatch(view -> DynamicPivot.firstIn(view.sql).isPresent())) {
+        if (resolvedViews.keySet().stream()
+                .anyMatch(view -> DynamicPivot.firstIn(view.sql).isPresent())) {
             invalidate();
         }
         return parse(view(sql, values));
@@ -154,7 +156,9 @@ final class Catalog implements AutoCloseable {
         }
         try {
             String definition = Objects.requireNonNull(macros.get(name));
-            macrosCalledBy(definition).filter(other -> !other.equalsIgnoreCase(name)).forEach(this::resolveMacro);
+            macrosCalledBy(definition)
+                    .filter(other -> !other.equalsIgnoreCase(name))
+                    .forEach(this::resolveMacro);
             Map<String, Table> inputs = new HashMap<>(stored);
             view(definition, List.of()).views.forEach((table, view) -> {
                 // A view that calls the macro cannot be its input, so that name in its body is a column's.

@@ -1,21 +1,22 @@
 package io.akkord.table.internal.statement;
 
+import io.akkord.table.Table;
+import io.akkord.table.TableWriter;
+import io.akkord.table.Tables;
+import io.akkord.table.engine.Sql;
+import io.akkord.table.schema.Column;
+import io.akkord.table.schema.TableException;
+import io.akkord.table.source.sql.SqlTokens;
 import java.time.DateTimeException;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
-import org.jspecify.annotations.Nullable;
 import java.util.regex.Pattern;
-import io.akkord.table.engine.Sql;
-import io.akkord.table.source.sql.SqlTokens;
 import java.util.stream.Stream;
-import io.akkord.table.Table;
-import io.akkord.table.schema.TableException;
-import io.akkord.table.TableWriter;
-import io.akkord.table.Tables;
-import java.time.ZoneId;
-import java.time.ZoneOffset;
-import io.akkord.table.schema.Column;
+import org.jspecify.annotations.Nullable;
+
 /** Interprets statements, and keeps what they define. Only queries and macros reach an engine. For one thread at a time. */
 public final class SqlSession implements AutoCloseable {
 
@@ -36,26 +37,25 @@ public final class SqlSession implements AutoCloseable {
     private static final String NAME = "([\\p{L}_][\\p{L}\\w]*+|(?:\"[^\"]*+\")++)";
     private static final String TEXT = "((?:'[^']*+')++)";
 
-
     private static final Pattern CREATE = statement("create\\s+(or\\s+replace\\s+)?(?:temp(?:orary)?\\s+)?"
-            + "(view|table|macro|function)\\s+(if\\s+not\\s+exists\\s+)?" + NAME + "\\s*((\\(.*?\\))?\\s*\\bas\\b(.+))");
+            + "(view|table|macro|function)\\s+(if\\s+not\\s+exists\\s+)?" + NAME
+            + "\\s*((\\(.*?\\))?\\s*\\bas\\b(.+))");
     private static final Pattern DROP =
             statement("drop\\s+(view|table|macro|function)\\s+(?:table\\s+)?(if\\s+exists\\s+)?" + NAME);
     private static final Pattern SET_ZONE =
             statement("set\\s+(?:session\\s+)?time\\s*zone\\b\\s*(?:=|to\\b)?\\s*(" + NAME + "|" + TEXT + ")");
-    private static final Pattern RESET_ZONE =
-            statement("reset\\s+(?:session\\s+)?time\\s*zone|set\\s+(?:session\\s+)?time\\s*zone\\s*(?:=|to\\b)?\\s*default");
+    private static final Pattern RESET_ZONE = statement(
+            "reset\\s+(?:session\\s+)?time\\s*zone|set\\s+(?:session\\s+)?time\\s*zone\\s*(?:=|to\\b)?\\s*default");
     private static final Pattern ANALYZE = statement("explain\\s*(?:\\banaly[sz]e\\b|\\(\\s*analy[sz]e\\s*\\))(.+)");
     private static final Pattern SHOW = statement("show\\s+(?:all\\s+)?(?:tables|views)");
     private static final Pattern ABOUT = statement("(explain|describe|summarize)\\b(.+)");
     private static final Pattern COPY = statement("copy\\b(.+)\\bto\\s*" + TEXT
             + "(\\s*(?:with\\s*)?\\(\\s*escape_formulas\\b\\s*=?\\s*(true|false)?\\s*\\))?");
-    private static final Pattern OTHER =
-            statement("(create|drop|show|copy|insert|update|delete|alter|set|reset|pragma|install|load|attach|call)\\b.*");
+    private static final Pattern OTHER = statement(
+            "(create|drop|show|copy|insert|update|delete|alter|set|reset|pragma|install|load|attach|call)\\b.*");
 
     /** Stands for all its rows. */
     private static final Pattern TABLE = statement(NAME + "|" + TEXT + "|read_\\w+\\s*\\(.*");
-
 
     /** What a statement can create. Views and tables share their names. */
     public enum Kind {
@@ -133,7 +133,8 @@ public final class SqlSession implements AutoCloseable {
                     .toList();
             return new StatementResult.OfRows(tables.of(all, TableName.class));
         } else if (parts.usePattern(ANALYZE).matches()) {
-            return new StatementResult.OfPlan(tableOrQuery(parts.group(1), values).explainAnalyze());
+            return new StatementResult.OfPlan(
+                    tableOrQuery(parts.group(1), values).explainAnalyze());
         } else if (parts.usePattern(ABOUT).matches()) {
             Table table = tableOrQuery(parts.group(2), values);
             return switch (parts.group(1).toLowerCase(Locale.ROOT)) {
@@ -144,10 +145,12 @@ public final class SqlSession implements AutoCloseable {
         } else if (parts.usePattern(COPY).matches()) {
             TableWriter table = tableOrQuery(parts.group(1), values).write();
             boolean escapes = parts.group(3) != null && !"false".equalsIgnoreCase(parts.group(4));
-            return new StatementResult.ToWrite(escapes ? table.escapeFormulas() : table, SqlTokens.unquoted(parts.group(2)));
+            return new StatementResult.ToWrite(
+                    escapes ? table.escapeFormulas() : table, SqlTokens.unquoted(parts.group(2)));
         }
         throw new TableException("this " + (parts.usePattern(OTHER).matches() ? parts.group(1) : "text")
-                + " is no statement of Akkord, which has these:\n" + STATEMENTS.indent(2).stripTrailing());
+                + " is no statement of Akkord, which has these:\n"
+                + STATEMENTS.indent(2).stripTrailing());
     }
 
     private void create(Matcher parts, List<@Nullable Object> values) {
@@ -164,7 +167,9 @@ public final class SqlSession implements AutoCloseable {
             throw new TableException("there is a " + taken.word() + " " + name + " already; say: "
                     + (taken == kind ? "create or replace " : "drop ") + taken.word());
         }
-        String query = parts.group(6) == null ? parts.group(7) : "FROM (" + parts.group(7) + ") AS " + Sql.name("#") + parts.group(6);
+        String query = parts.group(6) == null
+                ? parts.group(7)
+                : "FROM (" + parts.group(7) + ") AS " + Sql.name("#") + parts.group(6);
         switch (kind) {
             case TABLE -> catalog.createTable(name, query(query, values));
             case VIEW -> catalog.createView(name, query, values);
@@ -176,19 +181,24 @@ public final class SqlSession implements AutoCloseable {
         if (catalog.names(kind).contains(name)) {
             catalog.drop(kind, name);
         } else if (!mayBeMissing) {
-            throw new TableException("there is no " + kind.word() + " " + name + "; the " + kind.word() + "s are " + names(kind));
+            throw new TableException(
+                    "there is no " + kind.word() + " " + name + "; the " + kind.word() + "s are " + names(kind));
         }
     }
 
     /** @param name of a region in any case, or an offset */
     public void setTimeZone(String name) {
         try {
-            ZoneId named = ZoneId.of(ZoneId.getAvailableZoneIds().stream().filter(name::equalsIgnoreCase).findFirst().orElse(name))
+            ZoneId named = ZoneId.of(ZoneId.getAvailableZoneIds().stream()
+                            .filter(name::equalsIgnoreCase)
+                            .findFirst()
+                            .orElse(name))
                     .normalized();
             catalog.setTimeZone(named);
             zone = named;
         } catch (DateTimeException unknown) {
-            throw new TableException("there is no time zone " + name + "; give one such as 'Europe/Berlin', 'UTC' or '+05:30'", unknown);
+            throw new TableException(
+                    "there is no time zone " + name + "; give one such as 'Europe/Berlin', 'UTC' or '+05:30'", unknown);
         }
     }
 

@@ -2,6 +2,7 @@ package io.akkord.table.internal.statement;
 
 import io.akkord.table.Table;
 import io.akkord.table.TableWriter;
+
 /** What a statement leaves for its caller to show or do. */
 public sealed interface StatementResult {
     /** Rows that have not been computed yet. */

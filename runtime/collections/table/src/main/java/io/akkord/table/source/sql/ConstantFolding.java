@@ -1,9 +1,9 @@
 package io.akkord.table.source.sql;
 
-import io.akkord.table.engine.Binding;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.akkord.table.engine.Binding;
 import io.akkord.table.engine.Workspace;
 import io.akkord.table.schema.TableException;
 import java.io.IOException;
@@ -18,10 +18,10 @@ final class ConstantFolding {
     private static final Set<String> CONTAINERS = Set.of("list_value", "struct_pack");
 
     private final String called;
- private final List<Binding> settings;
+    private final List<Binding> settings;
 
     private ConstantFolding(String called, List<Binding> settings) {
- this.settings = settings;
+        this.settings = settings;
         this.called = called;
     }
 
@@ -54,7 +54,9 @@ final class ConstantFolding {
             throw notConstant("a subquery or a placeholder has no value yet when files are looked for");
         }
         try (Workspace workspace = Workspace.forPlanning()) {
- for (Binding setting : settings) { setting.bind(workspace); }
+            for (Binding setting : settings) {
+                setting.bind(workspace);
+            }
             JsonNode query = FileFinder.JSON.readTree(workspace.text("SELECT json_serialize_sql('SELECT 1')"));
             ((ArrayNode) query.at("/statements/0/node/select_list")).set(0, expression);
             try {

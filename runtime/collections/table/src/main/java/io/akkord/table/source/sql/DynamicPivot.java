@@ -1,16 +1,17 @@
 package io.akkord.table.source.sql;
 
-import java.util.ArrayList;
 import io.akkord.table.engine.Binding;
+import io.akkord.table.engine.Sql;
+import io.akkord.table.engine.Workspace;
+import io.akkord.table.schema.TableException;
+import io.akkord.table.value.Names;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import io.akkord.table.value.Names;
 import java.util.Optional;
-import java.sql.SQLException;
-import io.akkord.table.engine.Sql;
-import io.akkord.table.schema.TableException;
-import io.akkord.table.engine.Workspace;
+
 /**
  * A column of a PIVOT statement whose values come from the data. DuckDB turns such a query into several statements: it makes an
  * enum of the values, and pivots on that. Akkord does the same, with a distributed query for the values.
@@ -81,7 +82,8 @@ public record DynamicPivot(String column, String valuesQuery, String before, Str
             at = tokens.find(at + 1, "join", "cross", "natural", "positional", "on", "using", "group");
             if (tokens.is(at, "join")) {
                 openJoins++;
-            } else if (tokens.is(at, "cross", "natural", "positional") || (openJoins > 0 && tokens.is(at, "on", "using"))) {
+            } else if (tokens.is(at, "cross", "natural", "positional")
+                    || (openJoins > 0 && tokens.is(at, "on", "using"))) {
                 openJoins--;
             } else {
                 return at;

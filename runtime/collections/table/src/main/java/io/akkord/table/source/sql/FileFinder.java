@@ -1,11 +1,11 @@
 package io.akkord.table.source.sql;
 
-import io.akkord.table.engine.Binding;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.akkord.table.engine.Binding;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.source.GivenOptions;
@@ -40,12 +40,12 @@ final class FileFinder {
     private final SqlText text;
     private final String directory;
     private final VirtualColumns virtual;
- private final List<Binding> settings;
+    private final List<Binding> settings;
     private final Map<String, FileFormat> detected = new HashMap<>();
     private final Map<TableSource, String> names = new LinkedHashMap<>();
 
     FileFinder(SqlText text, String directory, List<String> virtualColumns, List<Binding> settings) {
- this.settings = settings;
+        this.settings = settings;
         this.virtual = new VirtualColumns(virtualColumns, text);
         this.text = text;
         this.directory = directory;
@@ -117,7 +117,9 @@ final class FileFinder {
 
     static boolean takesFiles(String function) {
         String name = function.toLowerCase(Locale.ROOT);
-        return FileFormat.ofFunction(function).isPresent() || name.equals("glob") || FooterSource.FUNCTIONS.contains(name);
+        return FileFormat.ofFunction(function).isPresent()
+                || name.equals("glob")
+                || FooterSource.FUNCTIONS.contains(name);
     }
 
     private void visitCall(JsonNode table) throws IOException, SQLException {

@@ -1,9 +1,9 @@
 package io.akkord.table.source.sql;
 
-import io.akkord.table.engine.Binding;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.akkord.api.Task;
 import io.akkord.storage.Storage;
+import io.akkord.table.engine.Binding;
 import io.akkord.table.engine.DeepStack;
 import io.akkord.table.engine.Workspace;
 import io.akkord.table.schema.TableException;
@@ -23,10 +23,17 @@ public record FileReferences(String sql, List<Named> tables) {
     public record Named(String name, TableSource source) {}
 
     /** The task of {@link #resolve}, with the working directory of this process. */
-    public static Task<FileReferences> in(String sql, Collection<String> knownTables, List<String> virtualColumns, List<Binding> settings) {
+    public static Task<FileReferences> in(
+            String sql, Collection<String> knownTables, List<String> virtualColumns, List<Binding> settings) {
         List<String> known = knownTables.stream().sorted().toList();
         if (!settings.isEmpty()) {
-            return Task.call(FileReferences::resolveUnder, sql, Storage.absolute("."), known, List.copyOf(virtualColumns), List.copyOf(settings));
+            return Task.call(
+                    FileReferences::resolveUnder,
+                    sql,
+                    Storage.absolute("."),
+                    known,
+                    List.copyOf(virtualColumns),
+                    List.copyOf(settings));
         }
         return virtualColumns.isEmpty()
                 ? Task.call(FileReferences::resolve, sql, Storage.absolute("."), known)

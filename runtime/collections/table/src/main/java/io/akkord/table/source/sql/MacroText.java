@@ -1,15 +1,16 @@
 package io.akkord.table.source.sql;
 
-import java.util.ArrayList;
 import io.akkord.table.engine.Binding;
+import io.akkord.table.engine.Workspace;
+import io.akkord.table.schema.TableException;
 import java.io.IOException;
+import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.sql.SQLException;
 import java.util.Set;
-import io.akkord.table.schema.TableException;
 import java.util.TreeSet;
-import io.akkord.table.engine.Workspace;
+
 /** What follows CREATE MACRO: a name and one or more overloads. */
 public record MacroText(String name, List<Overload> overloads) {
     private static final String SELECT = "SELECT ";
@@ -24,7 +25,8 @@ public record MacroText(String name, List<Overload> overloads) {
     public record Overload(String parameters, boolean isTable, String query) {
         /** Returns the overload as SQL, with a query whose files have been replaced. */
         public String withQuery(String resolved) {
-            return parameters + " AS " + (isTable ? "TABLE (" + resolved : "(" + resolved.substring(SELECT.length())) + ")";
+            return parameters + " AS " + (isTable ? "TABLE (" + resolved : "(" + resolved.substring(SELECT.length()))
+                    + ")";
         }
     }
 
@@ -39,11 +41,13 @@ public record MacroText(String name, List<Overload> overloads) {
             int body = as + (isTable ? 2 : 1);
             end = endOfBody(tokens, body, isTable);
             if (!tokens.is(open, "(") || !tokens.is(as, "as") || end <= body || tokens.is(end, ")")) {
-                throw new TableException("a macro is NAME(PARAMETERS) AS EXPRESSION, or NAME(PARAMETERS) AS TABLE QUERY,"
-                        + " but this is: " + definition);
+                throw new TableException(
+                        "a macro is NAME(PARAMETERS) AS EXPRESSION, or NAME(PARAMETERS) AS TABLE QUERY,"
+                                + " but this is: " + definition);
             }
             refuseParametersOfFiles(tokens, open, end);
-            overloads.add(new Overload(tokens.text(open, as), isTable, (isTable ? "" : SELECT) + tokens.text(body, end)));
+            overloads.add(
+                    new Overload(tokens.text(open, as), isTable, (isTable ? "" : SELECT) + tokens.text(body, end)));
         } while (end < tokens.size());
         return new MacroText(tokens.name(0), List.copyOf(overloads));
     }
@@ -67,11 +71,15 @@ public record MacroText(String name, List<Overload> overloads) {
             parameters.add(tokens.name(at + 1));
         }
         for (int call = open; call < end; call++) {
-            int close = tokens.is(call + 1, "(") && FileFinder.takesFiles(tokens.name(call)) ? tokens.after(call + 1) : call;
+            int close = tokens.is(call + 1, "(") && FileFinder.takesFiles(tokens.name(call))
+                    ? tokens.after(call + 1)
+                    : call;
             for (int at = call + 2; at < close; at++) {
-                if (parameters.contains(tokens.name(at)) && !tokens.text(at, at + 1).startsWith("'") && !tokens.is(at + 1, "=", ":")) {
-                    throw new TableException("the parameter " + tokens.name(at) + " cannot be an argument of " + tokens.name(call)
-                            + "; read a pattern with filename = true, and filter by that column");
+                if (parameters.contains(tokens.name(at))
+                        && !tokens.text(at, at + 1).startsWith("'")
+                        && !tokens.is(at + 1, "=", ":")) {
+                    throw new TableException("the parameter " + tokens.name(at) + " cannot be an argument of "
+                            + tokens.name(call) + "; read a pattern with filename = true, and filter by that column");
                 }
             }
         }
@@ -82,7 +90,9 @@ public record MacroText(String name, List<Overload> overloads) {
         String folded = name.toLowerCase(Locale.ROOT);
         try (Workspace workspace = Workspace.forPlanning()) {
             if (!MAY_BE_HIDDEN.contains(folded)
-                    && !workspace.query("SELECT 1 FROM duckdb_functions() WHERE function_name = ?", row -> true, folded).isEmpty()) {
+                    && !workspace
+                            .query("SELECT 1 FROM duckdb_functions() WHERE function_name = ?", row -> true, folded)
+                            .isEmpty()) {
                 throw new TableException(name + " is a built-in function; give the macro another name");
             }
             for (Binding binding : bindings) {

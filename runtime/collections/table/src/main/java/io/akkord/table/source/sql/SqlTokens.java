@@ -1,12 +1,13 @@
 package io.akkord.table.source.sql;
 
 import java.util.Arrays;
-import java.util.stream.IntStream;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+
 /** The words, quoted texts and signs of SQL, for clients, which have no parser. Tokens are addressed by their index. */
 public final class SqlTokens {
     private static final Pattern TOKEN = Pattern.compile("'++|\\w[\\w$]*+|\\S", Pattern.UNICODE_CHARACTER_CLASS);
@@ -15,7 +16,6 @@ public final class SqlTokens {
             "--[^\\n\\r]*+|/\\*|(?<![\\w$])[eE]'(?:[^'\\\\]++|\\\\.|'')*+'?|'[^']*+'?|\"[^\"]*+\"?"
                     + "|(?<![\\w$])(\\$(?:[\\p{L}_][\\p{L}\\w]*+)?\\$).*?(?:\\1|\\z)",
             Pattern.DOTALL);
-
 
     private final String sql;
     private final List<MatchResult> tokens;
@@ -31,12 +31,16 @@ public final class SqlTokens {
 
     /** Whether there is a token at the index, and it is one of these keywords or signs. */
     public boolean is(int index, String... words) {
-        return index >= 0 && index < size() && Stream.of(words).anyMatch(tokens.get(index).group()::equalsIgnoreCase);
+        return index >= 0
+                && index < size()
+                && Stream.of(words).anyMatch(tokens.get(index).group()::equalsIgnoreCase);
     }
 
     /** Returns the text of a range of tokens, with the comments between them. */
     public String text(int from, int to) {
-        return from >= to ? "" : sql.substring(tokens.get(from).start(), tokens.get(to - 1).end());
+        return from >= to
+                ? ""
+                : sql.substring(tokens.get(from).start(), tokens.get(to - 1).end());
     }
 
     /** Returns a token without its quotes. */
