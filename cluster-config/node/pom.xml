@@ -80,7 +80,7 @@
               <excludes>
                 <exclude>io/akkord/cluster/node/NodeLife*</exclude>
                 <exclude>io/akkord/cluster/node/Join*</exclude>
-                <exclude>io/akkord/cluster/node/Temporary*</exclude>
+                <exclude>io/akkord/cluster/temporary/**</exclude>
                 <exclude>io/akkord/cluster/node/Founding*</exclude>
                 <exclude>io/akkord/cluster/node/Coordinator*</exclude>
                 <exclude>io/akkord/cluster/node/Membership*</exclude>

@@ -8,7 +8,7 @@ import io.akkord.cluster.cli.command.ClusterOptions;
 import io.akkord.cluster.cli.command.Connector;
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.node.ClusterAccess;
-import io.akkord.cluster.node.TemporarySessions;
+import io.akkord.cluster.temporary.TemporarySessions;
 import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -48,7 +48,7 @@ public final class CommandSession implements AutoCloseable {
     /** As {@link #run(ClusterOptions, Connector, Work)}, without a node unless there is a cluster or a setting. */
     static int runQueries(ClusterOptions options, Connector connector, Work work) throws IOException {
         return options.addresses().isEmpty() && options.properties().isEmpty() && !TemporarySessions.mayHaveSettings()
-                ? run(session -> session.own(EngineWarmUp.startIn(TemporarySessions.direct())), work)
+                ? run(session -> session.own(EarlySession.take()), work)
                 : run(options, connector, work);
     }
 

@@ -4,7 +4,6 @@ import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.command.CommandContribution;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.cluster.node.ClusterClient;
-import io.akkord.table.engine.NativeLibrary;
 import java.util.List;
 
 /** Adds {@code akkord sql}. */
@@ -17,8 +16,9 @@ public final class SqlContribution implements CommandContribution {
 
     @Override
     public void preload(List<String> words) {
-        if (words.stream().noneMatch(word -> word.startsWith("--cluster") || word.equals("--help"))) {
-            NativeLibrary.preload();
+        if (words.stream()
+                .noneMatch(word -> word.startsWith("--cluster") || word.startsWith("--set") || word.equals("--help"))) {
+            EarlySession.start();
         }
     }
 

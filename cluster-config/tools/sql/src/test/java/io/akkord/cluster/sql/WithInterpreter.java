@@ -2,7 +2,7 @@ package io.akkord.cluster.sql;
 
 import io.akkord.api.Session;
 import io.akkord.cluster.cli.output.Terminal;
-import io.akkord.cluster.node.TemporarySessions;
+import io.akkord.cluster.temporary.TemporarySessions;
 import io.akkord.table.SqlScript;
 import io.akkord.table.schema.OutputFormat;
 import java.io.ByteArrayOutputStream;

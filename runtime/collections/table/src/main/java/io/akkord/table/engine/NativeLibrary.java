@@ -1,14 +1,11 @@
 package io.akkord.table.engine;
 
-import io.akkord.api.internal.DaemonThreads;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.FutureTask;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -16,28 +13,12 @@ import java.util.regex.Pattern;
  * DuckDB's driver unpacks its library, 70 MB, to a new temporary file in each process, and deletes that only at an orderly end. Linux
  * says which file it is, and lets it be deleted while it is loaded: so a killed worker leaves none.
  */
-public final class NativeLibrary {
+final class NativeLibrary {
     private static final Pattern UNPACKED = Pattern.compile("/.*libduckdb_java\\d+\\.so$", Pattern.MULTILINE);
 
     private static boolean loaded;
 
     private NativeLibrary() {}
-
-    /** Loads the library and the driver in the background. The JVM waits for that when it exits, so no unpacked file is left. */
-    public static void preload() {
-        FutureTask<Class<?>> loading = new FutureTask<>(() -> {
-            load();
-            return Class.forName("org.duckdb.DuckDBDriver");
-        });
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> {
-            try {
-                loading.get();
-            } catch (ExecutionException | InterruptedException reportedByTheFirstQuery) {
-                // There is nothing to wait for.
-            }
-        }));
-        DaemonThreads.start("akkord-engine-preload", loading);
-    }
 
     static synchronized void load() throws SQLException {
         if (loaded) {
