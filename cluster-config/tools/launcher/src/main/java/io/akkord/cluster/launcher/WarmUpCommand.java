@@ -4,7 +4,11 @@ import io.akkord.Akkord;
 import io.akkord.api.GraphOptions;
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.cluster.cli.Main;
+import io.akkord.cluster.cli.command.CommandContext;
 import io.akkord.cluster.cli.output.ExitCode;
+import io.akkord.cluster.cli.output.Terminal;
+import io.akkord.cluster.node.ClusterClient;
 import io.akkord.cluster.node.FileTrees;
 import io.akkord.table.Tables;
 import io.akkord.table.engine.Sql;
@@ -36,9 +40,9 @@ final class WarmUpCommand implements Callable<Integer> {
                     .join();
             WarmUpQuery.run(session, directory);
             Path rows = Files.writeString(directory.resolve("rows.csv"), "key,amount\na,1.5\n");
-            Tables.in(session)
-                    .sql("select key, sum(amount) from " + Sql.text(rows) + " group by key")
-                    .toText(1);
+            String query = "select key, sum(amount) from " + Sql.text(rows) + " group by key";
+            Tables.in(session).sql(query).toText(1);
+            Main.run(new CommandContext(Terminal.system(), ClusterClient::connect), "sql", query);
         } finally {
             FileTrees.delete(directory);
         }

@@ -21,6 +21,7 @@ import io.akkord.table.source.TableSource;
 import io.akkord.table.stage.Input;
 import io.akkord.table.stage.Origin;
 import io.akkord.table.stage.Plan;
+import io.akkord.table.value.TimeZoneBinding;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayDeque;
@@ -64,7 +65,7 @@ public final class Planner {
     private final Dialect dialect;
     private final Stages stages;
     private final StandIns standIns = new StandIns();
-    private final Scans scans = new Scans();
+    private final Scans scans;
     private final Map<Integer, StoredTable> stored = new HashMap<>();
     private final List<String> remarks = new ArrayList<>();
 
@@ -75,6 +76,7 @@ public final class Planner {
         this.measurements = measurements;
         this.definitions = request.definitions();
         this.workspace = workspace;
+        this.scans = new Scans(request.bindings().stream().noneMatch(TimeZoneBinding.class::isInstance));
         this.dialect = new Dialect(workspace);
         this.stages = new Stages(dialect, request.partitionBytes(), measurements);
     }
@@ -99,12 +101,13 @@ public final class Planner {
     public static Plan replan(Request request, Adaptation adaptation, Measurements measurements)
             throws SQLException, IOException {
         return DeepStack.call(() -> {
-        try (Workspace workspace = Workspace.forPlanning()) {
-            bind(request, workspace);
-            Planner planner = new Planner(request, workspace, measurements);
-            planner.enginePlans.putAll(adaptation.enginePlans());
-            return planner.plan(adaptation.sources());
-        }});
+            try (Workspace workspace = Workspace.forPlanning()) {
+                bind(request, workspace);
+                Planner planner = new Planner(request, workspace, measurements);
+                planner.enginePlans.putAll(adaptation.enginePlans());
+                return planner.plan(adaptation.sources());
+            }
+        });
     }
 
     private static void bind(Request request, Workspace workspace) throws SQLException {
@@ -119,8 +122,9 @@ public final class Planner {
             throws SQLException, IOException {
         try (Workspace workspace = Workspace.forPlanning();
                 Listings sources = new Listings(listings)) {
+
             bind(request, workspace);
-            sources.openDeferred(request.partitionBytes());
+            sources.openDeferred(request.partitionBytes(), request.bindings());
             Planner planner;
             Optional<Plan> plan;
             do {
@@ -231,7 +235,8 @@ public final class Planner {
         try {
             JsonNode plan = enginePlan(text);
             Fallbacks fallbacks = new Fallbacks(plan, dialect);
-            StoredTable result = end.apply(new QueryWalk(dialect, stages, standIns, scans, fallbacks, Map.of()).walk(plan, true));
+            StoredTable result =
+                    end.apply(new QueryWalk(dialect, stages, standIns, scans, fallbacks, Map.of()).walk(plan, true));
             remarks.addAll(fallbacks.remarks());
             return result;
         } catch (NotDistributable cause) {

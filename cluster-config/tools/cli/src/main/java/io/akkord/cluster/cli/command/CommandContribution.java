@@ -2,6 +2,7 @@ package io.akkord.cluster.cli.command;
 
 import io.akkord.cluster.cli.output.ExitCode;
 import io.akkord.cluster.cli.output.Terminal;
+import java.util.List;
 
 /**
  * A command that another module adds to the command line, found by {@link java.util.ServiceLoader}: name the class in
@@ -20,6 +21,9 @@ public interface CommandContribution {
 
     /** The command's name, by which it is found without making it. */
     String name();
+
+    /** Is called before a command line that names this command is parsed, so that slow work can start in the background. */
+    default void preload(List<String> words) {}
 
     /** A new command object, or a {@link CommandGroup}. */
     Object command();
