@@ -8,6 +8,7 @@ import io.akkord.table.plan.exchange.JoinRewrites;
 import io.akkord.table.plan.exchange.Joins;
 import io.akkord.table.plan.exchange.Series;
 import io.akkord.table.plan.exchange.StoredTable;
+import io.akkord.table.plan.exchange.Verbatim;
 import io.akkord.table.plan.syntax.Expression;
 import io.akkord.table.plan.syntax.Field;
 import io.akkord.table.plan.syntax.NotDistributable;
@@ -33,8 +34,13 @@ record FromWalk(QueryWalk query, Scope scope) {
     /** @param needed the columns that are named further up */
     Fragment from(JsonNode select, Set<JsonNode> needed, boolean needsOrder) {
         JsonNode table = select.path("from_table");
-        return walk(table, needed, needsOrder,
-                select.hasNonNull("sample") ? Map.of() : WindowSyntax.limits(select.path("where_clause"), columns(table)));
+        return walk(
+                table,
+                needed,
+                needsOrder,
+                select.hasNonNull("sample")
+                        ? Map.of()
+                        : WindowSyntax.limits(select.path("where_clause"), columns(table)));
     }
 
     private Fragment walk(JsonNode table, Set<JsonNode> needed, boolean needsOrder, Map<Integer, Long> limits) {
@@ -43,8 +49,7 @@ record FromWalk(QueryWalk query, Scope scope) {
                 switch (Trees.type(table)) {
                     case "JOIN" -> join(table, needed);
                     case "SUBQUERY" -> named(columns(table), subquery(table.at("/subquery/node"), needsOrder, limits));
-                    case "BASE_TABLE" -> scan(
-                            table, commonTable(table), needed);
+                    case "BASE_TABLE" -> scan(table, commonTable(table), needed);
                     case "TABLE_FUNCTION" -> query.storedTable(table)
                             .map(stored -> scan(table, stored, needed))
                             .orElseGet(() -> function(table));
@@ -70,7 +75,8 @@ record FromWalk(QueryWalk query, Scope scope) {
 
     private StoredTable commonTable(JsonNode table) {
         return query.storedTable(table)
-                .orElseThrow(() -> new NotDistributable("the table " + table.path("table_name").asText()));
+                .orElseThrow(() -> new NotDistributable(
+                        "the table " + table.path("table_name").asText()));
     }
 
     private Fragment scan(JsonNode table, StoredTable stored, Set<JsonNode> needed) {
@@ -109,17 +115,20 @@ record FromWalk(QueryWalk query, Scope scope) {
         List<JsonNode> columns = columns(table);
         List<Field> fields = fresh(columns.size());
         Optional<Series> series = series(table);
-        return named(columns, series.filter(each -> each.tasks(query.stages()) > 1)
-                .map(each -> each.spread(fields, query.stages()))
-                .orElseGet(() -> Fragment.constant(
-                        new Expression(call.sql() + ordinality, call.fields(), mayVary),
-                        fields,
-                        series.map(each -> (double) each.count()).orElse(ROWS_OF_A_FUNCTION))));
+        return named(
+                columns,
+                series.filter(each -> each.tasks(query.stages()) > 1)
+                        .map(each -> each.spread(fields, query.stages()))
+                        .orElseGet(() -> Fragment.constant(
+                                new Expression(call.sql() + ordinality, call.fields(), mayVary),
+                                fields,
+                                series.map(each -> (double) each.count()).orElse(ROWS_OF_A_FUNCTION))));
     }
 
     Optional<Series> series(JsonNode table) {
         JsonNode call = table.path("function");
-        return Series.FUNCTIONS.contains(Trees.function(call)) && Trees.columns(List.of(call)).isEmpty()
+        return Series.FUNCTIONS.contains(Trees.function(call))
+                        && Trees.columns(List.of(call)).isEmpty()
                 ? Series.of(Trees.function(call), scope.expressions(Trees.arguments(call)), query.dialect())
                 : Optional.empty();
     }
@@ -137,6 +146,11 @@ record FromWalk(QueryWalk query, Scope scope) {
         needed.addAll(neededAbove);
         Fragment left = walk(join.path("left"), needed, true, Map.of());
         Fragment right = walk(join.path("right"), needed, true, Map.of());
+        if (join.path("ref_type").asText().equals("POSITIONAL")) {
+            Fragment pairs = Verbatim.positional(left, right, query.stages());
+            query.fallbacks().explainLastStage(query.stages(), "a POSITIONAL join");
+            return pairs;
+        }
         Join how = how(join, left, right);
         boolean isLateral = !scope.fields(arguments).isEmpty();
         JoinRewrites rewrites = new JoinRewrites(query.stages());
@@ -150,8 +164,10 @@ record FromWalk(QueryWalk query, Scope scope) {
         if (isLateral) {
             return Joins.lateral(left, right, how);
         }
-        Optional<JoinRewrites.Inequality> asOf = how.isAsOf() ? inequality(join.path("condition"), left, right) : Optional.empty();
-        return asOf.map(by -> rewrites.asOf(left, right, how, by)).orElseGet(() -> new Joins(query.stages()).join(left, right, how));
+        Optional<JoinRewrites.Inequality> asOf =
+                how.isAsOf() ? inequality(join.path("condition"), left, right) : Optional.empty();
+        return asOf.map(by -> rewrites.asOf(left, right, how, by))
+                .orElseGet(() -> new Joins(query.stages()).join(left, right, how));
     }
 
     private Optional<JoinRewrites.Inequality> inequality(JsonNode term, Fragment left, Fragment right) {
@@ -161,7 +177,9 @@ record FromWalk(QueryWalk query, Scope scope) {
         }
         Expression one = scope.expression(term.path("left"));
         Expression other = scope.expression(term.path("right"));
-        return Stream.of(new JoinRewrites.Inequality(one, other, isGreater), new JoinRewrites.Inequality(other, one, !isGreater))
+        return Stream.of(
+                        new JoinRewrites.Inequality(one, other, isGreater),
+                        new JoinRewrites.Inequality(other, one, !isGreater))
                 .filter(by -> isOf(by.left(), left) && isOf(by.right(), right))
                 .findFirst();
     }

@@ -182,13 +182,10 @@ private static final double MOST_BROADCAST_PARTITIONS = 4;
                     }));
         }
         if (join.mayBroadcastLeft() && (!hasKeys || isSmall(left, right))) {
-            ways.add(new Way(
-                    broadcastCost(left, right),
-                    Small.LEFT,
-                    () -> {
-                        Fragment probe = probeSide(right, join, join.rows(left, right));
-                        return withAllOfLeft(broadcast(left, probe.partitions()), probe, join);
-                    }));
+            ways.add(new Way(broadcastCost(left, right), Small.LEFT, () -> {
+                Fragment probe = probeSide(right, join, join.rows(left, right));
+                return withAllOfLeft(broadcast(left, probe.partitions()), probe, join);
+            }));
         }
         if (hasKeys) {
             PartitionedJoin divided = new PartitionedJoin(stages, this, left, right, join);

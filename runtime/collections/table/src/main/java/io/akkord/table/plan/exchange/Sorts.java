@@ -12,7 +12,7 @@ public final class Sorts {
 
     /** Each task sorts one range of the keys. */
     public Fragment sort(Fragment input, List<SortKey> order) {
-        Fragment rows = Ranges.measuredIfFew(stages, input);
+        Fragment rows = Ranges.measuredIfStored(stages, input);
         return sortEach(Ranges.exchange(stages, rows, order, Ranges.count(stages, rows)), order);
     }
 
@@ -31,7 +31,7 @@ public final class Sorts {
         return sortEach(input, order)
                 .followedBy("LIMIT " + count + (offset == 0 ? "" : " OFFSET " + offset))
                 .expecting(Math.min(input.rows(), (double) count * input.partitions()))
-.limitedTo((double) count)
+                .limitedTo((double) count)
                 .byOrder();
     }
 

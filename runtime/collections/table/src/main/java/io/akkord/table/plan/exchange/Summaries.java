@@ -42,7 +42,11 @@ final class Summaries {
 
     /** Returns the same rows such that several stages can read them, cheaply and with the same result. */
     static Fragment repeatable(Stages stages, Fragment input) {
-        return input.rereadBytes() <= 2 * input.bytes() ? input : stages.cut(input);
+        return isRepeatable(input) ? input : stages.cut(input);
+    }
+
+    static boolean isRepeatable(Fragment input) {
+        return input.rereadBytes() <= 2 * input.bytes();
     }
 
     /** Asks for an aggregate that has parts, and returns the name of its field. */
@@ -76,7 +80,8 @@ final class Summaries {
         Fragment summary = rows.select(values, "GROUP BY ()").expecting(rows.partitions());
         StoredTable each = stages.store(summary);
         // The collection is kept durably, so that all tasks see the same rounding and the same random numbers.
-        StoredTable all = stages.store(stages.read(each, summary.fields()).rereadBy(1).byPartition(Determinism.NONE));
+        StoredTable all =
+                stages.store(stages.read(each, summary.fields()).rereadBy(1).byPartition(Determinism.NONE));
         Fragment result = target;
         for (Map.Entry<Extent, Map<Field, Expression>> same : wanted.entrySet()) {
             Field own = stages.fields().fresh("own");
