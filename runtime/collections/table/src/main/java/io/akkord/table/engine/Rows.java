@@ -82,7 +82,7 @@ public record Rows(Blob parquet, long count) implements Partition {
     /** Returns a query that gives the rows of such Parquet files in their order, with the types that they had. */
     public static String read(List<Path> files, List<Column> columns) {
         boolean mayDiffer = files.size() > 1 && columns.stream().anyMatch(column -> StoredTypes.mayDiffer(column.type()));
-        String options = "hive_partitioning = false" + (mayDiffer ? ", union_by_name = true" : "");
+        String options = "hive_partitioning = false" + (mayDiffer ? ScanStatistics.OPEN_ALL : ScanStatistics.option(files.size(), columns));
         return files.isEmpty()
                 ? Sql.empty(columns)
                 : typed("read_parquet([" + Sql.list(files, Sql::text) + "], " + options + ")", columns);

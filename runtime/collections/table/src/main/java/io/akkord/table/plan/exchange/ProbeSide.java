@@ -34,7 +34,8 @@ final class ProbeSide {
     }
 
     private static boolean isPlainScan(Fragment probe) {
-        if (probe.inputs().size() != 1 || !probe.spread().keys().isEmpty()) {
+        // Rows that depend on the number of their task must stay there.
+        if (probe.inputs().size() != 1 || probe.from().contains("getvariable('partition')") || !probe.spread().keys().isEmpty()) {
             return false;
         }
         Input input = probe.inputs().get(0);

@@ -29,12 +29,16 @@ public record Decoding(boolean binaryAsString, boolean canHaveNaN, String int96A
     }
 
     String scan(List<Path> files) {
-        return "read_parquet([%s], hive_partitioning = false, binary_as_string = %s, can_have_nan = %s, int96_as = '%s', utf8_validation = %s)"
+        return scan(files, "");
+    }
+
+    String scan(List<Path> files, String furtherOptions) {
+        return "read_parquet([%s], hive_partitioning = false, binary_as_string = %s, can_have_nan = %s, int96_as = '%s', utf8_validation = %s%s)"
                 .formatted(
                         Sql.list(files, Sql::text),
                         binaryAsString,
                         canHaveNaN,
                         int96As.isEmpty() ? "timestamp" : int96As,
-                        Sql.text(utf8Validation));
+                        Sql.text(utf8Validation), furtherOptions);
     }
 }

@@ -3,6 +3,7 @@ package io.akkord.table.source.parquet;
 import io.akkord.storage.Storage;
 import io.akkord.storage.StoredFile;
 import io.akkord.table.engine.Partition;
+import io.akkord.table.engine.ScanStatistics;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
 import io.akkord.table.schema.Column;
@@ -152,7 +153,7 @@ public record ParquetPartition(List<Run> runs) implements Partition {
         }
         values.addAll(piece.constants(columns));
         return "SELECT " + Sql.list(values.size(), i -> values.get(i) + " AS c" + i) + " FROM "
-                + Decoding.DEFAULT.scan(files)
+                + Decoding.DEFAULT.scan(files, ScanStatistics.option(files.size(), columns))
                 + " AS f("
                 + Sql.list(run.positions().isEmpty() ? own : run.positions().size(), i -> "f" + run.position(i)) + ")";
     }
