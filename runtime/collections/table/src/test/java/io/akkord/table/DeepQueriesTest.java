@@ -31,6 +31,9 @@ class DeepQueriesTest extends WithTables {
     void aQueryBeyondTheLimitIsRefused() {
         assertRefused(() -> tables.sql(steps(1100), orders).rows(), "1,000 levels");
         assertRefused(() -> tables.sql("select 1" + " + 1".repeat(2000)).rows(), "1,000 levels");
-        assertRefused(() -> tables.sql("from (".repeat(2000) + "select 1" + ")".repeat(2000)).rows(), "1,000 levels");
+        assertRefused(
+                () -> tables.sql("from (".repeat(2000) + "select 1" + ")".repeat(2000))
+                        .rows(),
+                "1,000 levels");
     }
 }

@@ -13,7 +13,8 @@ final class WarmUpQuery {
     static void run(Session session, Path directory) {
         Tables tables = Tables.in(session).withPartitionBytes(PARTITION_BYTES);
         String folder = directory.resolve("parquet").toString();
-        tables.sql("select i, i % 7 * 1.5 amount, 'a' || i % 3 k from range(300) t(i) union all select range, 1, 'b' from range(300)")
+        tables.sql(
+                        "select i, i % 7 * 1.5 amount, 'a' || i % 3 k from range(300) t(i) union all select range, 1, 'b' from range(300)")
                 .write()
                 .parquet(folder);
         tables.sql(

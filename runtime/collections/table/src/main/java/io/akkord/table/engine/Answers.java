@@ -32,7 +32,8 @@ final class Answers {
         if (size <= MOST_CHARACTERS / 4 && entries.putIfAbsent(key, answer) == null) {
             characters += size;
         }
-        Iterator<Map.Entry<List<String>, List<String>>> eldest = entries.entrySet().iterator();
+        Iterator<Map.Entry<List<String>, List<String>>> eldest =
+                entries.entrySet().iterator();
         while (characters > MOST_CHARACTERS) {
             Map.Entry<List<String>, List<String>> entry = eldest.next();
             characters -= size(entry.getKey()) + size(entry.getValue());

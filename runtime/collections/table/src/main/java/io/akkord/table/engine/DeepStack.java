@@ -11,8 +11,9 @@ import java.util.concurrent.FutureTask;
 
 /** Threads for code that recurses over a query. An overflow of the stack in native code would end the process. */
 public final class DeepStack {
-    public static final String TOO_DEEP = "the query is nested more deeply than the limit of 1,000 levels, where each operator,"
-            + " subquery, join or WITH entry in a chain takes one or two; store an intermediate result, as by cache()";
+    public static final String TOO_DEEP =
+            "the query is nested more deeply than the limit of 1,000 levels, where each operator,"
+                    + " subquery, join or WITH entry in a chain takes one or two; store an intermediate result, as by cache()";
 
     /**
      * A query within the depth limit needs a few MiB. DuckDB also recurses over a chain of joins or unions before it

@@ -65,7 +65,8 @@ final class Engine implements AutoCloseable {
                     "SET temp_directory = " + Sql.text(temporary),
                     "SET memory_limit = '" + environment.workingMemory() + "B'",
                     "SET enable_external_file_cache = false",
-                    // For database files: shredding would sort the keys of a variant, and a sync is of no use in scratch.
+                    // For database files: shredding would sort the keys of a variant, and a sync is of no use in
+                    // scratch.
                     "SET variant_minimum_shredding_size = -1",
                     "SET fsync_mode = 'none'",
                     "SET GLOBAL TimeZone = 'UTC'",
@@ -85,8 +86,11 @@ final class Engine implements AutoCloseable {
     private static Engine open(Path temporary) throws SQLException {
         try {
             // Not by the driver manager, which would load every other driver too.
-            return DeepStack.call(ThreadActivity.IO_THREAD, () ->
-                    new Engine(new DuckDBDriver().connect(URL, new Properties()).unwrap(DuckDBConnection.class), temporary));
+            return DeepStack.call(
+                    ThreadActivity.IO_THREAD,
+                    () -> new Engine(
+                            new DuckDBDriver().connect(URL, new Properties()).unwrap(DuckDBConnection.class),
+                            temporary));
         } catch (IOException e) {
             throw new SQLException(e);
         }

@@ -81,14 +81,18 @@ public record Rows(Blob parquet, long count) implements Partition {
 
     /** Returns a query that gives the rows of such Parquet files in their order, with the types that they had. */
     public static String read(List<Path> files, List<Column> columns) {
-        boolean mayDiffer = files.size() > 1 && columns.stream().anyMatch(column -> StoredTypes.mayDiffer(column.type()));
-        String options = "hive_partitioning = false" + (mayDiffer ? ScanStatistics.OPEN_ALL : ScanStatistics.option(files.size(), columns));
+        boolean mayDiffer =
+                files.size() > 1 && columns.stream().anyMatch(column -> StoredTypes.mayDiffer(column.type()));
+        String options = "hive_partitioning = false"
+                + (mayDiffer ? ScanStatistics.OPEN_ALL : ScanStatistics.option(files.size(), columns));
         return files.isEmpty()
                 ? Sql.empty(columns)
                 : typed("read_parquet([" + Sql.list(files, Sql::text) + "], " + options + ")", columns);
     }
 
     private static String typed(String scan, List<Column> columns) {
-        return "SELECT " + Sql.list(columns.size(), i -> Sql.cast("c" + i, columns.get(i).type()) + " AS c" + i) + " FROM " + scan;
+        return "SELECT "
+                + Sql.list(columns.size(), i -> Sql.cast("c" + i, columns.get(i).type()) + " AS c" + i) + " FROM "
+                + scan;
     }
 }

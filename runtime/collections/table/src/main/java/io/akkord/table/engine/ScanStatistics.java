@@ -23,7 +23,8 @@ public final class ScanStatistics {
     public static String option(int files, List<Column> columns) {
         boolean pays = files > 1
                 && files <= MOST_FILES
-                && columns.stream().noneMatch(column -> COMPOSITE.matcher(column.type()).find());
+                && columns.stream()
+                        .noneMatch(column -> COMPOSITE.matcher(column.type()).find());
         return pays ? OPEN_ALL : "";
     }
 }

@@ -13,8 +13,7 @@ final class StoredTypes {
             + ENDS_TYPE);
 
     /** Parquet's variants have fewer types and sort their keys, and its groups need a field. */
-    private static final Pattern IMPOSSIBLE =
-            Pattern.compile(NAME + "|'[^']*+'|\\b(VARIANT|STRUCT)" + ENDS_TYPE);
+    private static final Pattern IMPOSSIBLE = Pattern.compile(NAME + "|'[^']*+'|\\b(VARIANT|STRUCT)" + ENDS_TYPE);
 
     private StoredTypes() {}
 

@@ -45,7 +45,8 @@ final class ThreadActivity {
         long cpuNanos = ManagementFactory.getThreadMXBean().getThreadCpuTime(id);
         return folder == null
                 ? new StallDetector.Sample(cpuNanos, false, "")
-                : new StallDetector.Sample(cpuNanos, isBusy(folder) || ioThreads().anyMatch(ThreadActivity::isBusy), read(folder, "io"));
+                : new StallDetector.Sample(
+                        cpuNanos, isBusy(folder) || ioThreads().anyMatch(ThreadActivity::isBusy), read(folder, "io"));
     }
 
     private static Stream<File> ioThreads() {

@@ -18,8 +18,9 @@ import java.util.zip.DeflaterInputStream;
  * @param enginePlans the engine's plan for each definition that has one. They are recorded, because they hold the values of functions
  *     such as {@code now()}
  * @param finalStages so many stages of the first plan do not depend on a measurement
+ * @param slots of the worker that made the first plan
  */
-public record Adaptation(List<Source> sources, Map<Integer, String> enginePlans, int finalStages) {
+public record Adaptation(List<Source> sources, Map<Integer, String> enginePlans, int finalStages, int slots) {
     private static final int MOST_TASKS = 10_000;
     private static final int MOST_COMPRESSED_BYTES = 48 << 10;
 

@@ -1,6 +1,7 @@
 package io.akkord.table.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.Added;
 import io.akkord.table.engine.Binding;
 import io.akkord.table.engine.DeepStack;
@@ -91,7 +92,8 @@ public final class Planner {
     /** Makes a plan that asks for real sizes where a wrong estimate would be costly. */
     public static Answer planAdaptively(Request request, List<TableSource.Listing> listings)
             throws SQLException, IOException {
-        Answer answer = DeepStack.call(() -> answer(request, listings, () -> Measurements.of(Map.of())));
+        int slots = TaskEnvironment.current().slots();
+        Answer answer = DeepStack.call(() -> answer(request, listings, () -> Measurements.of(Map.of(), slots)));
         return answer.adaptation().isEmpty() || Adaptation.isPossible(answer.plan()) ? answer : plan(request, listings);
     }
 
@@ -99,12 +101,13 @@ public final class Planner {
     public static Plan replan(Request request, Adaptation adaptation, Measurements measurements)
             throws SQLException, IOException {
         return DeepStack.call(() -> {
-        try (Workspace workspace = Workspace.forPlanning()) {
-            bind(request, workspace);
-            Planner planner = new Planner(request, workspace, measurements);
-            planner.enginePlans.putAll(adaptation.enginePlans());
-            return planner.plan(adaptation.sources());
-        }});
+            try (Workspace workspace = Workspace.forPlanning()) {
+                bind(request, workspace);
+                Planner planner = new Planner(request, workspace, measurements);
+                planner.enginePlans.putAll(adaptation.enginePlans());
+                return planner.plan(adaptation.sources());
+            }
+        });
     }
 
     private static void bind(Request request, Workspace workspace) throws SQLException {
@@ -142,7 +145,7 @@ public final class Planner {
         int planned = stages.all().size();
         return Optional.of(measurements.finalStagesOf(planned))
                 .filter(count -> count < planned)
-                .map(count -> new Adaptation(Adaptation.Source.of(listings), enginePlans, count));
+                .map(count -> new Adaptation(Adaptation.Source.of(listings), enginePlans, count, measurements.slots()));
     }
 
     private Optional<Plan> planUnlessListingsChange(Listings sources) throws SQLException, IOException {
@@ -231,7 +234,8 @@ public final class Planner {
         try {
             JsonNode plan = enginePlan(text);
             Fallbacks fallbacks = new Fallbacks(plan, dialect);
-            StoredTable result = end.apply(new QueryWalk(dialect, stages, standIns, scans, fallbacks, Map.of()).walk(plan, true));
+            StoredTable result =
+                    end.apply(new QueryWalk(dialect, stages, standIns, scans, fallbacks, Map.of()).walk(plan, true));
             remarks.addAll(fallbacks.remarks());
             return result;
         } catch (NotDistributable cause) {

@@ -64,8 +64,10 @@ final class MeasuredGraph {
                 .map(Input::origin)
                 .map(origin -> origin.isStage() ? 0 : leaf(origin).rowsOfPartition())
                 .toList();
-        MeasuredTask operation =
-                new MeasuredTask(new StageTask<>(stage, List.of(), context.engine(), Lossless.sinkFor(stage, sink)), sourceRows, isMeasured);
+        MeasuredTask operation = new MeasuredTask(
+                new StageTask<>(stage, List.of(), context.engine(), Lossless.sinkFor(stage, sink)),
+                sourceRows,
+                isMeasured);
         List<IntFunction<Task<List<Object>>>> inputs =
                 stage.inputs().stream().map(input -> pieces(plan, input)).toList();
         return StageGraph.settled(stage, task -> {
@@ -86,7 +88,9 @@ final class MeasuredGraph {
     private IntFunction<Task<List<Object>>> pieces(Plan plan, Input input) {
         Origin origin = input.origin();
         return switch (input.share()) {
-            case PARTITION -> reader -> Task.gather(input.partitionsOf(reader).mapToObj(number -> partition(origin, number)).toList());
+            case PARTITION -> reader -> Task.gather(input.partitionsOf(reader)
+                    .mapToObj(number -> partition(origin, number))
+                    .toList());
             case BUCKET -> buckets(input, plan.stages().get(origin.index()).buckets());
             case ALL -> {
                 Task<List<Object>> all = Task.gather(IntStream.range(0, origin.partitions())

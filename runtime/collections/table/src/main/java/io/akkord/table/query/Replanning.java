@@ -56,7 +56,7 @@ public record Replanning(
         MeasuredGraph graph =
                 new MeasuredGraph(context, results.subList(0, results.size() - givenTasks()), byStage(results));
         Replanning measured = measuring(firstParts);
-        Measurements measurements = Measurements.of(measured.sizes);
+        Measurements measurements = Measurements.of(measured.sizes, adaptation.slots());
         Plan plan = Planner.replan(context.request(), adaptation, measurements);
         int finalStages = measurements.finalStagesOf(plan.stages().size());
         if (isContinuedBy(plan, finalStages)) {

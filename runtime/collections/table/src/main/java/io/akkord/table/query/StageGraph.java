@@ -28,9 +28,9 @@ final class StageGraph {
     private static final int MOST_BUCKETS_AS_FILES = 16;
 
     /** For fewer rows, the statement that writes a file costs more than the rows. */
-private static final int FEWEST_ROWS_AS_FILE = 10_000;
+    private static final int FEWEST_ROWS_AS_FILE = 10_000;
 
-private final Plan plan;
+    private final Plan plan;
     private final List<Binding> bindings;
     private final Map<Integer, Relation.Computed> leaves;
 
@@ -59,7 +59,8 @@ private final Plan plan;
         return settled(
                 stage,
                 lossless instanceof Lossless
-                        ? task -> newest.apply(task).superseding(() -> calls(stage, sink).apply(task))
+                        ? task -> newest.apply(task)
+                                .superseding(() -> calls(stage, sink).apply(task))
                         : newest);
     }
 
@@ -69,7 +70,9 @@ private final Plan plan;
             return new Rows.Keep();
         }
         long rowsOfPiece = stage.estimate().rows() / stage.tasks() / stage.buckets();
-return stage.buckets() <= MOST_BUCKETS_AS_FILES && rowsOfPiece >= FEWEST_ROWS_AS_FILE ? new Buckets(stage.buckets()) : new Scatter(stage.buckets());
+        return stage.buckets() <= MOST_BUCKETS_AS_FILES && rowsOfPiece >= FEWEST_ROWS_AS_FILE
+                ? new Buckets(stage.buckets())
+                : new Scatter(stage.buckets());
     }
 
     private List<Task<Parts<Partition>>> writers(Stage stage) {
@@ -105,7 +108,9 @@ return stage.buckets() <= MOST_BUCKETS_AS_FILES && rowsOfPiece >= FEWEST_ROWS_AS
         }
         int reader = task - input.firstReader();
         return switch (input.share()) {
-            case PARTITION -> Task.gather(input.partitionsOf(reader).mapToObj(partitions(input.origin())::get).toList());
+            case PARTITION -> Task.gather(input.partitionsOf(reader)
+                    .mapToObj(partitions(input.origin())::get)
+                    .toList());
             case BUCKET -> buckets.get(input.origin().index()).get(reader);
             case ALL -> Task.gather(partitions(input.origin()));
         };

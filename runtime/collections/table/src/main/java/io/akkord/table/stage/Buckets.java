@@ -35,7 +35,8 @@ public record Buckets(int count) implements Sink<Parts<Partition>> {
         workspace.execute("CREATE TEMP TABLE unsplit AS FROM (" + select + ")" + order);
         List<P> buckets = new ArrayList<>();
         for (int number = 0; number < count; number++) {
-            buckets.add(each.take(workspace, "FROM unsplit WHERE " + bucket + " = " + number, columns.subList(0, last), number));
+            buckets.add(each.take(
+                    workspace, "FROM unsplit WHERE " + bucket + " = " + number, columns.subList(0, last), number));
         }
         return Parts.of(buckets);
     }

@@ -56,11 +56,13 @@ class RowsTest {
     @Test
     void aFailedWriteLeavesNoDatabaseAttached() throws Exception {
         try (Workspace workspace = Workspace.open()) {
-            assertThatThrownBy(() -> DatabaseFile.write(workspace, "SELECT error('broken')", List.of(new Column("a", "VARIANT"))))
+            assertThatThrownBy(() -> DatabaseFile.write(
+                            workspace, "SELECT error('broken')", List.of(new Column("a", "VARIANT"))))
                     .hasMessageContaining("broken");
         }
         try (Workspace workspace = Workspace.open()) {
-            assertThat(workspace.text("SELECT count(path) FROM duckdb_databases()")).isEqualTo("0");
+            assertThat(workspace.text("SELECT count(path) FROM duckdb_databases()"))
+                    .isEqualTo("0");
         }
     }
 

@@ -19,9 +19,11 @@ class StallDetectorTest {
 
     @Test
     void aThreadThatComputesStarvesReadsOrCannotBeMeasuredIsNeverStalled() {
-        assertThat(alarms(second -> new Sample(second * 30 * MILLISECOND, false, ""))).isEmpty();
+        assertThat(alarms(second -> new Sample(second * 30 * MILLISECOND, false, "")))
+                .isEmpty();
         assertThat(alarms(second -> new Sample(0, true, ""))).isEmpty();
-        assertThat(alarms(second -> new Sample(0, false, "read " + second / 50))).isEmpty();
+        assertThat(alarms(second -> new Sample(0, false, "read " + second / 50)))
+                .isEmpty();
         assertThat(alarms(second -> new Sample(-1, false, ""))).isEmpty();
     }
 

@@ -99,8 +99,9 @@ class WorkspaceTest {
     @Test
     void aDeadlockedStatementFailsAndSaysSo() throws Exception {
         try (Workspace workspace = new Workspace(Engine.allowingFiles(environment), true, Duration.ofMillis(500))) {
-            assertThatThrownBy(() -> workspace.text(
-                            "FROM (FROM range(99) WHERE hash(range) = 1) a ASOF FULL JOIN range(99) b ON a.range >= b.range"))
+            assertThatThrownBy(
+                            () -> workspace.text(
+                                    "FROM (FROM range(99) WHERE hash(range) = 1) a ASOF FULL JOIN range(99) b ON a.range >= b.range"))
                     .hasMessageContaining("deadlock");
         }
     }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.akkord.api.Session;
 import io.akkord.api.Task;
+import io.akkord.api.TaskEnvironment;
+import io.akkord.api.scratch.Provisions;
 import io.akkord.execution.inline.InlineSession;
 import io.akkord.table.engine.Partition;
 import io.akkord.table.engine.Rows;
@@ -70,6 +72,10 @@ final class Oracle implements AutoCloseable {
 
     private record Answer(List<Column> columns, List<String> rows) {}
 
+    /** Plans depend on the number of slots, which must not be that of the machine. */
+    private final Provisions planner = new Provisions(
+            TaskEnvironment.current().scratch(), new Provisions.Limits(256 << 20, 2, List.of("*")), bytes -> {});
+
     private final Workspace plain;
     private final Session session = new InlineSession();
     private final List<String> names = new ArrayList<>();
@@ -89,9 +95,11 @@ final class Oracle implements AutoCloseable {
     /** The planner is told how many distinct values each column has, as it is of a Parquet file. */
     void addWithStatistics(String name, String select) throws SQLException {
         add(name, select);
-        statistics.put(name, plain.query(
-                "UNPIVOT (SELECT count(DISTINCT COLUMNS(*)) FROM " + name + ") ON COLUMNS(*)",
-                row -> new TableFacts.Statistics(row.getLong(2), Long.BYTES)));
+        statistics.put(
+                name,
+                plain.query(
+                        "UNPIVOT (SELECT count(DISTINCT COLUMNS(*)) FROM " + name + ") ON COLUMNS(*)",
+                        row -> new TableFacts.Statistics(row.getLong(2), Long.BYTES)));
     }
 
     void addTpch(double scale) throws Exception {
@@ -142,14 +150,16 @@ final class Oracle implements AutoCloseable {
     }
 
     Query plan(Relation relation, Layout layout) {
-        return Query.plan(session, relation, layout.partitionBytes(), Optional.empty(), true);
+        try (TaskEnvironment.Binding bound = new TaskEnvironment(planner).bind()) {
+            return Query.plan(session, relation, layout.partitionBytes(), Optional.empty(), true);
+        }
     }
 
     Query fixedPlan(String sql, Layout layout) throws Exception {
-return Query.plan(session, select(sql, layout), layout.partitionBytes(), Optional.empty());
-}
+        return Query.plan(session, select(sql, layout), layout.partitionBytes(), Optional.empty());
+    }
 
-List<List<String>> partitions(Query query) {
+    List<List<String>> partitions(Query query) {
         return session.compute(query.run(new AllTexts(new Texts())));
     }
 
@@ -212,5 +222,6 @@ List<List<String>> partitions(Query query) {
     public void close() throws Exception {
         session.close();
         plain.close();
+        planner.close();
     }
 }

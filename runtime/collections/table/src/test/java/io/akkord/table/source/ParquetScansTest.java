@@ -52,17 +52,18 @@ class ParquetScansTest {
                     List.of(Sql.inline("large", Sql.unionAll(scans)), Sql.inline("small", keys)),
                     "FROM large JOIN small USING (c0)");
 
-            JsonNode profile = new ObjectMapper().readTree(workspace
-                    .query("EXPLAIN (ANALYZE, FORMAT json) " + join, row -> row.getString(2))
-                    .get(0));
+            JsonNode profile = new ObjectMapper()
+                    .readTree(workspace
+                            .query("EXPLAIN (ANALYZE, FORMAT json) " + join, row -> row.getString(2))
+                            .get(0));
             assertThat(profile.at("/query/total_rows_scanned").asInt()).isEqualTo(300);
         }
     }
 
     private void write(String name, String select) throws Exception {
         try (Workspace workspace = Workspace.open()) {
-            workspace.execute(
-                    "COPY (" + select + ") TO " + Sql.text(folder.resolve(name + ".parquet")) + " (ROW_GROUP_SIZE 2048)");
+            workspace.execute("COPY (" + select + ") TO " + Sql.text(folder.resolve(name + ".parquet"))
+                    + " (ROW_GROUP_SIZE 2048)");
         }
     }
 

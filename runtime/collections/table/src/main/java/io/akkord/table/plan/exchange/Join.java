@@ -70,8 +70,7 @@ public record Join(Kind kind, boolean isAsOf, Expression condition, List<Key> ke
 
     /** Those by which both sides may be divided. IN is unknown if there is a null anywhere on the right, so that needs all. */
     List<Key> dividingKeys() {
-        boolean needsAll =
-                kind == Kind.MARK && !keys.stream().allMatch(Key::matchesNull);
+        boolean needsAll = kind == Kind.MARK && !keys.stream().allMatch(Key::matchesNull);
         return needsAll ? List.of() : keys;
     }
 

@@ -181,13 +181,10 @@ public final class Joins {
                     }));
         }
         if (join.mayBroadcastLeft() && (!hasKeys || stages.fitsOneTask(left.bytes()))) {
-            ways.add(new Way(
-                    broadcastCost(left, right),
-                    Small.LEFT,
-                    () -> {
-                        Fragment probe = probeSide(right, join, join.rows(left, right));
-                        return withAllOfLeft(broadcast(left, probe.partitions()), probe, join);
-                    }));
+            ways.add(new Way(broadcastCost(left, right), Small.LEFT, () -> {
+                Fragment probe = probeSide(right, join, join.rows(left, right));
+                return withAllOfLeft(broadcast(left, probe.partitions()), probe, join);
+            }));
         }
         if (hasKeys) {
             PartitionedJoin divided = new PartitionedJoin(stages, this, left, right, join);

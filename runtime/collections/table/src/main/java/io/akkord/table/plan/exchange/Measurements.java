@@ -13,21 +13,28 @@ import java.util.Optional;
 public final class Measurements {
     private final boolean isAdaptive;
     private final Map<String, StageSizes> byFingerprint;
+    private final int slots;
     private int finalStages = Integer.MAX_VALUE;
 
-    private Measurements(boolean isAdaptive, Map<String, StageSizes> byFingerprint) {
+    private Measurements(boolean isAdaptive, Map<String, StageSizes> byFingerprint, int slots) {
+        this.slots = slots;
         this.isAdaptive = isAdaptive;
         this.byFingerprint = byFingerprint;
     }
 
     /** For a plan that relies on its estimates. */
     public static Measurements never() {
-        return new Measurements(false, Map.of());
+        return new Measurements(false, Map.of(), 1);
     }
 
     /** @param sizes by {@link Stage#fingerprint} */
-    public static Measurements of(Map<String, StageSizes> sizes) {
-        return new Measurements(true, sizes);
+    public static Measurements of(Map<String, StageSizes> sizes, int slots) {
+        return new Measurements(true, sizes, slots);
+    }
+
+    /** How many tasks are known to run at a time. */
+    public int slots() {
+        return slots;
     }
 
     boolean isAdaptive() {

@@ -7,7 +7,8 @@ import java.util.stream.IntStream;
 
 /**
  * Each task of a broadcast join builds its own hash table, because DuckDB shares none between statements. So a task
- * probes it with several adjacent partitions, as long as the columns that it needs of them fit one task.
+ * probes it with several adjacent partitions, as long as the columns that it needs of them fit one task and
+ * no slot of a worker is left idle.
  */
 final class ProbeSide {
     /** Rows may be expensive however narrow they are, so the loss of parallelism is bounded. */
@@ -24,7 +25,7 @@ final class ProbeSide {
         }
         // This is infinite if the rows depend on how they are partitioned, or are expensive to read.
         double bytes = Math.max(probe.rereadBytes(), probe.bytes() * Math.max(1, joinedRows / probe.rows()));
-        int fewest = Math.max(FEWEST_TASKS, 1 + (probe.partitions() - 1) / MOST_PARTITIONS);
+        int fewest = Math.max(Math.max(FEWEST_TASKS, stages.slots()), 1 + (probe.partitions() - 1) / MOST_PARTITIONS);
         return IntStream.range(fewest, probe.partitions())
                 .filter(tasks -> stages.fitsOneTask(bytes / tasks))
                 .mapToObj(tasks -> probe.withInputs(input -> input.inSlices(slices(probe.partitions(), tasks)))
@@ -35,7 +36,9 @@ final class ProbeSide {
 
     private static boolean isPlainScan(Fragment probe) {
         // Rows that depend on the number of their task must stay there.
-        if (probe.inputs().size() != 1 || probe.from().contains("getvariable('partition')") || !probe.spread().keys().isEmpty()) {
+        if (probe.inputs().size() != 1
+                || probe.from().contains("getvariable('partition')")
+                || !probe.spread().keys().isEmpty()) {
             return false;
         }
         Input input = probe.inputs().get(0);

@@ -64,6 +64,10 @@ public final class Stages {
         measurements.keepFirst(count);
     }
 
+    int slots() {
+        return measurements.slots();
+    }
+
     boolean isAdaptive() {
         return measurements.isAdaptive();
     }

@@ -111,7 +111,10 @@ public final class Dialect {
     }
 
     String print(List<JsonNode> expressions) {
-        return askOnce("SELECT json_deserialize_sql(?::JSON)", 1, SELECT.formatted(Sql.list(expressions, Dialect::json)))
+        return askOnce(
+                        "SELECT json_deserialize_sql(?::JSON)",
+                        1,
+                        SELECT.formatted(Sql.list(expressions, Dialect::json)))
                 .get(0)
                 .substring("SELECT ".length());
     }
@@ -130,8 +133,7 @@ public final class Dialect {
     }
 
     public boolean isAggregate(JsonNode node) {
-        return Trees.type(node).equals("GROUPING_FUNCTION")
-                || calls("aggregate ", node);
+        return Trees.type(node).equals("GROUPING_FUNCTION") || calls("aggregate ", node);
     }
 
     public boolean isVolatile(JsonNode node) {

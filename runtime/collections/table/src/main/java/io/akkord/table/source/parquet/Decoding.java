@@ -39,6 +39,7 @@ public record Decoding(boolean binaryAsString, boolean canHaveNaN, String int96A
                         binaryAsString,
                         canHaveNaN,
                         int96As.isEmpty() ? "timestamp" : int96As,
-                        Sql.text(utf8Validation), furtherOptions);
+                        Sql.text(utf8Validation),
+                        furtherOptions);
     }
 }

@@ -47,7 +47,9 @@ record Footer(ByteBuffer tail, Struct metadata, SchemaNode root, List<RowGroup> 
 
         /** How many bytes of a partition it takes. */
         long weight() {
-            return Math.max(bytes(), chunks.stream().mapToLong(ColumnChunk::decodedBytes).sum() / MOST_EXPANSION);
+            return Math.max(
+                    bytes(),
+                    chunks.stream().mapToLong(ColumnChunk::decodedBytes).sum() / MOST_EXPANSION);
         }
 
         long endRow() {

@@ -97,7 +97,9 @@ public record ParquetPartition(List<Run> runs) implements Partition {
 
     @Override
     public long count() {
-        return runs.stream().mapToLong(run -> run.piece().to() - run.piece().from()).sum();
+        return runs.stream()
+                .mapToLong(run -> run.piece().to() - run.piece().from())
+                .sum();
     }
 
     @Override

@@ -27,8 +27,8 @@ record StoredField(
     /** Asks the engine for the columns of a file. */
     static List<StoredField> describe(Workspace workspace, StoredFile file, Footer footer, Decoding decoding)
             throws IOException {
-        List<String> described =
-                workspace.cached(decoding + footer.withoutRows(), () -> namesAndTypes(workspace, file, footer, decoding));
+        List<String> described = workspace.cached(
+                decoding + footer.withoutRows(), () -> namesAndTypes(workspace, file, footer, decoding));
         int count = described.size() / 2;
         List<String> names = ColumnNames.unique(described.subList(0, count));
         Map<Integer, Integer> durations = footer.durationScales();
@@ -49,7 +49,9 @@ record StoredField(
         local.fetch();
         try {
             List<Column> columns = workspace.describe("FROM " + decoding.scan(List.of(empty)));
-            return Stream.concat(columns.stream().map(Column::name), columns.stream().map(Column::type)).toList();
+            return Stream.concat(
+                            columns.stream().map(Column::name), columns.stream().map(Column::type))
+                    .toList();
         } catch (SQLException e) {
             throw ParquetPartition.unreadable(file, e);
         }
