@@ -89,8 +89,11 @@ final class Engine implements AutoCloseable {
     private static Engine open(Path temporary) throws SQLException {
         try {
             // Not by the driver manager, which would load every other driver too.
-            return DeepStack.call(ThreadActivity.IO_THREAD, () ->
-                    new Engine(new DuckDBDriver().connect(URL, new Properties()).unwrap(DuckDBConnection.class), temporary));
+            return DeepStack.call(
+                    ThreadActivity.IO_THREAD,
+                    () -> new Engine(
+                            new DuckDBDriver().connect(URL, new Properties()).unwrap(DuckDBConnection.class),
+                            temporary));
         } catch (IOException e) {
             throw new SQLException(e);
         }

@@ -1,6 +1,7 @@
 package io.akkord.table.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.akkord.api.TaskEnvironment;
 import io.akkord.api.internal.Added;
 import io.akkord.table.engine.Binding;
 import io.akkord.table.engine.DeepStack;
@@ -93,7 +94,8 @@ public final class Planner {
     /** Makes a plan that asks for real sizes where a wrong estimate would be costly. */
     public static Answer planAdaptively(Request request, List<TableSource.Listing> listings)
             throws SQLException, IOException {
-        Answer answer = DeepStack.call(() -> answer(request, listings, () -> Measurements.of(Map.of())));
+        int slots = TaskEnvironment.current().slots();
+        Answer answer = DeepStack.call(() -> answer(request, listings, () -> Measurements.of(Map.of(), slots)));
         return answer.adaptation().isEmpty() || Adaptation.isPossible(answer.plan()) ? answer : plan(request, listings);
     }
 
@@ -146,7 +148,7 @@ public final class Planner {
         int planned = stages.all().size();
         return Optional.of(measurements.finalStagesOf(planned))
                 .filter(count -> count < planned)
-                .map(count -> new Adaptation(Adaptation.Source.of(listings), enginePlans, count));
+                .map(count -> new Adaptation(Adaptation.Source.of(listings), enginePlans, count, measurements.slots()));
     }
 
     private Optional<Plan> planUnlessListingsChange(Listings sources) throws SQLException, IOException {
