@@ -19,7 +19,9 @@ import java.util.Set;
 public record Rows(Blob parquet, long count) implements Partition {
     /** Encodings of the second version make whole numbers smaller than Snappy does, in less time than none. */
     private static final String FORMAT =
-            "(FORMAT parquet, COMPRESSION uncompressed, PARQUET_VERSION v2, DICTIONARY_SIZE_LIMIT 2000, WRITE_BLOOM_FILTER false)";
+            "(FORMAT parquet, COMPRESSION uncompressed, PARQUET_VERSION v2, DICTIONARY_SIZE_LIMIT %s, WRITE_BLOOM_FILTER false)";
+
+private static final int DICTIONARY_VALUES = 2000;
 
     /** Keeps the rows of each task. */
     public record Keep() implements Sink<Partition> {
@@ -33,7 +35,9 @@ public record Rows(Blob parquet, long count) implements Partition {
     /** Runs a query whose first columns are these. */
     public static Rows of(Workspace workspace, String select, List<Column> columns) throws SQLException, IOException {
         Path file = workspace.newFile(".parquet");
-        long count = workspace.execute(copy(select, columns, file) + FORMAT);
+        // A dictionary takes all NaNs for one value, which loses their signs.
+boolean hasFloats = columns.stream().map(Column::type).anyMatch(type -> type.contains("DOUBLE") || type.contains("FLOAT"));
+long count = workspace.execute(copy(select, columns, file) + FORMAT.formatted(hasFloats ? 0 : DICTIONARY_VALUES));
         return new Rows(Blob.take(file), workspace.produced(count));
     }
 

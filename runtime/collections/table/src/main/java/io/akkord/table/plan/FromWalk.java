@@ -81,7 +81,8 @@ record FromWalk(QueryWalk query, Scope scope) {
 
     private Fragment scan(JsonNode table, StoredTable stored, Set<JsonNode> needed) {
         List<JsonNode> columns = columns(table);
-        List<Integer> read = IntStream.range(0, stored.facts().columns().size())
+        NotDistributable.when(columns.size() < stored.facts().columns().size(), "a table whose columns the plan does not name");
+List<Integer> read = IntStream.range(0, stored.facts().columns().size())
                 .filter(i -> needed.contains(columns.get(i)))
                 .boxed()
                 .toList();

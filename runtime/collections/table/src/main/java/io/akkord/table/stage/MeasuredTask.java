@@ -65,7 +65,7 @@ public record MeasuredTask(StageTask<?> task, List<Long> sourceRows, boolean isM
 
     private static long bytesOf(Partition written) {
         return written instanceof BucketRows bucket
-                ? bucket.blocks().size()
+                ? bucket.bytes()
                 : ((Rows) written).parquet().size();
     }
 }

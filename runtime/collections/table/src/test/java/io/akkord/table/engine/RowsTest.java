@@ -22,7 +22,7 @@ class RowsTest {
                 "{b: i::HUGEINT, a: to_days(1)}::VARIANT FROM range(31000) t(i)",
                 "struct_pack(), NULL, [], ['0.0', '-0.0'][i + 1]::DOUBLE, ['1 month', '30 days'][i + 1]::INTERVAL FROM range(2) t(i)",
                 "struct_pack(), if(i < 900, '0.0', '-0.0')::DOUBLE, if(i < 9, '1', if(i < 900, '0.0', '-0.0'))::FLOAT FROM range(3000) t(i)",
-                "['0.0', '-0.0'][i % 2 + 1]::DOUBLE FROM range(3000) t(i)"
+                "['0.0', '-0.0', 'nan', '-nan'][i % 4 + 1]::DOUBLE FROM range(3000) t(i)"
             })
     void storedValuesComeBackUnchanged(String values) throws Exception {
         try (Workspace workspace = Workspace.open()) {

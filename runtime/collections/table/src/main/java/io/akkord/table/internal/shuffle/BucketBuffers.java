@@ -27,6 +27,7 @@ final class BucketBuffers implements Closeable {
     private final Bytes[] buffers;
     private final List<List<Range>> spilled;
     private final long[] rows;
+private final long[] bytesBeforeSpill;
     private final int blockBytes;
     private final RandomAccessFile spill;
     private long spilledBytes;
@@ -35,6 +36,7 @@ final class BucketBuffers implements Closeable {
         this.buffers = Stream.generate(Bytes::new).limit(count).toArray(Bytes[]::new);
         this.spilled = Stream.<List<Range>>generate(ArrayList::new).limit(count).toList();
         this.rows = new long[count];
+this.bytesBeforeSpill = new long[count];
         this.blockBytes = Math.min(MOST_BLOCK_BYTES, BUFFERED_BYTES / count);
         this.spill = new RandomAccessFile(spillFile.toFile(), "rw");
     }
@@ -56,7 +58,8 @@ final class BucketBuffers implements Closeable {
         spill.write(block.array(), 0, block.limit());
         spilled.get(bucket).add(new Range(spilledBytes, block.limit()));
         spilledBytes += block.limit();
-        buffers[bucket].clear();
+        bytesBeforeSpill[bucket] += buffers[bucket].size();
+buffers[bucket].clear();
         if (buffers[bucket].array().length > 2 * blockBytes) {
             buffers[bucket] = new Bytes();
         }
@@ -68,7 +71,7 @@ final class BucketBuffers implements Closeable {
         byte[] header = Arrays.copyOf(block.array(), block.limit());
         List<Blob> blobs = Blob.writeAll(buffers.length, (bucket, out) -> write(bucket, header, out));
         return IntStream.range(0, rows.length)
-                .mapToObj(bucket -> new BucketRows(blobs.get(bucket), rows[bucket]))
+                .mapToObj(bucket -> new BucketRows(blobs.get(bucket), rows[bucket], bytesBeforeSpill[bucket] + buffers[bucket].size()))
                 .toList();
     }
 

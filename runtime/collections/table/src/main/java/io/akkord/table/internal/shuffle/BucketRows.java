@@ -16,8 +16,10 @@ import java.util.Set;
  * holds whole rows. A row has one entry for each {@link Leaf}. An entry is a varint, which is the sum of its definition level and the
  * length of its value, and then the value. A fixed-width value of up to 8 bytes omits its trailing zeros. Inside a list, each entry is
  * followed by the repetition level of the leaf's next entry in this row, or by 0 if there is none.
+ *
+ * @param bytes the size of the rows before compression
  */
-public record BucketRows(Blob blocks, long count) implements Partition {
+public record BucketRows(Blob blocks, long count, long bytes) implements Partition {
     @Override
     public String open(Workspace workspace, List<Column> columns, Set<Integer> needed) throws IOException {
         return open(List.of(this), workspace, columns);

@@ -90,9 +90,9 @@ class ScatterTest {
                         "0000000f0000000f" + "480172150200" + "150425021802633000" + "0000000500000005" + "032c010001");
         List<Column> columns = List.of(new Column("i", "BIGINT"));
         try (Workspace workspace = Workspace.open()) {
-            assertThat(texts(workspace, new BucketRows(Blob.of(stored), 1).open(workspace, columns, Set.of(0))))
+            assertThat(texts(workspace, new BucketRows(Blob.of(stored), 1, 1).open(workspace, columns, Set.of(0))))
                     .containsExactly("[300]", "[NULL]", "[0]");
-            BucketRows truncated = new BucketRows(Blob.of(Arrays.copyOf(stored, stored.length - 1)), 1);
+            BucketRows truncated = new BucketRows(Blob.of(Arrays.copyOf(stored, stored.length - 1)), 1, 1);
             assertThatThrownBy(() -> truncated.open(workspace, columns, Set.of(0)))
                     .hasMessageContaining("damaged");
         }
