@@ -21,7 +21,7 @@ public record Rows(Blob parquet, long count) implements Partition {
     private static final String FORMAT =
             "(FORMAT parquet, COMPRESSION uncompressed, PARQUET_VERSION v2, DICTIONARY_SIZE_LIMIT %s, WRITE_BLOOM_FILTER false)";
 
-private static final int DICTIONARY_VALUES = 2000;
+    private static final int DICTIONARY_VALUES = 2000;
 
     /** Keeps the rows of each task. */
     public record Keep() implements Sink<Partition> {
@@ -36,8 +36,10 @@ private static final int DICTIONARY_VALUES = 2000;
     public static Rows of(Workspace workspace, String select, List<Column> columns) throws SQLException, IOException {
         Path file = workspace.newFile(".parquet");
         // A dictionary takes all NaNs for one value, which loses their signs.
-boolean hasFloats = columns.stream().map(Column::type).anyMatch(type -> type.contains("DOUBLE") || type.contains("FLOAT"));
-long count = workspace.execute(copy(select, columns, file) + FORMAT.formatted(hasFloats ? 0 : DICTIONARY_VALUES));
+        boolean hasFloats =
+                columns.stream().map(Column::type).anyMatch(type -> type.contains("DOUBLE") || type.contains("FLOAT"));
+        long count =
+                workspace.execute(copy(select, columns, file) + FORMAT.formatted(hasFloats ? 0 : DICTIONARY_VALUES));
         return new Rows(Blob.take(file), workspace.produced(count));
     }
 

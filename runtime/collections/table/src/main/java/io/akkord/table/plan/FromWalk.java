@@ -2,11 +2,11 @@ package io.akkord.table.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.akkord.table.engine.Sql;
+import io.akkord.table.internal.rewrite.JoinRewrites;
+import io.akkord.table.internal.rewrite.Series;
 import io.akkord.table.plan.exchange.Fragment;
 import io.akkord.table.plan.exchange.Join;
-import io.akkord.table.plan.exchange.JoinRewrites;
 import io.akkord.table.plan.exchange.Joins;
-import io.akkord.table.plan.exchange.Series;
 import io.akkord.table.plan.exchange.StoredTable;
 import io.akkord.table.plan.exchange.Verbatim;
 import io.akkord.table.plan.syntax.Expression;
@@ -81,8 +81,9 @@ record FromWalk(QueryWalk query, Scope scope) {
 
     private Fragment scan(JsonNode table, StoredTable stored, Set<JsonNode> needed) {
         List<JsonNode> columns = columns(table);
-        NotDistributable.when(columns.size() < stored.facts().columns().size(), "a table whose columns the plan does not name");
-List<Integer> read = IntStream.range(0, stored.facts().columns().size())
+        NotDistributable.when(
+                columns.size() < stored.facts().columns().size(), "a table whose columns the plan does not name");
+        List<Integer> read = IntStream.range(0, stored.facts().columns().size())
                 .filter(i -> needed.contains(columns.get(i)))
                 .boxed()
                 .toList();

@@ -35,10 +35,13 @@ final class OneTask {
     /** Returns the stored rows of the task, which is the last stage so far. */
     Fragment plan(JsonNode query) {
         localTables.addAll(definedTables(query));
-        NotDistributable.when(localTables.stream().anyMatch(walk.commonTables()::containsKey), "a name that hides another");
+        NotDistributable.when(
+                localTables.stream().anyMatch(walk.commonTables()::containsKey), "a name that hides another");
         namedColumns.addAll(Trees.columns(List.of(query)));
-        needsAllColumns = Trees.contains(query, node -> Trees.is(node, "STAR") || Trees.is(node, "POSITIONAL_REFERENCE"))
-                || namedColumns.stream().anyMatch(column -> column.path("column_names").size() != 2);
+        needsAllColumns =
+                Trees.contains(query, node -> Trees.is(node, "STAR") || Trees.is(node, "POSITIONAL_REFERENCE"))
+                        || namedColumns.stream()
+                                .anyMatch(column -> column.path("column_names").size() != 2);
         String select = new Scope(walk.dialect()).query(withInputs(query, false));
         return new Verbatim(walk.stages().fields()).asStage(select, inputs, walk.stages());
     }
@@ -60,19 +63,25 @@ final class OneTask {
         List<String> names = walk.columnNames(table);
         NotDistributable.when(names.size() < stored.facts().columns().size(), "columns without names");
         List<Integer> read = IntStream.range(0, stored.facts().columns().size())
-                .filter(i -> needsAllColumns || namedColumns.contains(Trees.column(table.path("alias").asText(), names.get(i))))
+                .filter(i -> needsAllColumns
+                        || namedColumns.contains(
+                                Trees.column(table.path("alias").asText(), names.get(i))))
                 .boxed()
                 .toList();
         List<Integer> columns = read.isEmpty() ? List.of(0) : read;
         walk.scans().add(stored.origin(), Map.of());
-        return input(table, walk.stages().scan(stored, columns), columns.stream().map(names::get).toList());
+        return input(
+                table,
+                walk.stages().scan(stored, columns),
+                columns.stream().map(names::get).toList());
     }
 
     private JsonNode input(JsonNode table, Fragment rows, List<String> names) {
         String name = walk.stages().fields().fresh("table").name();
         inputs.add(new Verbatim.Named(name, names, rows));
         String alias = table.path("alias").asText();
-        ObjectNode reference = JsonNodeFactory.instance.objectNode()
+        ObjectNode reference = JsonNodeFactory.instance
+                .objectNode()
                 .put("type", "BASE_TABLE")
                 .put("alias", alias.isEmpty() ? table.path("table_name").asText() : alias)
                 .put("table_name", name);
@@ -87,9 +96,12 @@ final class OneTask {
         Set<String> aliases = new HashSet<>(query.findValuesAsText("alias"));
         return Trees.contains(query, node -> walk.storedTable(node).isPresent())
                 && query.findValuesAsText("table_name").stream().noneMatch(outerTables::contains)
-                && query.findValues("column_names").stream().allMatch(path -> path.size() == 1 || aliases.contains(path.path(0).asText()))
+                && query.findValues("column_names").stream()
+                        .allMatch(path -> path.size() == 1
+                                || aliases.contains(path.path(0).asText()))
                 && walk.fallbacks().mayStore(query)
-                && !(repeats && Trees.contains(query, node -> walk.dialect().isVolatile(node) || node.hasNonNull("sample")));
+                && !(repeats
+                        && Trees.contains(query, node -> walk.dialect().isVolatile(node) || node.hasNonNull("sample")));
     }
 
     private static Set<String> definedTables(JsonNode query) {

@@ -16,7 +16,12 @@ import java.util.stream.Stream;
 
 /** Goes through the engine's plan, which is written as a query, from its tables up. What it does not know is left to {@link Fallbacks}. */
 record QueryWalk(
-        Dialect dialect, Stages stages, StandIns standIns, Scans scans, Fallbacks fallbacks, Map<String, CommonTable> commonTables) {
+        Dialect dialect,
+        Stages stages,
+        StandIns standIns,
+        Scans scans,
+        Fallbacks fallbacks,
+        Map<String, CommonTable> commonTables) {
     /** An entry of a WITH clause that has been planned. */
     record CommonTable(StoredTable rows, List<String> columns) {}
 
@@ -36,7 +41,9 @@ record QueryWalk(
 
     /** Returns the rows that a node stands for, if it is a table of the query or an entry of WITH that has been planned. */
     Optional<StoredTable> storedTable(JsonNode node) {
-        return Trees.type(node).equals("TABLE_FUNCTION") ? standIns.find(node.path("function")) : commonTable(node).map(CommonTable::rows);
+        return Trees.type(node).equals("TABLE_FUNCTION")
+                ? standIns.find(node.path("function"))
+                : commonTable(node).map(CommonTable::rows);
     }
 
     private Optional<CommonTable> commonTable(JsonNode node) {
@@ -67,7 +74,9 @@ record QueryWalk(
     /** The engine has left only those that should be computed once. */
     private QueryWalk withCommonTable(String name, JsonNode entry) {
         Map<String, CommonTable> more = new HashMap<>(commonTables);
-        more.put(name, new CommonTable(stages.store(walk(entry.path("query_node"), true)), texts(entry.path("aliases"))));
+        more.put(
+                name,
+                new CommonTable(stages.store(walk(entry.path("query_node"), true)), texts(entry.path("aliases"))));
         return new QueryWalk(dialect, stages, standIns, scans, fallbacks, more);
     }
 

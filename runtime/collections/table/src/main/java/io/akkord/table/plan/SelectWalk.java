@@ -1,14 +1,14 @@
 package io.akkord.table.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.akkord.table.internal.rewrite.Sample;
+import io.akkord.table.internal.rewrite.WindowCall;
+import io.akkord.table.internal.rewrite.Windows;
 import io.akkord.table.plan.exchange.Aggregate;
 import io.akkord.table.plan.exchange.Aggregations;
 import io.akkord.table.plan.exchange.Fields;
 import io.akkord.table.plan.exchange.Fragment;
 import io.akkord.table.plan.exchange.Grouping;
-import io.akkord.table.plan.exchange.Sample;
-import io.akkord.table.plan.exchange.WindowCall;
-import io.akkord.table.plan.exchange.Windows;
 import io.akkord.table.plan.syntax.Field;
 import io.akkord.table.plan.syntax.NotDistributable;
 import io.akkord.table.plan.syntax.Scope;
@@ -56,8 +56,7 @@ final class SelectWalk {
         Set<JsonNode> needed = Trees.columns(upper);
         needed.addAll(Trees.columns(List.of(select.path("where_clause"), select.path("group_expressions"))));
 
-        Fragment rows = filter(
-                sample(new FromWalk(query, scope).from(select, needed, readsOrder)), "where_clause");
+        Fragment rows = filter(sample(new FromWalk(query, scope).from(select, needed, readsOrder)), "where_clause");
         query.scans()
                 .behind(select.path("from_table"))
                 .filter(use -> !select.hasNonNull("sample"))
@@ -94,7 +93,8 @@ final class SelectWalk {
         List<Field> known = input.pathFields();
         return known.isEmpty()
                 ? input
-                : input.skippingFiles(Trees.conjuncts(condition).stream().map(scope::condition)
+                : input.skippingFiles(Trees.conjuncts(condition).stream()
+                        .map(scope::condition)
                         .filter(term -> !term.isVolatile() && known.containsAll(term.fields()))
                         .toList());
     }
@@ -151,8 +151,9 @@ final class SelectWalk {
         }
         Map<Field, Long> limited = new HashMap<>();
         if (select.path("modifiers").isEmpty()) {
-            limits.forEach((column, limit) ->
-                    scope.lookUp(select.path("select_list").path(column)).ifPresent(field -> limited.put(field, limit)));
+            limits.forEach(
+                    (column, limit) -> scope.lookUp(select.path("select_list").path(column))
+                            .ifPresent(field -> limited.put(field, limit)));
         }
         return new Windows(query.stages()).extend(input, calls, limited);
     }

@@ -1,10 +1,10 @@
 package io.akkord.table.plan;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.akkord.table.plan.exchange.WindowCall;
-import io.akkord.table.plan.exchange.WindowCall.Bound;
-import io.akkord.table.plan.exchange.WindowCall.Reach;
-import io.akkord.table.plan.exchange.WindowCall.Trait;
+import io.akkord.table.internal.rewrite.WindowCall;
+import io.akkord.table.internal.rewrite.WindowCall.Bound;
+import io.akkord.table.internal.rewrite.WindowCall.Reach;
+import io.akkord.table.internal.rewrite.WindowCall.Trait;
 import io.akkord.table.plan.syntax.Expression;
 import io.akkord.table.plan.syntax.Field;
 import io.akkord.table.plan.syntax.Scope;
@@ -51,7 +51,8 @@ final class WindowSyntax {
             case AGGREGATE -> Trees.type(window).equals("WINDOW_AGGREGATE");
             case DISTINCT -> window.path("distinct").asBoolean();
             case IGNORES_NULLS -> window.path("ignore_nulls").asBoolean();
-            case IRREGULAR -> !window.path("arg_orders").isEmpty() || !window.path("exclude_clause").asText().equals("NO_OTHER");
+            case IRREGULAR -> !window.path("arg_orders").isEmpty()
+                    || !window.path("exclude_clause").asText().equals("NO_OTHER");
         };
     }
 
@@ -60,7 +61,8 @@ final class WindowSyntax {
         Bound other = new Bound(Reach.OTHER, 0);
         return switch (kind) {
             case "UNBOUNDED_PRECEDING", "UNBOUNDED_FOLLOWING" -> new Bound(Reach.UNBOUNDED, 0);
-            case "CURRENT_ROW_RANGE", "CURRENT_ROW_GROUPS" -> new Bound(window.path("orders").isEmpty() ? Reach.UNBOUNDED : Reach.PEERS, 0);
+            case "CURRENT_ROW_RANGE", "CURRENT_ROW_GROUPS" -> new Bound(
+                    window.path("orders").isEmpty() ? Reach.UNBOUNDED : Reach.PEERS, 0);
             case "CURRENT_ROW_ROWS" -> new Bound(Reach.ROWS, 0);
             case "EXPR_PRECEDING_ROWS", "EXPR_FOLLOWING_ROWS" -> Trees.number(window.path(side + "_expr"))
                     .map(rows -> new Bound(Reach.ROWS, kind.contains("PRECEDING") ? -rows : rows))
@@ -75,7 +77,8 @@ final class WindowSyntax {
         for (JsonNode term : Trees.conjuncts(condition)) {
             List<String> sides =
                     switch (Trees.type(term)) {
-                        case "COMPARE_EQUAL", "COMPARE_LESSTHAN", "COMPARE_LESSTHANOREQUALTO" -> List.of("left", "right");
+                        case "COMPARE_EQUAL", "COMPARE_LESSTHAN", "COMPARE_LESSTHANOREQUALTO" -> List.of(
+                                "left", "right");
                         case "COMPARE_GREATERTHAN", "COMPARE_GREATERTHANOREQUALTO" -> List.of("right", "left");
                         case "COMPARE_BETWEEN" -> List.of("input", "upper");
                         default -> List.of();

@@ -104,8 +104,10 @@ public final class Query {
     }
 
     /** What a sink makes of each partition of the result, in the order of the rows. The query must not {@linkplain #adapts adapt}. */
-public <R> List<Task<R>> partitions(Sink<R> sink) {
-return graph.orElseThrow(() -> new IllegalStateException("the partitions of an adaptive query are not known yet; use run")).into(sink);
+    public <R> List<Task<R>> partitions(Sink<R> sink) {
+        return graph.orElseThrow(() ->
+                        new IllegalStateException("the partitions of an adaptive query are not known yet; use run"))
+                .into(sink);
     }
 
     List<SourceUse> sources() {

@@ -28,7 +28,10 @@ public record StageSizes(long bytes, long rowsOfLargestWriter, List<List<Run>> b
             }
             buckets.add(merged(each, (double) rowsOf(each) > LARGE_BUCKET * (double) mean ? mean / 4 : Long.MAX_VALUE));
         }
-        return new StageSizes(tasks.stream().mapToLong(TaskMetrics::bytes).sum(), tasks.stream().mapToLong(TaskMetrics::rowsWritten).max().orElseThrow(), List.copyOf(buckets));
+        return new StageSizes(
+                tasks.stream().mapToLong(TaskMetrics::bytes).sum(),
+                tasks.stream().mapToLong(TaskMetrics::rowsWritten).max().orElseThrow(),
+                List.copyOf(buckets));
     }
 
     /** Merges neighbouring runs as long as they have at most so many rows together. */
@@ -51,9 +54,11 @@ public record StageSizes(long bytes, long rowsOfLargestWriter, List<List<Run>> b
         return rowsOf(buckets.get(bucket));
     }
 
-    public long rowsOfLargestBucket() { return buckets.stream().mapToLong(StageSizes::rowsOf).max().orElseThrow(); }
+    public long rowsOfLargestBucket() {
+        return buckets.stream().mapToLong(StageSizes::rowsOf).max().orElseThrow();
+    }
 
-public int writers() {
+    public int writers() {
         List<Run> runs = buckets.get(0);
         return runs.get(runs.size() - 1).endWriter();
     }

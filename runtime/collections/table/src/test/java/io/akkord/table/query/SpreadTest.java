@@ -46,7 +46,8 @@ class SpreadTest {
     private static void check(String sql) throws Exception {
         String plan = oracle.compare(sql, LAYOUT, sql.contains("-- in order"));
         long mostReadWhole = found("is all of (sales|stage \\d+)", plan)
-                .filter(input -> stages(plan).noneMatch(stage -> stage.startsWith(input + ":") && stage.contains("USING SAMPLE reservoir")))
+                .filter(input -> stages(plan)
+                        .noneMatch(stage -> stage.startsWith(input + ":") && stage.contains("USING SAMPLE reservoir")))
                 .mapToLong(input -> input.equals("sales") ? ROWS : rowsOf(input, plan))
                 .max()
                 .orElse(0);
@@ -64,7 +65,10 @@ class SpreadTest {
     }
 
     private static long rowsOf(String stage, String plan) {
-        return Long.parseLong(found(stage + ": .*? about ([\\d,]+) row", plan).findFirst().orElseThrow().replace(",", ""));
+        return Long.parseLong(found(stage + ": .*? about ([\\d,]+) row", plan)
+                .findFirst()
+                .orElseThrow()
+                .replace(",", ""));
     }
 
     private static Stream<String> found(String pattern, String plan) {
@@ -72,19 +76,22 @@ class SpreadTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "select count(distinct k), count(distinct s), median(d) from sales",
-        "select g, k, sum(d) from sales group by rollup (g, k)",
-        "select sum(d) over (), lag(k) over (order by id), rank() over (order by k) from sales",
-        "select count(*) from (from sales using sample 10 percent (reservoir, 1))",
-        "select a.id, a.id in (select k from sales) from sales a asof join sales b on a.id > b.id"
-    })
+    @ValueSource(
+            strings = {
+                "select count(distinct k), count(distinct s), median(d) from sales",
+                "select g, k, sum(d) from sales group by rollup (g, k)",
+                "select sum(d) over (), lag(k) over (order by id), rank() over (order by k) from sales",
+                "select count(*) from (from sales using sample 10 percent (reservoir, 1))",
+                "select a.id, a.id in (select k from sales) from sales a asof join sales b on a.id > b.id"
+            })
     void aSmallTableNeedsAtMostTwoStages(String sql) throws Exception {
         assertThat(oracle.compare(sql, Layout.BROADCASTS, false)).doesNotContain("stage 3");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"10 percent (bernoulli, %d)", "reservoir(20 rows) repeatable (%d)", "30 percent (reservoir, %d)"})
+    @ValueSource(
+            strings = {"10 percent (bernoulli, %d)", "reservoir(20 rows) repeatable (%d)", "30 percent (reservoir, %d)"
+            })
     void aSampleDependsOnItsSeedAlone(String clause) throws Exception {
         String sql = "select id from sales using sample " + clause;
         assertThat(rows(sql.formatted(1))).isEqualTo(rows(sql.formatted(1))).isNotEqualTo(rows(sql.formatted(2)));

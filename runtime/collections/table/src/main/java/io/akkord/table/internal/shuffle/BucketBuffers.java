@@ -27,7 +27,7 @@ final class BucketBuffers implements Closeable {
     private final Bytes[] buffers;
     private final List<List<Range>> spilled;
     private final long[] rows;
-private final long[] bytesBeforeSpill;
+    private final long[] bytesBeforeSpill;
     private final int blockBytes;
     private final RandomAccessFile spill;
     private long spilledBytes;
@@ -36,7 +36,7 @@ private final long[] bytesBeforeSpill;
         this.buffers = Stream.generate(Bytes::new).limit(count).toArray(Bytes[]::new);
         this.spilled = Stream.<List<Range>>generate(ArrayList::new).limit(count).toList();
         this.rows = new long[count];
-this.bytesBeforeSpill = new long[count];
+        this.bytesBeforeSpill = new long[count];
         this.blockBytes = Math.min(MOST_BLOCK_BYTES, BUFFERED_BYTES / count);
         this.spill = new RandomAccessFile(spillFile.toFile(), "rw");
     }
@@ -59,7 +59,7 @@ this.bytesBeforeSpill = new long[count];
         spilled.get(bucket).add(new Range(spilledBytes, block.limit()));
         spilledBytes += block.limit();
         bytesBeforeSpill[bucket] += buffers[bucket].size();
-buffers[bucket].clear();
+        buffers[bucket].clear();
         if (buffers[bucket].array().length > 2 * blockBytes) {
             buffers[bucket] = new Bytes();
         }
@@ -71,7 +71,8 @@ buffers[bucket].clear();
         byte[] header = Arrays.copyOf(block.array(), block.limit());
         List<Blob> blobs = Blob.writeAll(buffers.length, (bucket, out) -> write(bucket, header, out));
         return IntStream.range(0, rows.length)
-                .mapToObj(bucket -> new BucketRows(blobs.get(bucket), rows[bucket], bytesBeforeSpill[bucket] + buffers[bucket].size()))
+                .mapToObj(bucket -> new BucketRows(
+                        blobs.get(bucket), rows[bucket], bytesBeforeSpill[bucket] + buffers[bucket].size()))
                 .toList();
     }
 

@@ -56,13 +56,14 @@ public record Aggregate(
     private static final Set<String> ADDING = Set.of("sum", "avg", "mean");
 
     /** Returns a call without DISTINCT and ORDER BY. */
-    static Aggregate of(String function, List<Expression> arguments, Expression filter, Field result) {
+    public static Aggregate of(String function, List<Expression> arguments, Expression filter, Field result) {
         return new Aggregate(
                 function, arguments, filter, false, false, written(function, "", arguments, filter), result);
     }
 
     /** @param quantifier {@code "DISTINCT "} or nothing */
-    static Expression written(String function, String quantifier, List<Expression> arguments, Expression filter) {
+    public static Expression written(
+            String function, String quantifier, List<Expression> arguments, Expression filter) {
         String call = function + "(" + quantifier + Sql.list(arguments, Expression::sql) + ")";
         return Expression.around(
                 filter.equals(Expression.TRUE) ? call : call + " FILTER (" + filter.sql() + ")",
@@ -101,7 +102,8 @@ public record Aggregate(
     private boolean hasMerge() {
         return switch (family()) {
             case QUANTILE, OTHER -> false;
-            case POSITIONAL, ARG_EXTREME, IDEMPOTENT, SKETCH -> isIdempotent() || (!call.isVolatile() && hasConstantOption());
+            case POSITIONAL, ARG_EXTREME, IDEMPOTENT, SKETCH -> isIdempotent()
+                    || (!call.isVolatile() && hasConstantOption());
             default -> true;
         };
     }
@@ -109,10 +111,11 @@ public record Aggregate(
     /** Whether an argument such as the length of the resulting list is the same for all rows. */
     private boolean hasConstantOption() {
         int values = family() == Family.ARG_EXTREME ? 2 : 1;
-        return arguments.stream().skip(values).allMatch(option -> option.fields().isEmpty());
+        return arguments.stream().skip(values).allMatch(option -> option.fields()
+                .isEmpty());
     }
 
-    boolean dependsOnOrder() {
+    public boolean dependsOnOrder() {
         return switch (family()) {
             case QUANTILE -> false;
             case POSITIONAL, ARG_EXTREME, SKETCH, OTHER -> true;

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /** Plans groupings. Wherever it can be, each partition is reduced before its rows travel, so a key with most rows costs no more than another. */
 public final class Aggregations {
     /** With fewer groups than this, too few tasks would have work if each group went to one. */
-    static final int MANY_GROUPS = 100;
+    public static final int MANY_GROUPS = 100;
 
     /** From so many rows of a group in each partition on, reducing them is worth a second exchange. */
     private static final int MANY_ROWS = 10;
@@ -28,7 +28,9 @@ public final class Aggregations {
      */
     public Fragment aggregate(Fragment input, Grouping grouping, List<Aggregate> calls) {
         Fragment groups = grouped(input, grouping, calls);
-        return calls.stream().anyMatch(call -> call.dependsOnOrder() || call.rounds(() -> stages.types(input, call.arguments())))
+        return calls.stream()
+                        .anyMatch(call ->
+                                call.dependsOnOrder() || call.rounds(() -> stages.types(input, call.arguments())))
                 ? groups.byPartition(Determinism.NONE)
                 : groups;
     }
@@ -44,7 +46,8 @@ public final class Aggregations {
             return inParts(input, grouping, calls);
         }
         Fragment needed = narrowed(input, grouping, calls);
-        Fragment fewer = calls.stream().allMatch(Aggregate::ignoresDuplicates) && !needed.fields().isEmpty()
+        Fragment fewer = calls.stream().allMatch(Aggregate::ignoresDuplicates)
+                        && !needed.fields().isEmpty()
                 ? reduce(needed, Grouping.by(needed.fields()), Map.of())
                 : needed;
         Fragment travelling = haveParts ? needed.expecting(rowsOfParts(input, Expression.of(grouping.keys()))) : fewer;
@@ -54,21 +57,26 @@ public final class Aggregations {
                 && gainsByBranches(travelling, grouping, calls)) {
             return new BranchedAggregation(stages, needed, grouping).aggregate(calls);
         }
-        return haveParts ? inParts(input, grouping, calls) : whole(stages.colocate(fewer, grouping.common()), grouping, calls);
+        return haveParts
+                ? inParts(input, grouping, calls)
+                : whole(stages.colocate(fewer, grouping.common()), grouping, calls);
     }
 
     /** Not if the groups are many and small, or if calls without parts make all columns travel anyway. */
     private static boolean gainsByBranches(Fragment rows, Grouping grouping, List<Aggregate> calls) {
-        List<Aggregate> undivided = calls.stream().filter(Aggregate::needsAllRows).toList();
+        List<Aggregate> undivided =
+                calls.stream().filter(Aggregate::needsAllRows).toList();
         double groups = rows.distinct(grouping.common());
         return (groups < MANY_GROUPS || groups * rows.partitions() * MANY_ROWS <= rows.rows())
-                && (undivided.isEmpty() || !narrowed(rows, grouping, undivided).fields().containsAll(rows.fields()));
+                && (undivided.isEmpty()
+                        || !narrowed(rows, grouping, undivided).fields().containsAll(rows.fields()));
     }
 
     /** Keeps the keys and the fields that the calls read. */
     static Fragment narrowed(Fragment input, Grouping grouping, List<Aggregate> calls) {
-        return input.keep(Expression.fieldsOf(
-                Stream.concat(Expression.of(grouping.keys()).stream(), calls.stream().map(Aggregate::call)).toList()));
+        return input.keep(Expression.fieldsOf(Stream.concat(
+                        Expression.of(grouping.keys()).stream(), calls.stream().map(Aggregate::call))
+                .toList()));
     }
 
     static Map<Field, Expression> unsplit(List<Aggregate> calls) {
@@ -91,7 +99,9 @@ public final class Aggregations {
     /** Groups each partition by itself, where a group may occur in all of them. */
     Fragment reduce(Fragment input, Grouping grouping, Map<Field, Expression> calls) {
         return group(input, grouping, calls)
-                .expecting(grouping.sets().stream().mapToDouble(set -> rowsOfParts(input, Expression.of(set))).sum());
+                .expecting(grouping.sets().stream()
+                        .mapToDouble(set -> rowsOfParts(input, Expression.of(set)))
+                        .sum());
     }
 
     Fragment group(Fragment input, Grouping grouping, Map<Field, Expression> calls) {
@@ -101,7 +111,11 @@ public final class Aggregations {
         }
         Fragment groups = input.select(values, grouping.sql())
                 .expecting(grouping.groups(input))
-                .guaranteeing(Guarantees.atMost(grouping.sets().stream().mapToDouble(set -> set.isEmpty() ? input.partitions() : input.guarantees().mostRows()).sum()))
+                .guaranteeing(Guarantees.atMost(grouping.sets().stream()
+                        .mapToDouble(set -> set.isEmpty()
+                                ? input.partitions()
+                                : input.guarantees().mostRows())
+                        .sum()))
                 .byPartition(Determinism.SAME_ROWS);
         return grouping.sets().size() == 1 && !grouping.keys().isEmpty()
                 ? groups

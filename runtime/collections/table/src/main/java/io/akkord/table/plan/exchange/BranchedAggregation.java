@@ -57,9 +57,13 @@ final class BranchedAggregation {
     Fragment aggregate(List<Aggregate> calls) {
         calls.stream().filter(Aggregate::isGrouping).forEach(call -> setKeys.put(call.result(), call.call()));
         if (grouping.sets().size() > 1) {
-            setKeys.put(stages.fields().fresh("set"), Expression.text("GROUPING(" + Sql.list(grouping.keys(), Field::sql) + ")"));
+            setKeys.put(
+                    stages.fields().fresh("set"),
+                    Expression.text("GROUPING(" + Sql.list(grouping.keys(), Field::sql) + ")"));
         }
-        List<Aggregate> ordinary = calls.stream().filter(call -> call.hasParts() && !call.isGrouping()).toList();
+        List<Aggregate> ordinary = calls.stream()
+                .filter(call -> call.hasParts() && !call.isGrouping())
+                .toList();
         if (calls.stream().allMatch(Aggregate::hasParts)) {
             Partials partials = new Partials(stages, input);
             Map<Field, Expression> merges = partials.merges(ordinary);
@@ -75,7 +79,9 @@ final class BranchedAggregation {
         calls.stream()
                 .filter(Aggregate::hasPartsByValue)
                 .collect(Collectors.groupingBy(
-                        call -> List.of(call.arguments().get(0), call.filter()), LinkedHashMap::new, Collectors.toList()))
+                        call -> List.of(call.arguments().get(0), call.filter()),
+                        LinkedHashMap::new,
+                        Collectors.toList()))
                 .values()
                 .forEach(same -> addDistinct(shared, same));
         List<Aggregate> others = calls.stream().filter(Aggregate::needsAllRows).toList();
@@ -86,7 +92,9 @@ final class BranchedAggregation {
     }
 
     private List<Field> keysAnd(Collection<Field> more) {
-        return Stream.of(grouping.keys(), setKeys.keySet(), more).<Field>flatMap(Collection::stream).toList();
+        return Stream.of(grouping.keys(), setKeys.keySet(), more)
+                .<Field>flatMap(Collection::stream)
+                .toList();
     }
 
     private Grouping byKeys() {
@@ -115,8 +123,10 @@ final class BranchedAggregation {
         values.forEach((result, value) -> {
             Field done = stages.fields().fresh(result.label());
             received.put(done, value);
-            results.put(result, Expression.text("(coalesce(list(%1$s) FILTER (%2$s > 0), list(%1$s) FILTER (%2$s = 0)))[1]"
-                    .formatted(done.sql(), count.sql())));
+            results.put(
+                    result,
+                    Expression.text("(coalesce(list(%1$s) FILTER (%2$s > 0), list(%1$s) FILTER (%2$s = 0)))[1]"
+                            .formatted(done.sql(), count.sql())));
         });
         branches.add(new Branch(sent, rows -> aggregations.group(rows, byKeys(), received)));
     }
@@ -127,14 +137,17 @@ final class BranchedAggregation {
         Field value = stages.fields().of(argument);
         Partials partials = new Partials(stages, input.extend(Map.of(value, argument)));
         results.putAll(partials.merges(calls.stream()
-                .map(call -> Aggregate.of(call.function(), List.of(Expression.of(value)), Expression.TRUE, call.result()))
+                .map(call ->
+                        Aggregate.of(call.function(), List.of(Expression.of(value)), Expression.TRUE, call.result()))
                 .toList()));
         distinctValues.add(value);
         Fragment values = shared.where(calls.get(0).filter(), 1).extend(Map.of(value, argument));
         branches.add(new Branch(
                 reduce(values, grouping.and(value), Map.of()),
                 rows -> aggregations.group(
-                        aggregations.group(rows, Grouping.by(keysAnd(List.of(value))), Map.of()), byKeys(), partials.parts())));
+                        aggregations.group(rows, Grouping.by(keysAnd(List.of(value))), Map.of()),
+                        byKeys(),
+                        partials.parts())));
     }
 
     private Fragment exchange(String shared) {
@@ -147,13 +160,16 @@ final class BranchedAggregation {
         Fragment met = stages.colocate(
                 sent.reading("(" + Sql.with(List.of(entry), sent.sql()) + ")"), Expression.of(keysAnd(distinctValues)));
         Fragment received = Fragment.stacking(IntStream.range(0, branches.size())
-                .mapToObj(i -> branches.get(i).received().apply(met.where(Expression.text(number.sql() + " = " + i), 1)))
+                .mapToObj(
+                        i -> branches.get(i).received().apply(met.where(Expression.text(number.sql() + " = " + i), 1)))
                 .toList());
         return received.spread(distinctValues.isEmpty() ? met.spread() : received.spread())
                 .expecting(Math.min(met.rows(), grouping.groups(input) * branches.size() * met.partitions()));
     }
 
     private Fragment finish(Fragment parts, Map<Field, Expression> merges) {
-        return aggregations.group(stages.colocate(parts, byKeys().common()), byKeys(), merges).expecting(grouping.groups(input));
+        return aggregations
+                .group(stages.colocate(parts, byKeys().common()), byKeys(), merges)
+                .expecting(grouping.groups(input));
     }
 }

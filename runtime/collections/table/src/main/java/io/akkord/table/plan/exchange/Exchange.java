@@ -54,11 +54,14 @@ record Exchange(Stages stages, StoredTable table, List<Field> fields, List<Expre
     }
 
     /** The rows by their buckets or by their writers, whichever gives the largest task less. */
-Fragment inSmallerPieces() {
-return sizes().filter(real -> real.rowsOfLargestBucket() < real.rowsOfLargestWriter()).isPresent() ? readBy(buckets) : undone();
-}
+    Fragment inSmallerPieces() {
+        return sizes().filter(real -> real.rowsOfLargestBucket() < real.rowsOfLargestWriter())
+                        .isPresent()
+                ? readBy(buckets)
+                : undone();
+    }
 
-Fragment read(List<Slice> slices) {
+    Fragment read(List<Slice> slices) {
         return stages.readBuckets(table, fields, buckets)
                 .withInputs(input -> input.inSlices(slices))
                 .spread(Partitioning.over(slices.size()));

@@ -20,12 +20,12 @@ public final class Fields {
         return fresh(label, Double.MAX_VALUE);
     }
 
-    Field fresh(String label, double distinct) {
+    public Field fresh(String label, double distinct) {
         return new Field(label, ++made, distinct, USUAL_BYTES);
     }
 
     /** One for the value of an expression. */
-    Field of(Expression value) {
+    public Field of(Expression value) {
         int bytes = value.fields().stream().mapToInt(Field::bytes).max().orElse(USUAL_BYTES);
         return new Field(value.asField().map(Field::label).orElse("value"), ++made, value.distinct(), bytes);
     }
@@ -39,7 +39,7 @@ public final class Fields {
                 all.get(0).bytes());
     }
 
-    Field of(TableFacts table, int index) {
+    public Field of(TableFacts table, int index) {
         Column column = table.columns().get(index);
         TableFacts.Statistics known = table.statistics().isEmpty()
                 ? new TableFacts.Statistics(table.rows(), column.type().equals("VARCHAR") ? TEXT_BYTES : USUAL_BYTES)

@@ -101,7 +101,7 @@ public record Fragment(
     }
 
     /** The same with a clause such as ORDER BY. */
-    Fragment followedBy(String clause) {
+    public Fragment followedBy(String clause) {
         return reading("(FROM " + from + "\n" + clause + ")");
     }
 
@@ -110,7 +110,7 @@ public record Fragment(
      *
      * @param clause such as GROUP BY, or nothing
      */
-    Fragment select(Map<Field, Expression> values, String clause) {
+    public Fragment select(Map<Field, Expression> values, String clause) {
         Partitioning known = spread;
         List<String> items = new ArrayList<>();
         for (Map.Entry<Field, Expression> value : values.entrySet()) {
@@ -128,20 +128,27 @@ public record Fragment(
     }
 
     /** The same with further fields. */
-    Fragment extend(Map<Field, Expression> more) {
+    public Fragment extend(Map<Field, Expression> more) {
         return select(followed(fields, more), "");
     }
 
     /** Adds the fields of another fragment, of which each task has one row. That keeps the order. */
-    Fragment beside(Fragment oneRow) {
-        return combining(List.of(this, oneRow), Join.CROSS.sql(from, oneRow.from), spread).expecting(rows).guaranteeing(guarantees.withoutPaths());
+    public Fragment beside(Fragment oneRow) {
+        return combining(List.of(this, oneRow), Join.CROSS.sql(from, oneRow.from), spread)
+                .expecting(rows)
+                .guaranteeing(guarantees.withoutPaths());
     }
 
     /** In each task, the rows of several fragments with the same number of partitions. A field that one lacks is NULL there. */
-    static Fragment stacking(List<Fragment> parts) {
-        String from = parts.stream().map(Fragment::sql).collect(Collectors.joining(")\nUNION ALL BY NAME (", "((", "))"));
+    public static Fragment stacking(List<Fragment> parts) {
+        String from =
+                parts.stream().map(Fragment::sql).collect(Collectors.joining(")\nUNION ALL BY NAME (", "((", "))"));
         Fragment all = combining(parts, from, parts.get(0).spread.unknown());
-        return all.keep(all.fields.stream().distinct().toList()).guaranteeing(Guarantees.atMost(parts.stream().mapToDouble(part -> part.guarantees.mostRows()).sum())).byPartition(Determinism.SAME_ORDER);
+        return all.keep(all.fields.stream().distinct().toList())
+                .guaranteeing(Guarantees.atMost(parts.stream()
+                        .mapToDouble(part -> part.guarantees.mostRows())
+                        .sum()))
+                .byPartition(Determinism.SAME_ORDER);
     }
 
     /** Fields as they are, and then others. */
@@ -152,7 +159,7 @@ public record Fragment(
         return all;
     }
 
-    Fragment guaranteeing(Guarantees other) {
+    public Fragment guaranteeing(Guarantees other) {
         return new Fragment(from, fields, inputs, spread, rows, rereadBytes, determinism, other);
     }
 
@@ -174,22 +181,22 @@ public record Fragment(
         return new Fragment(other, fields, inputs, spread, rows, rereadBytes, determinism, guarantees.withoutPaths());
     }
 
-    Fragment spread(Partitioning other) {
+    public Fragment spread(Partitioning other) {
         return new Fragment(from, fields, inputs, other, rows, rereadBytes, determinism, guarantees);
     }
 
-    Fragment expecting(double count) {
+    public Fragment expecting(double count) {
         return new Fragment(from, fields, inputs, spread, Math.max(1, count), rereadBytes, determinism, guarantees);
     }
 
     /** After an operator that sees a whole partition, and so gives other rows on all partitions together. */
-    Fragment byPartition(Determinism atMost) {
+    public Fragment byPartition(Determinism atMost) {
         return new Fragment(
                 from, fields, inputs, spread, rows, NOT_REREAD, determinism.atMost(atMost), guarantees.withoutPaths());
     }
 
     /** The same for one whose rows depend on the order of those that it is given. */
-    Fragment byOrder() {
+    public Fragment byOrder() {
         return byPartition(determinism.byOrder());
     }
 
@@ -203,7 +210,7 @@ public record Fragment(
     }
 
     /** All rows in each of so many tasks, which read the inputs whole. */
-    Fragment rereadBy(int tasks) {
+    public Fragment rereadBy(int tasks) {
         return withInputs(input -> input.wholeFor(tasks)).spread(Partitioning.over(tasks));
     }
 
@@ -213,7 +220,7 @@ public record Fragment(
     }
 
     /** Several in one stage, with the fields and rows of all. */
-    static Fragment combining(List<Fragment> parts, String from, Partitioning spread) {
+    public static Fragment combining(List<Fragment> parts, String from, Partitioning spread) {
         return new Fragment(
                 from,
                 parts.stream().flatMap(part -> part.fields.stream()).toList(),

@@ -32,17 +32,21 @@ public record Grouping(List<Field> keys, List<List<Field>> sets) {
 
     /** The same with a further key in each set. */
     Grouping and(Field key) {
-        UnaryOperator<List<Field>> extended = some -> Stream.concat(some.stream(), Stream.of(key)).toList();
+        UnaryOperator<List<Field>> extended =
+                some -> Stream.concat(some.stream(), Stream.of(key)).toList();
         return new Grouping(extended.apply(keys), sets.stream().map(extended).toList());
     }
 
     /** Whether GROUPING of all keys tells the sets apart. */
     boolean identifiesSets() {
-        return keys.size() < Long.SIZE && sets.stream().map(Set::copyOf).distinct().count() == sets.size();
+        return keys.size() < Long.SIZE
+                && sets.stream().map(Set::copyOf).distinct().count() == sets.size();
     }
 
     /** How many groups are expected. */
     double groups(Fragment input) {
-        return sets.stream().mapToDouble(set -> input.distinct(Expression.of(set))).sum();
+        return sets.stream()
+                .mapToDouble(set -> input.distinct(Expression.of(set)))
+                .sum();
     }
 }

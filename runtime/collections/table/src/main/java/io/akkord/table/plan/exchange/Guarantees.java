@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  * @param pathFields fields from the paths of files, such that leaving out a file removes only rows with its values
  */
 public record Guarantees(double mostRows, List<Field> pathFields) {
-    static final Guarantees NONE = atMost(Double.POSITIVE_INFINITY);
+    public static final Guarantees NONE = atMost(Double.POSITIVE_INFINITY);
 
     static Guarantees atMost(double rows) {
         return new Guarantees(Math.max(1, rows), List.of());

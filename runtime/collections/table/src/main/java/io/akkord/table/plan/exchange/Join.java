@@ -42,7 +42,7 @@ public record Join(Kind kind, boolean isAsOf, Expression condition, List<Key> ke
         return on(Kind.SEMI, keys);
     }
 
-    static Join on(Kind kind, List<Key> keys) {
+    public static Join on(Kind kind, List<Key> keys) {
         String condition = keys.stream().map(Key::sql).collect(Collectors.joining(" AND "));
         return new Join(kind, false, Expression.around(condition, List.of()), keys, 0);
     }
@@ -51,12 +51,12 @@ public record Join(Kind kind, boolean isAsOf, Expression condition, List<Key> ke
         return keys.stream().map(Key::left).toList();
     }
 
-    List<Expression> rightKeys() {
+    public List<Expression> rightKeys() {
         return keys.stream().map(Key::right).toList();
     }
 
     /** Whether each task may have all right rows: none of them is in the result for lack of a match. */
-    boolean mayBroadcastRight() {
+    public boolean mayBroadcastRight() {
         return kind != Kind.RIGHT && kind != Kind.FULL;
     }
 
@@ -64,7 +64,7 @@ public record Join(Kind kind, boolean isAsOf, Expression condition, List<Key> ke
         return !isAsOf && (kind == Kind.INNER || kind == Kind.RIGHT);
     }
 
-    boolean givesRightColumns() {
+    public boolean givesRightColumns() {
         return kind != Kind.SEMI && kind != Kind.ANTI && kind != Kind.MARK;
     }
 
@@ -74,7 +74,7 @@ public record Join(Kind kind, boolean isAsOf, Expression condition, List<Key> ke
         return needsAll ? List.of() : keys;
     }
 
-    String sql(String left, String right) {
+    public String sql(String left, String right) {
         if (isAsOf && !mayBroadcastRight()) {
             return outerAsOf(left, right);
         }
@@ -97,7 +97,7 @@ public record Join(Kind kind, boolean isAsOf, Expression condition, List<Key> ke
     }
 
     /** How many rows are expected, if the fewer keys of one side are all among those of the other. */
-    double rows(Fragment left, Fragment right) {
+    public double rows(Fragment left, Fragment right) {
         double leftKeys = left.distinct(leftKeys());
         double rightKeys = right.distinct(rightKeys());
         double pairs =

@@ -21,7 +21,7 @@ public final class Joins {
     private static final double HASH_TABLE = 1;
     private static final double PROBING = 0.5;
     private static final double EXCHANGING = 6;
-private static final double MOST_BROADCAST_PARTITIONS = 4;
+    private static final double MOST_BROADCAST_PARTITIONS = 4;
 
     /** Which sides a way of joining relies on to be small. */
     private enum Small {
@@ -203,12 +203,15 @@ private static final double MOST_BROADCAST_PARTITIONS = 4;
     }
 
     /** A side may exceed the size of a partition if earlier joins have made each partition of the other side larger still. */
-private boolean isSmall(Fragment sent, Fragment staying) {
-return stages.fitsOneTask(sent.bytes()) || (stages.isAdaptive() && stages.fitsOneTask(sent.bytes() / MOST_BROADCAST_PARTITIONS)
-&& staying.partitions() > MOST_BROADCAST_PARTITIONS && 2 * sent.bytes() < staying.bytes() / staying.partitions());
-}
+    private boolean isSmall(Fragment sent, Fragment staying) {
+        return stages.fitsOneTask(sent.bytes())
+                || (stages.isAdaptive()
+                        && stages.fitsOneTask(sent.bytes() / MOST_BROADCAST_PARTITIONS)
+                        && staying.partitions() > MOST_BROADCAST_PARTITIONS
+                        && 2 * sent.bytes() < staying.bytes() / staying.partitions());
+    }
 
-/** Sending the larger side leaves the work to the few tasks of the smaller one: that counts as if each of its own did it all. */
+    /** Sending the larger side leaves the work to the few tasks of the smaller one: that counts as if each of its own did it all. */
     private static double broadcastCost(Fragment sent, Fragment staying) {
         int tasks = Math.max(staying.partitions(), sent.bytes() > staying.bytes() ? sent.partitions() : 1);
         return Math.min(rereadCost(sent, tasks), storeCost(sent, tasks)) + (tasks - 1) * sent.bytes() * HASH_TABLE;

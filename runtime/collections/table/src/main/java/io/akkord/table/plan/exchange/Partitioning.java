@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * @param keys by whose hash, in this order; each as the texts of all expressions that have its value. Empty if by nothing known
  */
 public record Partitioning(int partitions, List<Set<String>> keys) {
-    static Partitioning over(int partitions) {
+    public static Partitioning over(int partitions) {
         return new Partitioning(partitions, List.of());
     }
 
@@ -24,7 +24,7 @@ public record Partitioning(int partitions, List<Set<String>> keys) {
     }
 
     /** Whether rows in which these are equal lie in one partition. */
-    boolean keepsTogether(List<Expression> equal) {
+    public boolean keepsTogether(List<Expression> equal) {
         return partitions == 1 || placesIn(equal).isPresent();
     }
 

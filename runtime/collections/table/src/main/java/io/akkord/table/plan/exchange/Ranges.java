@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 
 /** Divides rows into ranges of an order, with bounds from a sample. Rows with equal keys fall into the same range. */
-final class Ranges {
+public final class Ranges {
     /** @param rows {@linkplain Summaries#repeatable repeatable} ones */
-    record Side(Fragment rows, List<SortKey> order) {}
+    public record Side(Fragment rows, List<SortKey> order) {}
 
     private static final int SAMPLED_ROWS = 500;
 
@@ -23,7 +23,7 @@ final class Ranges {
     private final StoredTable storedBounds;
 
     /** @param sides with keys of the same types */
-    Ranges(Stages stages, List<Side> sides, int count) {
+    public Ranges(Stages stages, List<Side> sides, int count) {
         this.stages = stages;
         this.count = count;
         Fragment list = bounds(sides);
@@ -33,24 +33,24 @@ final class Ranges {
     }
 
     /** Returns how many tasks the rows should be divided among; 1 if they are few, or in one task already. */
-    static int count(Stages stages, Fragment rows) {
+    public static int count(Stages stages, Fragment rows) {
         return rows.partitions() == 1 ? 1 : stages.readersFor(List.of(rows));
     }
 
     /** Checks an estimate by which one task would get all rows. That needs no further stage, as they would be stored anyway. */
-    static Fragment measuredIfFew(Stages stages, Fragment rows) {
+    public static Fragment measuredIfFew(Stages stages, Fragment rows) {
         return rows.partitions() > 1 && count(stages, rows) == 1 ? stages.measured(rows) : rows;
     }
 
     /** The same for rows that would be read twice if they are many, and that may have to be stored for that too. */
-    static Fragment measuredIfStored(Stages stages, Fragment rows) {
+    public static Fragment measuredIfStored(Stages stages, Fragment rows) {
         return rows.partitions() > 1 && !Summaries.isRepeatable(rows)
                 ? stages.measured(rows)
                 : measuredIfFew(stages, rows);
     }
 
     /** Sends each range to a task of its own. */
-    static Fragment exchange(Stages stages, Fragment input, List<SortKey> order, int count) {
+    public static Fragment exchange(Stages stages, Fragment input, List<SortKey> order, int count) {
         if (count == 1) {
             return stages.gather(input);
         }
@@ -58,13 +58,13 @@ final class Ranges {
         return new Ranges(stages, List.of(side), count).exchange(side);
     }
 
-    Fragment exchange(Side side) {
+    public Fragment exchange(Side side) {
         Field range = stages.fields().fresh("range");
         return stages.exchange(numbered(side, range).keep(side.rows().fields()), range.sql(), count);
     }
 
     /** Adds a field with the number of each row's range. */
-    Fragment numbered(Side side, Field range) {
+    public Fragment numbered(Side side, Field range) {
         Fragment rows = side.rows();
         Field key = stages.fields().fresh("key");
         Fragment both = rows.extend(Map.of(key, Expression.text(SortKey.asBytes(side.order()))))

@@ -37,8 +37,13 @@ public final class SetOperations {
 
     /** An operator for which equal rows must meet, such as {@code EXCEPT ALL}. */
     public Fragment compare(List<Fragment> sides, String operator) {
-        List<Fragment> met = areSingle(sides) ? sides : new Exchanges(stages).colocate(sides.stream().map(side -> new Exchanges.Side(side, Expression.of(side.fields()))).toList());
-int tasks = met.get(0).partitions();
+        List<Fragment> met = areSingle(sides)
+                ? sides
+                : new Exchanges(stages)
+                        .colocate(sides.stream()
+                                .map(side -> new Exchanges.Side(side, Expression.of(side.fields())))
+                                .toList());
+        int tasks = met.get(0).partitions();
         Fragment result = combine(met, selects -> "(" + String.join(")\n" + operator + " (", selects) + ")", tasks);
         return result.reordered().spread(Partitioning.byHash(tasks, Expression.of(result.fields())));
     }
@@ -56,7 +61,10 @@ int tasks = met.get(0).partitions();
                 .toList();
         String from = "(" + written.apply(sides.stream().map(Fragment::sql).toList()) + ")" + Fragment.alias(fields);
         return Fragment.combining(sides, from, Partitioning.over(tasks))
-                .keep(fields).guaranteeing(Guarantees.atMost(sides.stream().mapToDouble(side -> side.guarantees().mostRows()).sum()))
+                .keep(fields)
+                .guaranteeing(Guarantees.atMost(sides.stream()
+                        .mapToDouble(side -> side.guarantees().mostRows())
+                        .sum()))
                 .byPartition(Determinism.SAME_ORDER);
     }
 }

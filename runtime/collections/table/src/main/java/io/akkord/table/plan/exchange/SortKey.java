@@ -6,12 +6,12 @@ import java.util.List;
 
 /** One term of an ORDER BY. */
 public record SortKey(Expression value, boolean isDescending, boolean hasNullsFirst) {
-    static String clause(List<SortKey> order) {
+    public static String clause(List<SortKey> order) {
         return order.isEmpty() ? "" : "ORDER BY " + Sql.list(order, key -> key.value.sql() + " " + key.direction());
     }
 
     /** Bytes that compare as the rows do. */
-    static String asBytes(List<SortKey> order) {
+    public static String asBytes(List<SortKey> order) {
         return "create_sort_key(" + Sql.list(order, key -> key.value.sql() + ", " + Sql.text(key.direction())) + ")";
     }
 

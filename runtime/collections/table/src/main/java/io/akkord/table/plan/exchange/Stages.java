@@ -78,14 +78,14 @@ public final class Stages {
     }
 
     /** The same rows in the same partitions. If their size is in doubt, they are stored, and the plan continues once it is known. */
-    Fragment measured(Fragment fragment) {
+    public Fragment measured(Fragment fragment) {
         return mayBeTooLarge(fragment)
                 ? read(measured(store(fragment)), fragment.fields()).spread(fragment.spread())
                 : fragment;
     }
 
     /** The result of a stage with its real size. Rows that are much wider than expected count as several. */
-    StoredTable measured(StoredTable table) {
+    public StoredTable measured(StoredTable table) {
         TableFacts facts = table.facts();
         long width = Math.max(
                 1,
@@ -123,12 +123,12 @@ public final class Stages {
     }
 
     /** Whether one task should be given so much. */
-    boolean fitsOneTask(double bytes) {
+    public boolean fitsOneTask(double bytes) {
         return bytes <= (double) partitionBytes;
     }
 
     /** Among how many tasks the rows of fragments should be exchanged. */
-    int readersFor(List<Fragment> fragments) {
+    public int readersFor(List<Fragment> fragments) {
         double bytes = fragments.stream().mapToDouble(Fragment::bytes).sum();
         int wanted = (int) Math.ceil(bytes * 2 / (double) partitionBytes);
         int writers = fragments.stream().mapToInt(Fragment::partitions).max().orElseThrow();
@@ -160,7 +160,7 @@ public final class Stages {
     }
 
     /** The same rows in the same partitions, computed once however often they are read. */
-    Fragment cut(Fragment fragment) {
+    public Fragment cut(Fragment fragment) {
         return read(store(fragment), fragment.fields());
     }
 
@@ -175,7 +175,7 @@ public final class Stages {
     }
 
     /** Rows with equal keys in one task each; without keys, all in one. */
-    Fragment colocate(Fragment fragment, List<Expression> keys) {
+    public Fragment colocate(Fragment fragment, List<Expression> keys) {
         if (fragment.spread().keepsTogether(keys)) {
             return fragment;
         }
@@ -194,7 +194,7 @@ public final class Stages {
     }
 
     /** Each row in the task whose number an expression gives. */
-    Fragment exchange(Fragment fragment, String reader, int readers) {
+    public Fragment exchange(Fragment fragment, String reader, int readers) {
         return readBuckets(writeBuckets(fragment, reader, readers), fragment.fields(), readers);
     }
 
@@ -248,7 +248,7 @@ public final class Stages {
         return add(fragment, "SELECT " + items + "\nFROM " + fragment.from(), columns, 0);
     }
 
-    List<String> types(Fragment fragment, List<Expression> expressions) {
+    public List<String> types(Fragment fragment, List<Expression> expressions) {
         List<String> tables = fragment.inputs().stream()
                 .map(input -> input.define(Sql.empty(input.origin().columns())))
                 .toList();

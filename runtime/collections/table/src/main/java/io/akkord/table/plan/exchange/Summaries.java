@@ -12,9 +12,9 @@ import java.util.TreeMap;
  * Gives each row aggregates of other partitions, such as the number of rows before its own partition. One stage reduces each
  * partition to a row, and one task collects those. The input is read twice, so it must be {@linkplain #repeatable repeatable}.
  */
-final class Summaries {
+public final class Summaries {
     /** The partitions that are aggregated, relative to that of the row. */
-    enum Extent {
+    public enum Extent {
         BEFORE("%s < %s"),
         AFTER("%s > %s"),
         ALL("true");
@@ -27,21 +27,21 @@ final class Summaries {
     }
 
     /** The number of the task. It is that of the partition only until a union places other tasks before it. */
-    static final Expression TASK = Expression.text("CAST(getvariable('partition') AS BIGINT)");
+    public static final Expression TASK = Expression.text("CAST(getvariable('partition') AS BIGINT)");
 
     private final Stages stages;
     private final Fragment rows;
     private final Partials partials;
     private final Map<Extent, Map<Field, Expression>> wanted = new TreeMap<>();
 
-    Summaries(Stages stages, Fragment rows) {
+    public Summaries(Stages stages, Fragment rows) {
         this.stages = stages;
         this.rows = rows;
         this.partials = new Partials(stages, rows);
     }
 
     /** Returns the same rows such that several stages can read them, cheaply and with the same result. */
-    static Fragment repeatable(Stages stages, Fragment input) {
+    public static Fragment repeatable(Stages stages, Fragment input) {
         return isRepeatable(input) ? input : stages.cut(input);
     }
 
@@ -50,12 +50,12 @@ final class Summaries {
     }
 
     /** Asks for an aggregate that has parts, and returns the name of its field. */
-    String of(Extent extent, Aggregate call) {
+    public String of(Extent extent, Aggregate call) {
         return ask(extent, partials.merge(call));
     }
 
     /** Asks for the sum of a number that each partition computes. */
-    String total(Extent extent, String aggregate) {
+    public String total(Extent extent, String aggregate) {
         return ask(extent, Sql.cast("coalesce(sum(" + partials.part(Expression.text(aggregate)) + "), 0)", "BIGINT"));
     }
 
@@ -70,7 +70,7 @@ final class Summaries {
      *
      * @param target has the partitions of the input
      */
-    Fragment attachTo(Fragment target) {
+    public Fragment attachTo(Fragment target) {
         if (wanted.isEmpty()) {
             return target;
         }

@@ -51,7 +51,8 @@ public final class Scope {
 
     /** Returns the text of a whole query, in which no name is replaced. */
     public String query(JsonNode query) {
-        ObjectNode subquery = JsonNodeFactory.instance.objectNode()
+        ObjectNode subquery = JsonNodeFactory.instance
+                .objectNode()
                 .put("class", "SUBQUERY")
                 .put("type", "SUBQUERY")
                 .put("subquery_type", "SCALAR")

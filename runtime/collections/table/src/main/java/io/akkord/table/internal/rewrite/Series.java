@@ -1,6 +1,10 @@
-package io.akkord.table.plan.exchange;
+package io.akkord.table.internal.rewrite;
 
 import io.akkord.table.engine.Sql;
+import io.akkord.table.plan.exchange.Fragment;
+import io.akkord.table.plan.exchange.Partitioning;
+import io.akkord.table.plan.exchange.Stages;
+import io.akkord.table.plan.exchange.Summaries;
 import io.akkord.table.plan.syntax.Dialect;
 import io.akkord.table.plan.syntax.Expression;
 import io.akkord.table.plan.syntax.Field;
@@ -76,12 +80,13 @@ public record Series(long start, long step, long count, boolean isTimestamp) {
         long slice = (count - 1) / tasks + 1;
         Field first = stages.fields().fresh("first");
         Field offset = stages.fields().fresh("offset");
-        Fragment slices = stages.cut(
-                Fragment.constant(Expression.text("(SELECT " + Summaries.TASK.sql() + " * " + slice + ")"), List.of(first), tasks)
-                        .spread(Partitioning.over(tasks)));
+        Fragment slices = stages.cut(Fragment.constant(
+                        Expression.text("(SELECT " + Summaries.TASK.sql() + " * " + slice + ")"), List.of(first), tasks)
+                .spread(Partitioning.over(tasks)));
         Field index = stages.fields().fresh("index");
         // The optimizer may compute a value before it filters, and one beyond the end could overflow.
-        String number = "%s::BIGINT + least(%s, %s) * %s::BIGINT".formatted(Sql.text(start), index.sql(), count - 1, Sql.text(step));
+        String number = "%s::BIGINT + least(%s, %s) * %s::BIGINT"
+                .formatted(Sql.text(start), index.sql(), count - 1, Sql.text(step));
         Map<Field, Expression> values = new LinkedHashMap<>();
         values.put(fields.get(0), Expression.text(isTimestamp ? "make_timestamp(" + number + ")" : number));
         fields.stream().skip(1).forEach(ordinality -> values.put(ordinality, Expression.text(index.sql() + " + 1")));

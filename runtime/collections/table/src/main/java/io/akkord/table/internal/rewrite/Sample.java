@@ -1,6 +1,13 @@
-package io.akkord.table.plan.exchange;
+package io.akkord.table.internal.rewrite;
 
 import io.akkord.table.engine.Sql;
+import io.akkord.table.plan.exchange.Determinism;
+import io.akkord.table.plan.exchange.Fragment;
+import io.akkord.table.plan.exchange.Ranges;
+import io.akkord.table.plan.exchange.SortKey;
+import io.akkord.table.plan.exchange.Sorts;
+import io.akkord.table.plan.exchange.Stages;
+import io.akkord.table.plan.exchange.Summaries;
 import io.akkord.table.plan.syntax.Expression;
 import io.akkord.table.plan.syntax.Field;
 import java.util.List;
@@ -43,9 +50,15 @@ public record Sample(String method, String size, boolean inPercent, long seed) {
         Fragment sampled;
         if (inPercent && !isExact()) {
             sampled = drawing(input, draw).where(Expression.text(draw.sql() + " < " + amount / 100), 1);
-        } else if (!inPercent && stages.fitsOneTask(input.expecting(amount * input.partitions()).bytes())) {
+        } else if (!inPercent
+                && stages.fitsOneTask(
+                        input.expecting(amount * input.partitions()).bytes())) {
             sampled = new Sorts(stages)
-                    .top(drawing(input, draw), List.of(new SortKey(Expression.of(draw), false, false)), (long) amount, 0);
+                    .top(
+                            drawing(input, draw),
+                            List.of(new SortKey(Expression.of(draw), false, false)),
+                            (long) amount,
+                            0);
         } else {
             sampled = byQuotas(Summaries.repeatable(stages, input), draw, stages);
         }
@@ -58,7 +71,8 @@ public record Sample(String method, String size, boolean inPercent, long seed) {
     }
 
     private Fragment drawing(Fragment rows, Field draw) {
-        return rows.extend(Map.of(draw, new Expression(uniform(PLACE + " + row_number() OVER ()"), List.of(), seed < 0)))
+        return rows.extend(
+                        Map.of(draw, new Expression(uniform(PLACE + " + row_number() OVER ()"), List.of(), seed < 0)))
                 .byOrder();
     }
 
@@ -78,11 +92,14 @@ public record Sample(String method, String size, boolean inPercent, long seed) {
         String all = summaries.total(Summaries.Extent.ALL, "count(*)");
         String start = summaries.total(Summaries.Extent.BEFORE, "count(*)");
         String end = all + " - " + summaries.total(Summaries.Extent.AFTER, "count(*)");
-        String offset = summaries.total(Summaries.Extent.ALL, Sql.cast(uniform(PLACE) + " * 1e13", "BIGINT")) + " % " + all;
+        String offset =
+                summaries.total(Summaries.Extent.ALL, Sql.cast(uniform(PLACE) + " * 1e13", "BIGINT")) + " % " + all;
         String wanted = Sql.cast(inPercent ? all + " / 100 * " + size : size, "HUGEINT");
         UnaryOperator<String> upTo = place -> "((%s) * %s + %s) // %s".formatted(place, wanted, offset, all);
-        return summaries.attachTo(drawing(rows, draw))
-                .followedBy("QUALIFY row_number() OVER (ORDER BY %s) <= %s - %s".formatted(draw.sql(), upTo.apply(end), upTo.apply(start)))
+        return summaries
+                .attachTo(drawing(rows, draw))
+                .followedBy("QUALIFY row_number() OVER (ORDER BY %s) <= %s - %s"
+                        .formatted(draw.sql(), upTo.apply(end), upTo.apply(start)))
                 .byPartition(Determinism.NONE);
     }
 }

@@ -1,8 +1,13 @@
-package io.akkord.table.plan.exchange;
+package io.akkord.table.internal.rewrite;
 
-import io.akkord.table.plan.exchange.WindowCall.Bound;
-import io.akkord.table.plan.exchange.WindowCall.Reach;
-import io.akkord.table.plan.exchange.WindowCall.Trait;
+import io.akkord.table.internal.rewrite.WindowCall.Bound;
+import io.akkord.table.internal.rewrite.WindowCall.Reach;
+import io.akkord.table.internal.rewrite.WindowCall.Trait;
+import io.akkord.table.plan.exchange.Determinism;
+import io.akkord.table.plan.exchange.Fragment;
+import io.akkord.table.plan.exchange.SortKey;
+import io.akkord.table.plan.exchange.Stages;
+import io.akkord.table.plan.exchange.Summaries;
 import io.akkord.table.plan.syntax.Expression;
 import io.akkord.table.plan.syntax.Field;
 import java.util.ArrayList;
@@ -115,8 +120,10 @@ final class SlidingWindows {
                 .rereadBy(rows.partitions())
                 .where(Expression.text(partition.sql() + " <> " + own), 1);
         Map<Field, Expression> results = new LinkedHashMap<>();
-        calls.forEach(call -> results.put(call.result(), Expression.text("%s OVER (ORDER BY %s, %s%s)"
-                .formatted(call.head(), partition.sql(), position.sql(), frame(call)))));
+        calls.forEach(call -> results.put(
+                call.result(),
+                Expression.text("%s OVER (ORDER BY %s, %s%s)"
+                        .formatted(call.head(), partition.sql(), position.sql(), frame(call)))));
         // The rows of other partitions come without the mark.
         return Fragment.stacking(List.of(rows, others))
                 .extend(results)
@@ -129,9 +136,14 @@ final class SlidingWindows {
         Bound end = call.over().end();
         return SHIFTS.contains(call.function())
                 ? ""
-                : " ROWS BETWEEN %s AND %s".formatted(
-                        start.reach() == Reach.PEERS ? distance(firstPeer, position) + " PRECEDING" : start.sql("PRECEDING"),
-                        end.reach() == Reach.PEERS ? distance(position, lastPeer) + " FOLLOWING" : end.sql("FOLLOWING"));
+                : " ROWS BETWEEN %s AND %s"
+                        .formatted(
+                                start.reach() == Reach.PEERS
+                                        ? distance(firstPeer, position) + " PRECEDING"
+                                        : start.sql("PRECEDING"),
+                                end.reach() == Reach.PEERS
+                                        ? distance(position, lastPeer) + " FOLLOWING"
+                                        : end.sql("FOLLOWING"));
     }
 
     private static String distance(Field from, Field to) {

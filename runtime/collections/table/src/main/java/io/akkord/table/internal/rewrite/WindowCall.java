@@ -1,6 +1,8 @@
-package io.akkord.table.plan.exchange;
+package io.akkord.table.internal.rewrite;
 
 import io.akkord.table.engine.Sql;
+import io.akkord.table.plan.exchange.Aggregate;
+import io.akkord.table.plan.exchange.SortKey;
 import io.akkord.table.plan.syntax.Expression;
 import io.akkord.table.plan.syntax.Field;
 import java.util.List;
@@ -71,7 +73,8 @@ public record WindowCall(
 
     /** Whether its value counts rows or peer groups from the start of the window. */
     boolean isRanking() {
-        return !is(Trait.IRREGULAR) && Set.of("row_number", "rank", "dense_rank", "rank_dense").contains(function);
+        return !is(Trait.IRREGULAR)
+                && Set.of("row_number", "rank", "dense_rank", "rank_dense").contains(function);
     }
 
     /** Whether it is an ordinary aggregate of all rows with the same keys. */

@@ -1,9 +1,14 @@
-package io.akkord.table.plan.exchange;
+package io.akkord.table.internal.rewrite;
 
 import io.akkord.table.engine.Sql;
+import io.akkord.table.internal.rewrite.WindowCall.Reach;
+import io.akkord.table.internal.rewrite.WindowCall.Trait;
+import io.akkord.table.plan.exchange.Aggregate;
+import io.akkord.table.plan.exchange.Fragment;
+import io.akkord.table.plan.exchange.SortKey;
+import io.akkord.table.plan.exchange.Stages;
+import io.akkord.table.plan.exchange.Summaries;
 import io.akkord.table.plan.exchange.Summaries.Extent;
-import io.akkord.table.plan.exchange.WindowCall.Reach;
-import io.akkord.table.plan.exchange.WindowCall.Trait;
 import io.akkord.table.plan.syntax.Expression;
 import io.akkord.table.plan.syntax.Field;
 import java.util.LinkedHashMap;
@@ -60,7 +65,8 @@ final class RunningWindows {
     static boolean supports(WindowCall call, Supplier<List<String>> argumentTypes) {
         String function = call.function();
         if (!call.is(Trait.AGGREGATE)) {
-            return call.isRanking() || Set.of("percent_rank", "cume_dist", "ntile").contains(function);
+            return call.isRanking()
+                    || Set.of("percent_rank", "cume_dist", "ntile").contains(function);
         }
         WindowCall.Over over = call.over();
         // The frame must hold all other partitions on one side, and no row of those on the other.
@@ -71,7 +77,8 @@ final class RunningWindows {
                 && call.arguments().size() <= 1
                 && (COMBINED.containsKey(function)
                         || VARIANCES.contains(function)
-                        || (AVERAGES.contains(function) && argumentTypes.get().get(0).matches(".*INT|INTEGER|DOUBLE|DECIMAL.*")));
+                        || (AVERAGES.contains(function)
+                                && argumentTypes.get().get(0).matches(".*INT|INTEGER|DOUBLE|DECIMAL.*")));
     }
 
     private static boolean adjoins(WindowCall.Bound bound, int neighbour) {
@@ -82,7 +89,9 @@ final class RunningWindows {
     Fragment extend(Fragment target, List<WindowCall> calls) {
         Map<Field, Expression> results = new LinkedHashMap<>();
         calls.forEach(call -> results.put(call.result(), Expression.text(formula(call))));
-        return calls.isEmpty() ? target : summaries.attachTo(target.extend(locals)).extend(results);
+        return calls.isEmpty()
+                ? target
+                : summaries.attachTo(target.extend(locals)).extend(results);
     }
 
     private String formula(WindowCall call) {
@@ -130,7 +139,8 @@ final class RunningWindows {
         String inside = inside(function, call);
         String outside = outside(function, call);
         String both = Objects.requireNonNull(COMBINED.get(function)).formatted(inside, outside);
-        return "CASE WHEN %1$s IS NULL THEN %2$s WHEN %2$s IS NULL THEN %1$s ELSE %3$s END".formatted(inside, outside, both);
+        return "CASE WHEN %1$s IS NULL THEN %2$s WHEN %2$s IS NULL THEN %1$s ELSE %3$s END"
+                .formatted(inside, outside, both);
     }
 
     /** The engine divides with more digits than a DOUBLE has, so it is given the state, in which a decimal is unscaled. */
@@ -148,7 +158,11 @@ final class RunningWindows {
 
     private static String moments(WindowCall call, BiFunction<String, WindowCall, String> side) {
         return "to_aggregate_state({'count': %1$s, 'mean': coalesce(%2$s, 0), 'dsquared': coalesce(%3$s * %1$s, 0)}, %4$s, ['DOUBLE'])"
-                .formatted(side.apply("count", call), side.apply("avg", call), side.apply("var_pop", call), Sql.text(call.function()));
+                .formatted(
+                        side.apply("count", call),
+                        side.apply("avg", call),
+                        side.apply("var_pop", call),
+                        Sql.text(call.function()));
     }
 
     /** An aggregate of that part of the frame which lies in the row's partition. */

@@ -1,5 +1,16 @@
-package io.akkord.table.plan.exchange;
+package io.akkord.table.internal.rewrite;
 
+import io.akkord.table.plan.exchange.Aggregate;
+import io.akkord.table.plan.exchange.Aggregations;
+import io.akkord.table.plan.exchange.Determinism;
+import io.akkord.table.plan.exchange.Fragment;
+import io.akkord.table.plan.exchange.Grouping;
+import io.akkord.table.plan.exchange.Join;
+import io.akkord.table.plan.exchange.Joins;
+import io.akkord.table.plan.exchange.Ranges;
+import io.akkord.table.plan.exchange.SortKey;
+import io.akkord.table.plan.exchange.Stages;
+import io.akkord.table.plan.exchange.Summaries;
 import io.akkord.table.plan.syntax.Expression;
 import io.akkord.table.plan.syntax.Field;
 import java.util.List;
@@ -22,7 +33,9 @@ public final class JoinRewrites {
     }
 
     private Fragment measuredIfSmall(Fragment left, Fragment right) {
-        return (left.partitions() > 1 || right.partitions() > 1) && stages.fitsOneTask(right.bytes()) ? stages.measured(right) : right;
+        return (left.partitions() > 1 || right.partitions() > 1) && stages.fitsOneTask(right.bytes())
+                ? stages.measured(right)
+                : right;
     }
 
     private boolean isWorthDividing(Fragment left, Fragment right) {
@@ -32,7 +45,8 @@ public final class JoinRewrites {
     /** Returns the left rows of a MARK join, with its answer as a field. */
     public Fragment mark(Fragment left, Fragment right, Join join, Field answer) {
         // A right row that differs in a correlated column can make the answer neither true nor unknown.
-        List<Join.Key> correlated = join.keys().stream().filter(Join.Key::matchesNull).toList();
+        List<Join.Key> correlated =
+                join.keys().stream().filter(Join.Key::matchesNull).toList();
         if (!correlated.isEmpty()) {
             int others = join.otherTerms() + join.keys().size() - correlated.size();
             return marked(left, right, new Join(Join.Kind.MARK, false, join.condition(), correlated, others), answer);
@@ -41,7 +55,8 @@ public final class JoinRewrites {
             return marked(left, right, join, answer);
         }
         Fragment values = measuredIfSmall(left, right);
-        return isWorthDividing(left, values) && isScalar(stages.types(values, join.rightKeys()).get(0))
+        return isWorthDividing(left, values)
+                        && isScalar(stages.types(values, join.rightKeys()).get(0))
                 ? in(left, values, join.keys().get(0), answer)
                 : marked(left, values, join, answer);
     }
@@ -61,16 +76,22 @@ public final class JoinRewrites {
         Field hasNull = stages.fields().fresh("has null");
         Expression isNull = Expression.around("(" + key.right().sql() + ") IS NULL", List.of(key.right()));
         Fragment flag = stages.cut(new Aggregations(stages)
-                .aggregate(values, Grouping.by(List.of()), List.of(Aggregate.of("bool_or", List.of(isNull), Expression.TRUE, hasNull))));
+                .aggregate(
+                        values,
+                        Grouping.by(List.of()),
+                        List.of(Aggregate.of("bool_or", List.of(isNull), Expression.TRUE, hasNull))));
         Field found = stages.fields().fresh("match");
         Fragment matched = marked(
                 left,
                 values.where(Expression.text("NOT (" + isNull.sql() + ")"), 1),
                 Join.on(Join.Kind.MARK, List.of(new Join.Key(key.left(), key.right(), true))),
                 found);
-        String sql = "CASE WHEN %1$s THEN true WHEN %2$s IS NULL THEN false WHEN %2$s OR (%3$s) IS NULL THEN NULL ELSE false END"
-                .formatted(found.sql(), hasNull.sql(), key.left().sql());
-        return matched.beside(flag.rereadBy(matched.partitions())).keep(left.fields()).extend(Map.of(answer, Expression.text(sql)));
+        String sql =
+                "CASE WHEN %1$s THEN true WHEN %2$s IS NULL THEN false WHEN %2$s OR (%3$s) IS NULL THEN NULL ELSE false END"
+                        .formatted(found.sql(), hasNull.sql(), key.left().sql());
+        return matched.beside(flag.rereadBy(matched.partitions()))
+                .keep(left.fields())
+                .extend(Map.of(answer, Expression.text(sql)));
     }
 
     /**
@@ -84,7 +105,8 @@ public final class JoinRewrites {
             return joins.join(left, right, join);
         }
         Ranges.Side probing = side(left, by.left(), by);
-        Ranges.Side probed = side(right.where(Expression.text("(" + by.right().sql() + ") IS NOT NULL"), 1), by.right(), by);
+        Ranges.Side probed =
+                side(right.where(Expression.text("(" + by.right().sql() + ") IS NOT NULL"), 1), by.right(), by);
         Ranges ranges = new Ranges(stages, List.of(probing, probed), count);
         Field range = stages.fields().fresh("range", count);
         Fragment lasts = new Aggregations(stages)
@@ -93,16 +115,19 @@ public final class JoinRewrites {
                         List.of(Expression.of(range)),
                         List.of(new SortKey(by.right(), by.leftIsGreater(), false)))
                 .keep(right.fields());
-        Fragment candidates = Fragment.stacking(List.of(stages.cut(stages.gather(lasts)).rereadBy(count), ranges.exchange(probed)));
+        Fragment candidates =
+                Fragment.stacking(List.of(stages.cut(stages.gather(lasts)).rereadBy(count), ranges.exchange(probed)));
         Fragment rows = ranges.exchange(probing);
-        Fragment joined = Fragment.combining(List.of(rows, candidates), join.sql(rows.from(), candidates.from()), rows.spread())
+        Fragment joined = Fragment.combining(
+                        List.of(rows, candidates), join.sql(rows.from(), candidates.from()), rows.spread())
                 .expecting(left.rows())
-.guaranteeing(left.guarantees())
+                .guaranteeing(left.guarantees())
                 .byPartition(Determinism.NONE);
         return join.givesRightColumns() ? joined : joined.keep(left.fields());
     }
 
     private Ranges.Side side(Fragment rows, Expression key, Inequality by) {
-        return new Ranges.Side(Summaries.repeatable(stages, rows), List.of(new SortKey(key, !by.leftIsGreater(), false)));
+        return new Ranges.Side(
+                Summaries.repeatable(stages, rows), List.of(new SortKey(key, !by.leftIsGreater(), false)));
     }
 }

@@ -1,5 +1,15 @@
-package io.akkord.table.plan.exchange;
+package io.akkord.table.internal.rewrite;
 
+import io.akkord.table.plan.exchange.Aggregations;
+import io.akkord.table.plan.exchange.Determinism;
+import io.akkord.table.plan.exchange.Fragment;
+import io.akkord.table.plan.exchange.Grouping;
+import io.akkord.table.plan.exchange.Join;
+import io.akkord.table.plan.exchange.Joins;
+import io.akkord.table.plan.exchange.Ranges;
+import io.akkord.table.plan.exchange.SortKey;
+import io.akkord.table.plan.exchange.Stages;
+import io.akkord.table.plan.exchange.Summaries;
 import io.akkord.table.plan.syntax.Expression;
 import io.akkord.table.plan.syntax.Field;
 import java.util.ArrayList;
