@@ -4,17 +4,15 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
 import io.akkord.api.AkkordException;
 import io.akkord.api.Session;
-import io.akkord.api.scratch.ScratchFolder;
 import io.akkord.cluster.cli.command.ClusterOptions;
 import io.akkord.cluster.cli.command.Connector;
 import io.akkord.cluster.cli.output.ExitCode;
-import io.akkord.cluster.node.AkkordNode;
 import io.akkord.cluster.node.ClusterAccess;
+import io.akkord.cluster.temporary.TemporarySessions;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * The session of one command, of which nothing stays. When the process is told to end, the command's thread is interrupted and waited
@@ -27,7 +25,6 @@ public final class CommandSession implements AutoCloseable {
     /** A thread that writes to a full pipe takes no notice of an interrupt. */
     private static final int PATIENCE_SECONDS = 3;
 
-    private final ScratchFolder folder = new ScratchFolder(Path.of(System.getProperty("java.io.tmpdir")));
     private final Thread command = Thread.currentThread();
     private final Thread hook = new Thread(this::endWithTheProcess, "akkord-sql-end");
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -45,9 +42,20 @@ public final class CommandSession implements AutoCloseable {
 
     /** Gives the exit code. What fails after the process was told to end needs no message. */
     public static int run(ClusterOptions options, Connector connector, Work work) throws IOException {
+        return run(session -> session.open(options, connector), work);
+    }
+
+    /** As {@link #run(ClusterOptions, Connector, Work)}, without a node unless there is a cluster or a setting. */
+    static int runQueries(ClusterOptions options, Connector connector, Work work) throws IOException {
+        return options.addresses().isEmpty() && options.properties().isEmpty() && !TemporarySessions.mayHaveSettings()
+                ? run(session -> session.own(EarlySession.take()), work)
+                : run(options, connector, work);
+    }
+
+    private static int run(Function<CommandSession, Session> opener, Work work) throws IOException {
         try (CommandSession session = new CommandSession()) {
             try {
-                work.run(session.open(options, connector));
+                work.run(opener.apply(session));
                 return ExitCode.OK;
             } catch (AkkordException failed) {
                 if (session.isEnding) {
@@ -66,15 +74,12 @@ public final class CommandSession implements AutoCloseable {
             end = cluster::close;
             return cluster.session();
         }
-        AkkordNode node = AkkordNode.startLocal(
-                options.properties().containsKey(DIRECTORY)
-                        ? config
-                        : config.withValue(
-                                DIRECTORY,
-                                ConfigValueFactory.fromAnyRef(
-                                        folder.path().resolve("node").toString())));
-        end = node::close;
-        return node.akkord();
+        return own(TemporarySessions.onNode(config, options.properties().containsKey(DIRECTORY)));
+    }
+
+    private Session own(Session session) {
+        end = session::close;
+        return session;
     }
 
     private void endWithTheProcess() {
@@ -86,19 +91,17 @@ public final class CommandSession implements AutoCloseable {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 
     @Override
-    public synchronized void close() throws IOException {
+    public synchronized void close() {
         if (closed.getCount() == 0) {
             return;
         }
         // An interrupt has done its work by now, and would keep the node from ending in order.
         Thread.interrupted();
-        try (folder) {
+        try {
             end.run();
         } finally {
             closed.countDown();

@@ -5,6 +5,7 @@ import io.akkord.cluster.cli.output.OutputLostException;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.cluster.tls.OwnerOnly;
 import io.akkord.table.SqlScript;
+import io.akkord.table.internal.statement.SqlSession;
 import java.io.IOError;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -77,7 +78,7 @@ final class Prompt {
         terminal.say(GREETING);
         for (String text = read(); !EXIT.contains(word(text)); text = read()) {
             if (HELP.contains(word(text))) {
-                terminal.say(Interpreter.STATEMENTS);
+                terminal.say(SqlSession.STATEMENTS);
             } else {
                 run(text);
             }

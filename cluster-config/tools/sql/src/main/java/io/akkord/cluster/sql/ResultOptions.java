@@ -3,6 +3,7 @@ package io.akkord.cluster.sql;
 import io.akkord.api.SettingsException;
 import io.akkord.cluster.cli.output.Terminal;
 import io.akkord.table.engine.Sql;
+import io.akkord.table.internal.statement.SqlSession;
 import io.akkord.table.schema.OutputFormat;
 import io.akkord.table.schema.TableException;
 import java.util.ArrayList;
@@ -77,7 +78,7 @@ public final class ResultOptions {
         }
         List<String> all = new ArrayList<>(statements);
         String last = all.remove(all.size() - 1);
-        if (!Interpreter.isQuery(last)) {
+        if (!SqlSession.isQuery(last)) {
             throw new SettingsException("--out takes the rows of the last statement, which is no query: " + last);
         }
         all.add("COPY (" + last + ") TO " + Sql.text(out));

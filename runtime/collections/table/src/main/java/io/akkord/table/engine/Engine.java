@@ -36,7 +36,9 @@ final class Engine implements AutoCloseable {
         SET VARIABLE unwanted = (SELECT string_agg(name) FROM duckdb_optimizers() WHERE name NOT IN (
           'expression_rewriter', 'filter_pullup', 'filter_pushdown', 'cte_inlining', 'cte_filter_pusher', 'deliminator', 'join_order',
           'outer_join_simplification', 'unused_columns', 'duplicate_groups', 'common_aggregate'));
-        SET GLOBAL disabled_optimizers = getvariable('unwanted')""";
+                    -- The plan of a wider PIVOT would search a list of all values for each cell.
+            SET GLOBAL pivot_filter_threshold = 100000;
+            SET GLOBAL disabled_optimizers = getvariable('unwanted')""";
 
     private final DuckDBConnection first;
     private final Path temporary;
@@ -65,11 +67,13 @@ final class Engine implements AutoCloseable {
                     "SET temp_directory = " + Sql.text(temporary),
                     "SET memory_limit = '" + environment.workingMemory() + "B'",
                     "SET enable_external_file_cache = false",
-                    // For database files: shredding would sort the keys of a variant, and a sync is of no use in scratch.
+                    // For database files: shredding would sort the keys of a variant, and a sync is of no use in
+                    // scratch.
                     "SET variant_minimum_shredding_size = -1",
                     "SET fsync_mode = 'none'",
                     "SET GLOBAL TimeZone = 'UTC'",
                     "SET GLOBAL Calendar = 'gregorian'",
+                    "SET allowed_configs = ['TimeZone']",
                     // A task wraps further subqueries around what the planner has accepted.
                     "SET GLOBAL max_expression_depth = 1200",
                     setup,
@@ -85,8 +89,11 @@ final class Engine implements AutoCloseable {
     private static Engine open(Path temporary) throws SQLException {
         try {
             // Not by the driver manager, which would load every other driver too.
-            return DeepStack.call(ThreadActivity.IO_THREAD, () ->
-                    new Engine(new DuckDBDriver().connect(URL, new Properties()).unwrap(DuckDBConnection.class), temporary));
+            return DeepStack.call(
+                    ThreadActivity.IO_THREAD,
+                    () -> new Engine(
+                            new DuckDBDriver().connect(URL, new Properties()).unwrap(DuckDBConnection.class),
+                            temporary));
         } catch (IOException e) {
             throw new SQLException(e);
         }
