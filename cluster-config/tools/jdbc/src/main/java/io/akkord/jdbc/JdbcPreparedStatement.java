@@ -11,8 +11,13 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
 import java.sql.SQLType;
+import java.sql.Timestamp;
 import java.sql.Types;
+import java.time.Instant;
 import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
@@ -94,9 +99,26 @@ final class JdbcPreparedStatement extends JdbcStatement {
         Object value = method.getName().equals("setNull")
                 ? null
                 : JdbcValues.parameter(arguments[1], JdbcValues.zoneOf(detail));
+        if (arguments[1] instanceof Timestamp time && value instanceof LocalDateTime local) {
+            value = unambiguous(local, time.toInstant(), JdbcValues.zoneOf(detail));
+        }
         values.set(index, method.getName().equals("setObject") && detail != null ? cast(value, detail) : value);
         given.set(index);
         return null;
+    }
+
+    /**
+     * A Timestamp may be compared with a column that has a time zone or with one that has none. If the connection would take its local time
+     * for another instant, it becomes a text with an offset, which is right for both.
+     */
+    private Object unambiguous(LocalDateTime local, Instant instant, ZoneId zone) throws SQLException {
+        ZoneOffset offset = zone.getRules().getOffset(instant);
+        return local.atZone(connection.withSql(SqlSession::timeZone))
+                        .withLaterOffsetAtOverlap()
+                        .getOffset()
+                        .equals(offset)
+                ? local
+                : DateTimeFormatter.ISO_OFFSET_DATE_TIME.format(local.atOffset(offset));
     }
 
     /** A decimal keeps its own precision, and a value that already has the type keeps its nanoseconds. */

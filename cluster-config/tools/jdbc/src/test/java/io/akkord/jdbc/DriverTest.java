@@ -20,7 +20,9 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLTimeoutException;
 import java.sql.Statement;
+import java.sql.Timestamp;
 import java.sql.Types;
+import java.time.Instant;
 import java.util.Calendar;
 import java.util.List;
 import java.util.Map;
@@ -205,6 +207,21 @@ class DriverTest extends WithConnection {
                             .flatMap(type -> Stream.of(type.getMethods()))
                             .map(Method::getName))
                     .containsAll(cases);
+        }
+    }
+
+    @Test
+    void aTimestampKeepsItsInstantAndItsLocalTimeInAnotherZoneThanTheConnections() throws SQLException {
+        try (PreparedStatement query = connection.prepareStatement(
+                "select [timestamptz '2024-01-01 12:00:00Z' = ?, timestamp '2024-01-01 21:00:00' = ?, timestamp '2024-01-01 21:00:00' <= ?]::text same")) {
+            for (int index = 1; index <= 3; index++) {
+                query.setTimestamp(
+                        index,
+                        Timestamp.from(Instant.parse("2024-01-01T12:00:00Z")),
+                        Calendar.getInstance(TimeZone.getTimeZone("Asia/Tokyo")));
+            }
+
+            assertThat(column(query.executeQuery(), "same")).containsExactly("[true, true, true]");
         }
     }
 }
