@@ -4,12 +4,15 @@ import io.akkord.table.engine.Binding;
 import io.akkord.table.query.ColumnUse;
 import io.akkord.table.query.Relation;
 import io.akkord.table.schema.TableException;
+import io.akkord.table.source.sql.DynamicPivot;
 import io.akkord.table.source.sql.SqlTokens;
 import io.akkord.table.value.TimeZoneBinding;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -54,8 +57,24 @@ record SqlContext(ZoneId zone, List<Macro> macros) {
         return new Relation.Select(select.sql(), tables, List.copyOf(bindings), select.columnUse());
     }
 
+    private void requireZoneOfPivots(Relation relation, Set<Relation> seen) {
+        if (relation instanceof Relation.EachPartition each) {
+            requireZoneOfPivots(each.input(), seen);
+        } else if (relation instanceof Relation.Select select && seen.add(select)) {
+            for (Binding binding : select.bindings()) {
+                if (binding instanceof DynamicPivot.Values values
+                        && !values.zone().equals(zone.normalized())) {
+                    throw new TableException("a PIVOT has found its values in the time zone " + values.zone()
+                            + ", but this query runs in " + zone + "; use one zone, or cache() the pivot");
+                }
+            }
+            select.tables().values().forEach(input -> requireZoneOfPivots(input, seen));
+        }
+    }
+
     /** Adds the time zone to the result of a query. It then holds for all that the query reads. */
     Relation applyTo(Relation result) {
+        requireZoneOfPivots(result, Collections.newSetFromMap(new IdentityHashMap<>()));
         List<Binding> bindings = new ArrayList<>(TimeZoneBinding.of(zone));
         if (bindings.isEmpty()) {
             return result;

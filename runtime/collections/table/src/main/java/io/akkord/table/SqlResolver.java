@@ -54,7 +54,8 @@ record SqlResolver(Runner runner) {
         Table found = new SqlResolver(runner.forStatement().telling(Notices.to(guess -> {})))
                 .withFiles(pivot.valuesQuery(), new BoundSql(pivot.valuesQuery(), query.bindings()), inputs, List.of());
         DynamicPivot.Values values = new DynamicPivot.Values(
-                found.toList(String.class).stream().distinct().toList());
+                found.toList(String.class).stream().distinct().toList(),
+                runner.context().zone().normalized());
         return withPivotValues(new BoundSql(pivot.withValues(values), plus(query.bindings(), values)), inputs);
     }
 

@@ -177,4 +177,21 @@ class SqlSessionTest extends WithTables {
         assertThat(run("select n() + x y from s; drop table s; drop macro n")).containsExactly("y", "3");
         assertRefused(() -> run("from s"), "no table s");
     }
+
+    @Test
+    void aMacroCannotHideAFurtherStatementInItsParameters() {
+        assertRefused(
+                () -> tables.withMacro(
+                        "m(a := $€$'$€$) AS 1; SET GLOBAL TimeZone = Japan; CREATE TEMP MACRO n(b := $€$'$€$) AS 2"),
+                "one");
+        assertRefused(() -> tables.withMacro("m(a := ';') AS 1"), "semicolon");
+    }
+
+    @Test
+    void aPivotIsRefusedInAnotherZoneThanThatOfItsValues() {
+        Table pivot = tables.withTimeZone(ZoneId.of("Asia/Tokyo"))
+                .sql("pivot (select to_timestamp(range) a, 1 b from range(2)) on a using count(*)");
+
+        assertRefused(() -> tables.sql("from {0}", pivot).rows(), "Asia/Tokyo", "cache()");
+    }
 }

@@ -161,8 +161,16 @@ final class Engine implements AutoCloseable {
         }
     }
 
+    /** The time zone is the one setting that is not locked, so no connection relies on its global value. */
     DuckDBConnection connect() throws SQLException {
-        return first.duplicate();
+        DuckDBConnection connection = first.duplicate();
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("SET SESSION TimeZone = 'UTC'");
+            return connection;
+        } catch (SQLException e) {
+            connection.close();
+            throw e;
+        }
     }
 
     /** Looks at its temporary files, and says by how many bytes they have grown since the last look. */

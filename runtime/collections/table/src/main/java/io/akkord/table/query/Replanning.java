@@ -64,7 +64,7 @@ public record Replanning(
         }
         // Another build has planned the earlier stages. Nothing has reached the output yet, so the query can start
         // again.
-        System.err.println("RESTARTED " + context.request().definitions());
+
         Plan anew = Planner.replan(context.request(), adaptation, Measurements.never());
         return (Task<Object>) start(output, graph, anew, anew.stages().size());
     }

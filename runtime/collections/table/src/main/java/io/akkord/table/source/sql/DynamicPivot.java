@@ -6,6 +6,7 @@ import io.akkord.table.engine.Workspace;
 import io.akkord.table.schema.TableException;
 import io.akkord.table.value.Names;
 import java.sql.SQLException;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -30,8 +31,8 @@ public record DynamicPivot(String column, String valuesQuery, String before, Str
         ",", "using", "group", "order", "limit", "offset", "fetch", "union", "except", "intersect"
     };
 
-    /** The values of a pivot column, as a temporary enum. */
-    public record Values(List<String> texts) implements Binding {
+    /** The values of a pivot column, as a temporary enum. The text of a time depends on the zone. */
+    public record Values(List<String> texts, ZoneId zone) implements Binding {
         private String name() {
             return Names.ofContent("pivot", Sql.list(texts, Sql::text));
         }

@@ -45,6 +45,11 @@ public record MacroText(String name, List<Overload> overloads) {
                         "a macro is NAME(PARAMETERS) AS EXPRESSION, or NAME(PARAMETERS) AS TABLE QUERY,"
                                 + " but this is: " + definition);
             }
+            // The engine's parser checks only the body for further statements.
+            if (tokens.text(open, as).contains(";")) {
+                throw new TableException(
+                        "the parameters of a macro cannot contain a semicolon; write chr(59) in a default value");
+            }
             refuseParametersOfFiles(tokens, open, end);
             overloads.add(
                     new Overload(tokens.text(open, as), isTable, (isTable ? "" : SELECT) + tokens.text(body, end)));

@@ -14,7 +14,7 @@ public final class SqlTokens {
     private static final Pattern COMMENT_MARK = Pattern.compile("/\\*|\\*/");
     private static final Pattern OPAQUE = Pattern.compile(
             "--[^\\n\\r]*+|/\\*|(?<![\\w$])[eE]'(?:[^'\\\\]++|\\\\.|'')*+'?|'[^']*+'?|\"[^\"]*+\"?"
-                    + "|(?<![\\w$])(\\$(?:[\\p{L}_][\\p{L}\\w]*+)?\\$).*?(?:\\1|\\z)",
+                    + "|(?<![\\w$])(\\$(?:[\\P{ASCII}a-zA-Z_][\\P{ASCII}\\w]*+)?\\$).*?(?:\\1|\\z)",
             Pattern.DOTALL);
 
     private final String sql;
