@@ -41,13 +41,14 @@ public final class CommandGroup {
         return addContributions(group, List.of());
     }
 
-    /** As {@link #addContributions(String)}, and lets the member that the first word names preload. */
+    /** As {@link #addContributions(String)}, and lets the member that the first word names preload. The search ends there, as it would open every jar. */
     public CommandGroup addContributions(String group, List<String> words) {
         for (CommandContribution contribution : ServiceLoader.load(CommandContribution.class)) {
             if (contribution.group().equals(group)) {
                 add(contribution.name(), contribution::command);
                 if (words.indexOf(contribution.name()) == 0) {
                     contribution.preload(words);
+                    break;
                 }
             }
         }

@@ -9,13 +9,16 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
 
 /** Asks the engine about its SQL. What it cannot answer is {@link NotDistributable}. */
 public final class Dialect {
@@ -35,13 +38,13 @@ public final class Dialect {
         {"statements": [{"node": {"type": "SELECT_NODE", "cte_map": {}, "from_table": {"type": "EMPTY"},
           "aggregate_handling": "STANDARD_HANDLING", "select_list": [%s]}}]}""";
 
-    private static final String FUNCTIONS =
+    static final String FUNCTIONS =
             """
         SELECT DISTINCT if(function_type = 'aggregate', 'aggregate ', 'volatile ') || function_name FROM duckdb_functions()
         WHERE function_type = 'aggregate' OR stability = 'VOLATILE' AND function_name <> 'error' OR function_name = 'age'""";
 
     /** The engine's list of functions takes longer to make than most plans. */
-    private static final AtomicReference<Set<String>> KINDS_AND_NAMES = new AtomicReference<>(Set.of());
+    private static final Set<String> KINDS_AND_NAMES = new HashSet<>();
 
     private final Workspace workspace;
 
@@ -142,10 +145,28 @@ public final class Dialect {
 
     private boolean calls(String kind, JsonNode node) {
         String name = Trees.function(node);
-        return !name.isEmpty()
-                && KINDS_AND_NAMES
-                        .updateAndGet(known -> known.isEmpty() ? Set.copyOf(ask(FUNCTIONS, 1)) : known)
-                        .contains(kind + name);
+        if (name.isEmpty()) {
+            return false;
+        }
+        synchronized (KINDS_AND_NAMES) {
+            if (KINDS_AND_NAMES.isEmpty()) {
+                KINDS_AND_NAMES.addAll(shippedFunctions().orElseGet(() -> ask(FUNCTIONS, 1)));
+            }
+            return KINDS_AND_NAMES.contains(kind + name);
+        }
+    }
+
+    /** The answer to {@link #FUNCTIONS} is a resource for the version of the engine that Akkord is built with. */
+    Optional<List<String>> shippedFunctions() {
+        try (InputStream in = Dialect.class.getResourceAsStream("functions-" + workspace.version() + ".txt")) {
+            return in == null
+                    ? Optional.empty()
+                    : Optional.of(new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                            .lines()
+                            .toList());
+        } catch (IOException leftToTheEngine) {
+            return Optional.empty();
+        }
     }
 
     private List<String> askOnce(String sql, int column, Object... parameters) {
