@@ -187,6 +187,19 @@ class SqlSessionTest extends WithTables {
         assertRefused(() -> tables.withMacro("m(a := ';') AS 1"), "semicolon");
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "information_schema.tables",
+                "information_schema.columns",
+                "pg_attribute join pg_class on attrelid = oid",
+                "duckdb_tables()",
+                "sqlite_master"
+            })
+    void theCatalogOfTheEngineIsRefusedBecauseItListsNoTable(String catalog) {
+        assertRefused(() -> tables.sql("from " + catalog).rows(), "show tables");
+    }
+
     @Test
     void aPivotIsRefusedInAnotherZoneThanThatOfItsValues() {
         Table pivot = tables.withTimeZone(ZoneId.of("Asia/Tokyo"))

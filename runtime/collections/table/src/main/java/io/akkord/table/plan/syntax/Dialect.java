@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.akkord.table.engine.Sql;
 import io.akkord.table.engine.Workspace;
+import io.akkord.table.schema.TableException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -33,6 +34,7 @@ public final class Dialect {
             .build());
 
     private static final Set<String> OPERATORS = Set.of("+", "-", "*", "/", "%", "||");
+    private static final Set<String> CATALOG = Set.of("duckdb_tables", "duckdb_views", "duckdb_columns");
     private static final String SELECT =
             """
         {"statements": [{"node": {"type": "SELECT_NODE", "cte_map": {}, "from_table": {"type": "EMPTY"},
@@ -72,9 +74,18 @@ public final class Dialect {
                     parsed.path("error_message").asText());
             JsonNode query = parsed.at("/statements/0/node");
             tidy(query);
+            refuseCatalog(query);
             return query;
         } catch (JsonProcessingException e) {
             throw new NotDistributable("a plan that cannot be read");
+        }
+    }
+
+    /** The engine's catalog knows none of Akkord's tables, so it would silently list nothing. */
+    private static void refuseCatalog(JsonNode query) {
+        if (Trees.contains(query, node -> CATALOG.contains(Trees.function(node)))) {
+            throw new TableException(
+                    "information_schema, pg_catalog and DuckDB's catalog functions do not list Akkord's tables; use show tables, describe, or the metadata of JDBC");
         }
     }
 
