@@ -17,7 +17,7 @@
       <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
     </license>
   </licenses>
-  <!-- The project has no public address yet. Whoever publishes it replaces akkord.example: see docs/releasing.md. -->
+  <!-- The project has no public address yet. Whoever publishes it replaces akkord.example: see docs/development/releasing.md. -->
   <url>https://akkord.example</url>
   <scm child.scm.connection.inherit.append.path="false" child.scm.developerConnection.inherit.append.path="false"
        child.scm.url.inherit.append.path="false">
@@ -917,7 +917,7 @@
       </modules>
     </profile>
     <profile>
-      <!-- What Maven Central asks for beside the jars: see docs/releasing.md. -->
+      <!-- What Maven Central asks for beside the jars: see docs/development/releasing.md. -->
       <id>release</id>
       <build>
         <plugins>

@@ -1,4 +1,4 @@
-# Alert rules of Prometheus. They take each cluster to be one job: see docs/monitoring.md.
+# Alert rules of Prometheus. They take each cluster to be one job: see docs/guides/observability/monitoring.md.
 groups:
   - name: akkord
     rules:

@@ -1,4 +1,4 @@
-# docs/kubernetes.md says how to make the image and the secrets.
+# docs/guides/operations/kubernetes.md says how to make the image and the secrets.
 
 # Required: the image of Akkord, or one made from it, with its tag.
 image: ""

@@ -166,7 +166,7 @@ class GraphStatesTest {
         }
     }
 
-    /** As docs/journal-format.md describes it. */
+    /** As docs/reference/journal-format.md describes it. */
     private static byte[] stateKey(String graph) {
         byte[] key = new GraphId(graph).key().getBytes(StandardCharsets.US_ASCII);
         return ByteBuffer.allocate(20 + key.length)

@@ -28,7 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 
-/** Encodes the entries of a {@link io.akkord.persistence.store.GraphIndex}, as docs/journal-format.md describes them. */
+/** Encodes the entries of a {@link io.akkord.persistence.store.GraphIndex}, as docs/reference/journal-format.md describes them. */
 public final class IndexCodec {
 
     private static final int FORMAT = 1;

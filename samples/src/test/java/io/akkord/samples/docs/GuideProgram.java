@@ -1,62 +1,108 @@
 package io.akkord.samples.docs;
 
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/**
- * The code of a guide as a program: its methods and records in a class, and all else in that one's method {@code run}. Behind that come
- * the expressions in columns that are headed "Akkord"; those that give tasks are computed.
- */
+/** Turns the Java code of a page into classes. CONTRIBUTING.md states the rules for authors. */
 record GuideProgram(Page page) {
 
-    private static final Pattern BLOCK = Pattern.compile("(?ms)^```java\n(.*?)^```$");
+    private static final Pattern BLOCK =
+            Pattern.compile("(?ms)(?:^<!-- (compile only|from \\S+) -->\n+)?^```(java|kotlin|output)\n(.*?)^```$");
     private static final Pattern TABLE = Pattern.compile("(?m)^\\|[^|]*\\| Akkord \\|.*\n((?:\\|.*\n)+)");
-
-    private static final Pattern IMPORT = Pattern.compile("(?m)^(import .*;)$");
+    private static final Pattern PUBLIC_CLASS = Pattern.compile("(?m)^public (?:final )?class (\\w+)");
     private static final Pattern PRINTED = Pattern.compile("// prints (.*)");
 
-    private static final String FRAME =
-            """
-            package %s;
-            %s
-            import io.akkord.*; import io.akkord.api.*;
-            import java.io.*; import java.nio.file.*; import java.time.*; import java.util.*; import java.util.stream.*;
-            public class Guide {
-            %s
-            public static void run(Session akkord) throws Exception {
-            %s
-            %s
-            }
-            static void cell(Session akkord, Runnable statement) { statement.run(); }
-            static void cell(Session akkord, java.util.function.Supplier<Object> expression) {
-                if (expression.get() instanceof Task<?> task) akkord.compute(task);
-            }
-            }
-            """;
+    /** A fenced block, with the instruction in the comment above it, which may be empty. */
+    record Block(String instruction, String language, String text) {
+
+        /** Returns the path of the tested file that this block quotes. */
+        Optional<String> origin() {
+            return Optional.of(instruction).filter(it -> it.startsWith("from ")).map(it -> it.substring(5));
+        }
+
+        Optional<String> publicClass() {
+            return Page.found(PUBLIC_CLASS, text).findFirst();
+        }
+
+        boolean runs() {
+            return instruction.isEmpty();
+        }
+
+        boolean isCompiled() {
+            return language.equals("java") && origin().isEmpty();
+        }
+    }
+
+    List<Block> blocks() {
+        return BLOCK.matcher(page.text())
+                .results()
+                .map(it -> new Block(it.group(1) == null ? "" : it.group(1), it.group(2), it.group(3)))
+                .toList();
+    }
+
+    /** Returns the source of each class by its qualified name. */
+    Map<String, String> sources() {
+        Map<String, String> sources = new HashMap<>();
+        Snippets snippets = new Snippets();
+        compiled().forEach(block -> block.publicClass()
+                .ifPresentOrElse(
+                        name -> sources.put(qualified(name), inOwnPackage(block.text())),
+                        () -> snippets.add(block.text(), block.runs())));
+        snippets.add(tableCells(), true);
+        sources.put(qualified("Guide"), snippets.source(packageName(), "Guide"));
+        return sources;
+    }
+
+    /** Returns the classes to run, in order: first the snippets, and then the complete programs. */
+    Stream<String> entryPoints() {
+        Stream<String> programs = compiled()
+                .filter(block -> block.runs() && block.text().contains(" void main("))
+                .flatMap(block -> block.publicClass().stream());
+        return Stream.concat(Stream.of("Guide"), programs).map(this::qualified);
+    }
+
+    /** Returns the lines that the page says its code prints. */
+    Stream<String> promised() {
+        return blocks().stream()
+                .filter(Block::runs)
+                .flatMap(block ->
+                        block.language().equals("output") ? block.text().lines() : Page.found(PRINTED, block.text()));
+    }
 
     String packageName() {
-        return page.file().getFileName().toString().replaceAll("\\W", "");
+        return page.file().toString().replaceAll("^.*docs|\\W", "");
     }
 
-    String source() {
-        Map<Boolean, String> code = Page.found(BLOCK, page.text())
-                .map(block -> IMPORT.matcher(block).replaceAll("").strip())
-                .flatMap(block -> Stream.of(block.split("\n\n(?=\\S)")))
-                .collect(Collectors.partitioningBy(
-                        paragraph -> paragraph.matches("(?s)(static|record) .*"), Collectors.joining("\n")));
-        String cells = Page.found(TABLE, page.text())
-                .flatMap(String::lines)
-                .flatMap(row -> Page.found(Page.SPAN, row.split("\\|")[2]))
-                .map(expression -> "cell(akkord, () -> " + expression + ");")
-                .collect(Collectors.joining("\n"));
-        String imports = Page.found(IMPORT, page.text()).collect(Collectors.joining("\n"));
-        return FRAME.formatted(packageName(), imports, code.get(true), code.get(false), cells);
+    private Stream<Block> compiled() {
+        return blocks().stream().filter(Block::isCompiled);
     }
 
-    /** The lines that the page says it prints. */
-    Stream<String> promised() {
-        return Page.found(PRINTED, page.text());
+    private String qualified(String name) {
+        return packageName() + "." + name;
+    }
+
+    private String inOwnPackage(String source) {
+        return "package " + packageName() + ";" + source.replaceFirst("(?m)^package .*;", "");
+    }
+
+    /** The expressions in a column with the heading "Akkord" are evaluated, and those that give tasks are computed. */
+    private String tableCells() {
+        return """
+                static void cell(Session akkord, Runnable statement) { statement.run(); }
+                static void cell(Session akkord, java.util.function.Supplier<Object> expression) {
+                    if (expression.get() instanceof Task<?> task) akkord.compute(task);
+                }
+
+                """
+                + Page.found(TABLE, page.text())
+                        .flatMap(String::lines)
+                        .flatMap(row -> Page.found(Page.SPAN, row.split("\\|")[2]))
+                        .map(expression -> "cell(akkord, () -> " + expression + ");")
+                        .collect(Collectors.joining("\n"));
     }
 }

@@ -24,10 +24,16 @@ record Page(Path file, String text) {
                 Stream<Path> docs = Files.walk(root.resolve("docs"))) {
             return Stream.concat(top, docs)
                     .filter(file -> file.toString().endsWith(".md"))
+                    .filter(Page::isSelected)
                     .sorted()
                     .map(Page::read)
                     .toList();
         }
+    }
+
+    /** An author can restrict the tests to the files whose paths match {@code -Donly=REGEX}. */
+    static boolean isSelected(Path file) {
+        return Pattern.compile(System.getProperty("only", "")).matcher(file.toString()).find();
     }
 
     static Page read(Path file) {

@@ -19,7 +19,7 @@ import javax.xml.xpath.XPathFactory;
 import org.xml.sax.InputSource;
 
 /** What users' programs compile and link against. */
-final class PublicSurface {
+public final class PublicSurface {
 
     /** Whole packages, and single classes of others. */
     private static final Set<String> RELEASED = readFromPom("sourceFileIncludes");
@@ -68,7 +68,7 @@ final class PublicSurface {
         return lines;
     }
 
-    private static boolean isReleased(String name) {
+    public static boolean isReleased(String name) {
         String outermost = name.replaceFirst("\\$.*", "");
         String folder = outermost.substring(0, outermost.lastIndexOf('.'));
         return (RELEASED.contains(outermost) || RELEASED.contains(folder)) && !INTERNAL.contains(outermost);

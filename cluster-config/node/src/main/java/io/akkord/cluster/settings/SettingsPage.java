@@ -52,20 +52,20 @@ public final class SettingsPage {
             in a file or in the environment.
 
             Options win over `--set`, which wins over `--conf`, which wins over system properties, `application.conf` and the
-            environment. A node and `akkord doctor` name [each setting that is overridden or has no effect](doctor.md#settings-without-effect).
+            environment. A node and `akkord doctor` name [each setting that is overridden or has no effect](../guides/observability/doctor.md#settings-without-effect).
 
             Environment variables:
 
             | variable | what it sets |
             |---|---|
             | `AKKORD_CLUSTER` | `akkord.cluster`: where clients find the cluster |
-            | `AKKORD_TOKEN_FILE` | `akkord.access.token-file`: [who you are](access.md) |
+            | `AKKORD_TOKEN_FILE` | `akkord.access.token-file`: [who you are](../guides/operations/security.md) |
             | `AKKORD_POSTGRESQL_PASSWORD` | `akkord.journal.postgresql.password` |
             | `AKKORD_LOG` | level of the log on standard error, `WARN` by default, of what `./akkord` starts; a `logback.xml` on the class path wins |
-            | `AKKORD_CLASSPATH` | further jars beside those of Akkord, such as those for [tracing](tracing.md), when it is started by `./akkord` |
+            | `AKKORD_CLASSPATH` | further jars beside those of Akkord, such as those for [tracing](../guides/observability/monitoring.md), when it is started by `./akkord` |
             | `AKKORD_JAVA_OPTS` | options for Java, such as `-Xmx4g`, when it is started by `./akkord` |
             | `AKKORD_NO_BUILD` | if set, `./akkord` does not look for changed sources |
-            | `AKKORD_CACHE` | the folder in which an [installed](installing.md) `akkord` keeps what makes its start faster, `~/.cache/akkord` by default; `off` for none |
+            | `AKKORD_CACHE` | the folder in which an [installed](../installing.md) `akkord` keeps what makes its start faster, `~/.cache/akkord` by default; `off` for none |
             | `JAVA_HOME` | the JDK that `./akkord` uses |
             | `NO_COLOR` | if set, messages have no colours |
 
@@ -75,7 +75,7 @@ public final class SettingsPage {
             |---|---|
             | `-Dakkord.array.native=false` | arrays are computed in plain Java, without OpenBLAS |
             | `-Dakkord.image.kernel=java` | images are read and changed by the JDK and Java code, without OpenCV |
-            | `-Dakkord.log.format=json` | [the log is in JSON](monitoring.md#logs-in-json), with graph, task and attempt as fields; on any node |
+            | `-Dakkord.log.format=json` | [the log is in JSON](../guides/observability/monitoring.md#logs-in-json), with graph, task and attempt as fields; on any node |
             """;
 
     /** One setting. */

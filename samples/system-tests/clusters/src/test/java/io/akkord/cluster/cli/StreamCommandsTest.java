@@ -255,7 +255,7 @@ public class StreamCommandsTest {
                 .flatMap(query -> ShippedQueries.unknownIn(query, served))
                 .isEmpty();
         assertThat(metricNames(served))
-                .isEqualTo(metricNames(Files.readString(Path.of("../../../docs/monitoring.md"))));
+                .isEqualTo(metricNames(Files.readString(Path.of("../../../docs/guides/observability/monitoring.md"))));
         assertThat(command("list", "--json").out()).containsPattern("\"losses\":1,\"stateBytes\":[1-9]");
         done("ada", "delete", "lossy");
         await(StreamCommandsTest::metrics, "^(?!(?s:.*)lossy)");

@@ -13,7 +13,7 @@ public final class SettingsCommand implements Callable<Integer> {
 
     private final CommandContext context;
 
-    @Option(names = "--markdown", description = "As docs/settings.md.")
+    @Option(names = "--markdown", description = "As docs/reference/settings.md.")
     private boolean markdown;
 
     @Option(names = "--json", description = "Print JSON, one object a line.")
