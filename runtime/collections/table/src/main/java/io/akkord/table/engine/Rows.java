@@ -47,7 +47,7 @@ public record Rows(Blob parquet, long count) implements Partition {
     public static String copy(String select, List<Column> columns, Path file) {
         String stored = Sql.list(
                 columns.size(),
-                i -> Sql.cast("#" + (i + 1), StoredTypes.of(columns.get(i).type())) + " AS c" + i);
+                i -> StoredTypes.stored("#" + (i + 1), columns.get(i).type()) + " AS c" + i);
         return "COPY (SELECT " + stored + " FROM (" + select + ")) TO " + Sql.text(file) + " ";
     }
 

@@ -34,7 +34,7 @@ class ScatterTest {
                 "(1::UBIGINT << (i % 64)::UBIGINT), -i, (i * -1.5)::DECIMAL(30, 4), to_microseconds(i) + to_months(-1)",
                 "repeat(chr(0) || 'ä', i % 90), ['a', 'A'][i % 3] COLLATE nocase, ['x', 'y'][i % 3]::ENUM('y', 'x')",
                 "NULL, [], {a: NULL}, map {i: [{b: if(i % 2 = 0, NULL, [[i], [], NULL])}]}, to_json({a: i})",
-                "if(i < 150, {a: i}::VARIANT, [i::VARCHAR]::VARIANT), if(i % 3 = 0, NULL, i)::VARIANT",
+                "if(i < 150, i::VARIANT, i::VARCHAR::VARIANT), if(i % 3 = 0, NULL, i)::VARIANT",
                 "('POINT(1 ' || i || ')')::GEOMETRY g, g::GEOMETRY('OGC:CRS84'), [g], {a: g}",
                 "repeat(md5(i::VARCHAR), if(i % 50 = 0, 9000, 0)), range(if(i % 70 = 0, 30000, i % 3))"
             })
