@@ -17,15 +17,22 @@ public final class AllCommands {
 
     /** Every command, its flags, and the places of its arguments. Flags of all commands are those of the root. */
     public static Collection<String> lines() {
-        CommandContext context = new CommandContext(Terminal.system(), (config, coordinators) -> {
-            throw new ClusterUnavailableException("nobody asks");
-        });
+        
         TreeSet<String> lines = new TreeSet<>();
-        add(Main.commandLine(context, List.of()), lines);
+        add(root(), lines);
         return lines;
     }
 
-    private static boolean isOfAll(OptionSpec option) {
+    /** Returns the command line with all of its commands. */
+    public static CommandLine root() {
+        CommandContext context = new CommandContext(Terminal.system(), (config, coordinators) -> {
+            throw new ClusterUnavailableException("nobody asks");
+        });
+        return Main.commandLine(context, List.of());
+    }
+
+    /** Returns whether every command has this option. */
+    public static boolean isOfAll(OptionSpec option) {
         return option.inherited() || option.usageHelp() || option.versionHelp();
     }
 

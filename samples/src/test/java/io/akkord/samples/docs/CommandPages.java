@@ -1,0 +1,150 @@
+package io.akkord.samples.docs;
+
+import io.akkord.cluster.cli.AllCommands;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+
+/** Generates the reference of the command line from its help texts. */
+final class CommandPages {
+
+    private static final Set<String> SAMPLES = Set.of("demo", "run", "run-workflow", "bench", "chaos");
+    private static final Pattern CODE_OR_MARKUP =
+            Pattern.compile("(`[^`]*`)|(?<![\\w-])(--[a-z][\\w-]*|akkord(?:\\.[a-z][a-z-]*)+(?!\\.?[\\w*]))|[*<|\\[\\\\]");
+
+    private static final String NOTICE =
+            "<!-- Generated from the help texts by CommandPagesTest. CONTRIBUTING.md explains how to update it. -->\n";
+
+    private static final String COMMANDS =
+            """
+            # Commands
+
+            The `akkord` command starts nodes, submits programs, runs SQL queries, and inspects graphs and journals. Call it as
+            `./akkord` in a source checkout and as `bin/akkord` in an unpacked archive. The demo, the samples and the benchmarks
+            are described under [Sample and benchmark commands](sample-commands.md).
+
+            %s
+            ## Options of every command
+
+            %s
+            ## Exit codes
+
+            %s""";
+
+    private static final String SAMPLE_COMMANDS =
+            """
+            # Sample and benchmark commands
+
+            These commands run the demo, the sample programs, the benchmarks and the chaos tests. The server archive does not
+            include them. They have the same common options and exit codes as the [other commands](commands.md).
+
+            %s""";
+
+    private CommandPages() {}
+
+    /** Returns the text of each page by its file name. */
+    static Map<String, String> of(CommandSpec root) {
+        Map<Boolean, List<CommandSpec>> groups =
+                subcommands(root).collect(Collectors.partitioningBy(command -> SAMPLES.contains(command.name())));
+        String exitCodes = table(
+                "Code",
+                root.usageMessage().exitCodeList().entrySet().stream()
+                        .map(code -> row(code.getKey().strip(), prose(code.getValue()))));
+        String options = table("Option", root.options().stream().map(CommandPages::row));
+        return Map.of(
+                "commands.md",
+                page(COMMANDS.formatted(index(groups.get(false)), options, exitCodes), groups.get(false)),
+                "sample-commands.md",
+                page(SAMPLE_COMMANDS.formatted(index(groups.get(true))), groups.get(true)));
+    }
+
+    private static String page(String introduction, List<CommandSpec> commands) {
+        return introduction + sections(commands.stream(), "##") + "\n" + NOTICE;
+    }
+
+    private static String index(List<CommandSpec> commands) {
+        return table(
+                "Command",
+                commands.stream()
+                        .map(command -> row(
+                                "[" + command.name() + "](#" + command.qualifiedName("-") + ")",
+                                prose(command.usageMessage().description()[0]))));
+    }
+
+    private static String sections(Stream<CommandSpec> commands, String level) {
+        return commands.map(command -> section(command, level) + sections(subcommands(command), "###"))
+                .collect(Collectors.joining());
+    }
+
+    private static String section(CommandSpec command, String level) {
+        List<ArgSpec> arguments = Stream.<ArgSpec>concat(
+                        command.positionalParameters().stream(),
+                        command.options().stream().filter(option -> !AllCommands.isOfAll(option)))
+                .filter(argument -> !argument.hidden())
+                .toList();
+        command.usageMessage().abbreviateSynopsis(true).autoWidth(false).width(200);
+        String synopsis = new CommandLine.Help(command, CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
+                .synopsis(0)
+                .strip();
+        return "\n" + level + " " + command.qualifiedName() + "\n\n```text\n" + synopsis + "\n```\n"
+                + paragraphs(command.usageMessage().description())
+                + (arguments.isEmpty() ? "" : "\n" + table("Argument or option", arguments.stream().map(CommandPages::row)))
+                + paragraphs(command.usageMessage().footer());
+    }
+
+    /** An indented line of a help text is an example. */
+    private static String paragraphs(String... lines) {
+        return Stream.of(lines)
+                .flatMap(line -> Stream.of(line.split("%n|\n")))
+                .filter(line -> !line.isBlank())
+                .map(line -> line.startsWith("  ") ? "\n```text\n" + line.strip() + "\n```\n" : "\n" + prose(line) + "\n")
+                .collect(Collectors.joining())
+                .replace("```\n\n```text\n", "");
+    }
+
+    private static String row(ArgSpec argument) {
+        String name = argument instanceof OptionSpec option
+                ? String.join("`, `", option.names()) + (option.arity().max() == 0 ? "" : " " + option.paramLabel())
+                : argument.paramLabel();
+        boolean isRequired = argument.isOption() && argument.required() && argument.group() == null;
+        return row(
+                "`" + name.replace("|", "` or `") + "`",
+                prose(String.join(" ", argument.description())) + (isRequired ? " This option is required." : ""));
+    }
+
+    private static String row(String name, String description) {
+        return "| " + name + " | " + description + " |\n";
+    }
+
+    private static String table(String heading, Stream<String> rows) {
+        return row(heading, "Description") + "|---|---|\n" + rows.collect(Collectors.joining());
+    }
+
+    private static String prose(String help) {
+        String text = help.replace("%n", " ").replace("%%", "%").replaceAll("\\s+", " ").strip();
+        return CODE_OR_MARKUP.matcher(text).replaceAll(found -> {
+            if (found.group(1) != null) {
+                return "$1";
+            }
+            if (found.group(2) != null) {
+                return "`$2`";
+            }
+            return found.group().equals("<") ? "&lt;" : Matcher.quoteReplacement("\\" + found.group());
+        });
+    }
+
+    private static Stream<CommandSpec> subcommands(CommandSpec command) {
+        return command.subcommands().values().stream()
+                .distinct()
+                .map(CommandLine::getCommandSpec)
+                .filter(below -> !below.helpCommand() && !below.usageMessage().hidden());
+    }
+}
