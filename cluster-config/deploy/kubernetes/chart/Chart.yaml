@@ -1,5 +1,5 @@
 apiVersion: v2
 name: akkord
-description: Coordinators and workers of Akkord, over a PostgreSQL server and a bucket
+description: Akkord coordinators and workers that store their data in PostgreSQL and a bucket
 type: application
 version: 0.1.0

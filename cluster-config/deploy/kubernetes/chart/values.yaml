@@ -1,35 +1,37 @@
-# docs/guides/operations/kubernetes.md says how to make the image and the secrets.
+# docs/guides/operations/kubernetes.md explains how to create the image and the secrets.
 
-# Required: the image of Akkord, or one made from it, with its tag.
+# Required: the name and tag of the Akkord image, or of an image that extends it.
 image: ""
 imagePullSecrets: []
 # Always, IfNotPresent or Never. Kubernetes chooses by the tag if this is empty.
 imagePullPolicy: ""
 
 database:
-  # Required, such as jdbc:postgresql://db.example:5432/akkord
+  # Required: the JDBC URL of the journal's database, such as jdbc:postgresql://db.example:5432/akkord
   url: ""
   user: akkord
-  # Has the key "password". Only coordinators get it.
+  # The name of a secret with the key "password". Only coordinators receive this secret.
   secret: akkord-database
-  # Off where an administrator makes the tables.
+  # Set this to false if a database administrator creates the journal's tables.
   createSchema: true
 
 checkpoints:
-  # Required, such as s3://bucket/folder
+  # Required: the URL of the checkpoint store, such as s3://bucket/folder
   url: ""
-  # Its keys become environment variables of all nodes. It may be missing where the service account has the rights.
+  # The name of a secret whose keys become environment variables of all nodes.
+  # The secret is optional if the service account already has access to the bucket.
   secret: akkord-bucket
 
 certificates:
-  # Has the keys ca.pem, node.pem and node-key.pem.
+  # The name of a secret with the keys ca.pem, node.pem and node-key.pem.
   secret: akkord-certs
 
-# More settings for all nodes, in HOCON.
+# Additional Akkord settings for all nodes, in HOCON.
 settings: ""
 
-# These values apply to all pods, and have the form that Kubernetes gives them. Each may also stand under coordinators,
-# workers or scaler. There a list adds to the one here, and a key, a variable or a class replaces the one here.
+# These values apply to all pods and use the standard Kubernetes format. You can also set each under coordinators,
+# workers or scaler. A role's list extends the top-level list. A role's map key, environment variable or priority
+# class overrides the top-level value.
 nodeSelector: {}
 tolerations: []
 affinity: {}
@@ -43,7 +45,7 @@ extraVolumes: []
 extraVolumeMounts: []
 
 coordinators:
-  # 1, 3 or 5.
+  # The number of coordinators must be 1, 3 or 5.
   replicas: 3
   javaOptions: -XX:MaxRAMPercentage=60
   resources:
@@ -52,35 +54,35 @@ coordinators:
 
 workers:
   replicas: 2
-  # Tasks that each runs at the same time.
+  # The number of tasks that each worker runs concurrently.
   slots: 2
-  # How long one that is to end waits for its tasks, and for others to take its results.
+  # How long a terminating worker may take to finish its tasks and hand its results to other workers.
   leaveSeconds: 60
-  # How many may be evicted at a time.
+  # The maximum number of workers that may be evicted at a time.
   maxUnavailable: 1
   # The size of the volume for spilled results and sent code, such as 50Gi. Kubernetes evicts a worker that exceeds it.
   spillSizeLimit: ""
-  # More options of "akkord node", such as [--classpath, /app/app.jar]
+  # Additional options for "akkord node", such as [--classpath, /app/app.jar]
   args: []
-  # Tables and arrays take memory beside the heap.
+  # Tables and arrays also use memory outside the heap.
   javaOptions: -XX:MaxRAMPercentage=50
   resources:
     requests: {cpu: "2", memory: 4Gi}
     limits: {memory: 4Gi}
 
-# Sets the number of workers by the work that is expected, in place of workers.replicas.
+# The scaler adjusts the number of workers to the expected work. When it is enabled, workers.replicas is ignored.
 scaler:
   enabled: false
   min: 0
   max: 10
-  # More options of "akkord scale kubernetes", such as [--idle, 5m]
+  # Additional options for "akkord scale kubernetes", such as [--idle, 5m]
   args: []
   javaOptions: -XX:MaxRAMPercentage=50
   resources:
     requests: {cpu: 100m, memory: 512Mi}
     limits: {memory: 512Mi}
 
-# Of coordinators and workers.
+# The service account that coordinators and workers use.
 serviceAccount:
   annotations: {}
 

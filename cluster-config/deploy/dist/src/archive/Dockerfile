@@ -1,4 +1,4 @@
-# An image on a whole Linux, to which you can add. In the unpacked archive for Linux: docker build -t akkord .
+# Builds an extensible image on a full Linux distribution. In the unpacked Linux archive, run: docker build -t akkord .
 FROM eclipse-temurin:17-jdk-jammy
 
 # LightGBM links to libgomp.
@@ -13,7 +13,7 @@ ENV PATH=/opt/akkord/bin:$PATH \
     AKKORD_CACHE=/var/cache/akkord \
     AKKORD_SECRET_FILE=/var/lib/akkord/secret
 
-# The first start prepares the later ones.
+# The first start fills the cache that speeds up later starts.
 RUN AKKORD_SECRET_FILE=/tmp/secret akkord --version && rm -rf /tmp/* /root/.javacpp
 
 USER 10001:10001

@@ -168,7 +168,7 @@ class SharedResultsTest extends InEverySession {
             "delete", "published." + name, "--cluster", node.address().toString()
         };
 
-        assertThat(CommandRun.of(ClusterClient::connect, delete).err()).contains("has not ended");
+        assertThat(CommandRun.of(ClusterClient::connect, delete).err()).contains("has not finished");
         session.signal("published." + name, "word", "x");
         assertThat(session.compute(word)).isEqualTo("x");
 

@@ -23,7 +23,7 @@ class CommandLineTest {
     void helpListsCommandsAndExitCodesOnStandardOutput() {
         CommandRun run = CommandRun.of("--help");
         assertThat(run.code()).isZero();
-        assertThat(run.out()).contains("node", "submit", "journal", "certs", "130   interrupted");
+        assertThat(run.out()).contains("node", "submit", "journal", "certs", "130   The command was interrupted.");
         assertThat(run.out()).doesNotContain("warm-up");
         assertThat(run.err()).isEmpty();
     }
@@ -54,7 +54,7 @@ class CommandLineTest {
     @Test
     void withoutACommandTheUsageIsShown() {
         assertThat(CommandRun.of().code()).isEqualTo(ExitCode.USAGE);
-        assertThat(CommandRun.of("journal").err()).contains("Name a command of journal: list, show, replay");
+        assertThat(CommandRun.of("journal").err()).contains("Specify a subcommand of journal: list, show, replay");
     }
 
     @Test

@@ -114,7 +114,7 @@ class HousekeepingCommandsTest {
         assertThat(journal(here, "export", "travels", file.toString()).code()).isZero();
         CommandRun imported = journal(there, "import", file.toString());
         assertThat(imported.err()).contains("is now in");
-        assertThat(journal(there, "import", file.toString()).err()).contains("already, the same");
+        assertThat(journal(there, "import", file.toString()).err()).contains("already, with identical events");
         assertThat(journal(there, "show", "travels").out())
                 .isEqualTo(journal(here, "show", "travels").out());
         assertThat(CommandRun.of("journal", "verify", there.toString()).code()).isZero();
@@ -318,7 +318,7 @@ class HousekeepingCommandsTest {
             assertThat(results.resolve("first/0.result")).doesNotExist();
             CommandRun pruned = journal(here, "prune", "--keep", "0", "--set", "akkord.storage.checkpoints=" + results);
 
-            assertThat(pruned.err()).contains("2 folders of stored results stay", results.toString());
+            assertThat(pruned.err()).contains("2 directories of stored results were kept", results.toString());
             assertThat(results.resolve("second")).doesNotExist();
             assertThat(results.resolve("theirs/0.result")).isRegularFile();
             assertThat(results.resolve("~passing/0.result")).isRegularFile();

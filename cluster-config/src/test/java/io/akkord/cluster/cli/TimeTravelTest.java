@@ -110,10 +110,10 @@ class TimeTravelTest {
     @Test
     void aTaskRunsAgainFromItsRecordedInputs() throws IOException {
         CommandRun sum = run("rerun", "run-2", "--task", "sum", "--local", "--json");
-        assertThat(sum.err()).doesNotContain("computed again");
+        assertThat(sum.err()).doesNotContain("recomputed");
         assertThat(json(sum.out()).get("verdict").asText()).isEqualTo("DONE");
         CommandRun length = run("rerun", "run-1", "--task", "length", "--local");
-        assertThat(length.err()).contains("computed again first: [held]");
+        assertThat(length.err()).contains("recomputed first: [held]");
         assertThat(length.out().strip()).isEqualTo("5001");
         assertThat(length.code()).isZero();
     }
@@ -122,7 +122,7 @@ class TimeTravelTest {
     void aFailedTaskFailsAgainWithTheUsersOwnStackTrace() {
         CommandRun failing = run("rerun", "run-1", "--task", "failing", "--local");
         assertThat(failing.code()).isEqualTo(ExitCode.FAILED);
-        assertThat(failing.err()).contains("ArithmeticException", "TimeTravelTest.divide", "Recorded then");
+        assertThat(failing.err()).contains("ArithmeticException", "TimeTravelTest.divide", "Recorded failure");
         CommandRun unknown = run("rerun", "run-1", "--task", "nothing", "--local");
         assertThat(unknown.code()).isEqualTo(ExitCode.NOT_FOUND);
         assertThat(unknown.err()).contains("failing");

@@ -72,7 +72,7 @@ final class ApiServer {
             return client.send(request.build(), BodyHandlers.ofString());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while Kubernetes was asked");
+            throw new InterruptedIOException("interrupted while waiting for Kubernetes");
         } catch (IOException e) {
             throw new IOException("Kubernetes does not answer at " + address + ": " + e, e);
         }
@@ -84,7 +84,7 @@ final class ApiServer {
             return JSON.readTree(body);
         }
         String why = body.startsWith("{") ? JSON.readTree(body).path("message").asText() : body.strip();
-        throw new IOException("Kubernetes refuses " + response.request().method() + " "
+        throw new IOException("Kubernetes rejected " + response.request().method() + " "
                 + response.uri().getPath() + " with " + response.statusCode() + ": " + why);
     }
 

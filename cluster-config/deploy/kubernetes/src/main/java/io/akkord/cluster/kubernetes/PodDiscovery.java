@@ -67,7 +67,7 @@ public final class PodDiscovery implements Discovery {
                     .getAddresses();
         } catch (RuntimeException e) {
             throw new ClusterUnavailableException("Kubernetes does not list the " + pods + ": " + reason(e)
-                    + ". The pod must reach the API server, and its service account have the right to list pods");
+                    + ". The pod must reach the API server, and its service account needs permission to list pods");
         } finally {
             system.terminate();
         }

@@ -212,7 +212,7 @@ class ClusterInPodsTest {
                         != 0);
 
         assertThat(coordinators.get(0).exec(Main.class, "nodes").refusal())
-                .contains("in the namespace graphs", "Forbidden", "the right to list pods");
+                .contains("in the namespace graphs", "Forbidden", "permission to list pods");
     }
 
     private static boolean isAlone(RunningPod pod) throws Exception {

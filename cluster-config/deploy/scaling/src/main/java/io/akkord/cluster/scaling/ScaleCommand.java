@@ -39,37 +39,37 @@ public abstract class ScaleCommand implements CommandContribution, Callable<Inte
             names = "--max",
             required = true,
             paramLabel = "N",
-            description = "Workers at most. With 0, all leave once they are idle, and then the command ends.")
+            description = "Sets the maximum number of workers, including workers that are starting or leaving. With 0, the command drains every worker once it is idle and then exits.")
     private int maximum;
 
-    @Option(names = "--min", paramLabel = "N", description = "Workers that stay without work. Default: 0.")
+    @Option(names = "--min", paramLabel = "N", description = "Sets the number of workers that keep running when there is no work. Default: 0.")
     private int minimum;
 
     @Option(
             names = "--target",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description = "Start as many workers as would do the expected work in this time. Default: 30s.")
+            description = "Starts enough workers to finish the expected work within this time. Default: 30s.")
     private Duration target = DesiredWorkers.USUAL_TARGET;
 
     @Option(
             names = "--idle",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description = "Drain a worker that was not needed for this long. Default: 30s.")
+            description = "Drains a worker after it has not been needed for this long. Default: 30s.")
     private Duration idle = Duration.ofSeconds(30);
 
     @Option(
             names = "--start-timeout",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description = "End a worker that runs for this long without joining. Default: 5m.")
+            description = "Stops a worker that has been running for this long without joining the cluster. Default: 5m.")
     private Duration startTimeout = Duration.ofMinutes(5);
 
     @Option(
             names = "--pool",
             paramLabel = "NAME",
-            description = "Of all scalers with this name, one decides at a time. Default: the kind.")
+            description = "Names the pool of workers that this scaler manages. Only one scaler of a pool is active at a time. Default: the name of the subcommand, such as local.")
     private String pool = name();
 
     @Mixin

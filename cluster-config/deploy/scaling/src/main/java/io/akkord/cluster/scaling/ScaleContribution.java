@@ -10,7 +10,7 @@ import picocli.CommandLine.Spec;
 /** Adds {@code akkord scale}, with the kinds that modules contribute below it. */
 @Command(
         name = ScaleCommand.GROUP,
-        description = "Start workers when there is work for them, and drain them when there is none.")
+        description = {"Adds and removes workers as the load changes.", "The scaler starts workers when graphs have work for them and drains workers that are idle. The subcommand selects the platform on which the workers run."})
 public final class ScaleContribution implements CommandContribution, Runnable {
 
     @Spec
@@ -31,7 +31,7 @@ public final class ScaleContribution implements CommandContribution, Runnable {
     public void run() {
         throw new ParameterException(
                 spec.commandLine(),
-                "Name what starts the workers: "
+                "Specify the platform that runs the workers: "
                         + String.join(", ", spec.subcommands().keySet()));
     }
 }

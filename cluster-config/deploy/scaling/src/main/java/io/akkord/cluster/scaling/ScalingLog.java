@@ -56,8 +56,8 @@ final class ScalingLog {
     void tell(int desired, ScalingDecision decision, String logs) {
         lastNote = "";
         decision.backOff()
-                .ifPresent(pause -> note("a worker has not joined, and none is started for " + Units.show(pause)
-                        + "; look into " + logs));
+                .ifPresent(pause -> note("a worker has not joined, so the next start is delayed by " + Units.show(pause)
+                        + "; check " + logs));
         Map<String, Long> counts = counts(desired, decision.pool());
         if (!counts.equals(lastCounts) || !decision.changesNothing()) {
             terminal.data(json ? json(counts, decision) : text(counts, decision));

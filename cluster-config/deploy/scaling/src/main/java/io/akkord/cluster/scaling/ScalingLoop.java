@@ -57,7 +57,7 @@ final class ScalingLoop {
             try {
                 lock.run(wait, fence -> lead(guard.under(fence)));
             } catch (WaitTimeoutException taken) {
-                log.note("another scaler looks after the pool " + pool.name() + "; this one waits for its turn");
+                log.note("another scaler manages the pool " + pool.name() + "; this one waits for its turn");
             } catch (LockLostException | ClusterUnavailableException e) {
                 log.trouble(e);
                 pause();
@@ -67,7 +67,7 @@ final class ScalingLoop {
 
     /** @param guard can be read only by the holder of the lock */
     private void lead(SharedVariable<String> guard) {
-        log.note("this scaler looks after the pool " + pool.name() + " of the cluster at " + pool.coordinators());
+        log.note("this scaler manages the pool " + pool.name() + " of the cluster at " + pool.coordinators());
         ScalingPolicy policy = new ScalingPolicy(pool.rules());
         for (; goesOn(); pause()) {
             try {
@@ -89,7 +89,7 @@ final class ScalingLoop {
             long decided = AwakeClock.nanoTime();
             guard.get();
             if (AwakeClock.isOver(STALE, decided)) {
-                log.note("the cluster was slow to answer, so the scaler looks again before it changes anything");
+                log.note("the cluster was slow to answer, so the scaler checks the load again before it changes anything");
                 policy.withdraw(decision);
                 return;
             }

@@ -25,7 +25,7 @@ import picocli.CommandLine;
 /** The command line of a pool's workers, for platforms that run commands. It is checked before any is started. */
 public final class WorkerCommand {
     /** What the help of such a kind says of its parameters. */
-    public static final String OPTIONS = "After --, options of \"akkord node\" for each worker, such as --slots 4.";
+    public static final String OPTIONS = "Passes these \"akkord node\" options to each worker, such as --slots 4. Write them after --.";
 
     private static final String SLOTS = "akkord.worker.slots";
     private static final String LEAVE_TIMEOUT = "akkord.worker.leave-timeout";
@@ -91,7 +91,7 @@ public final class WorkerCommand {
             return CommandLine.populateCommand(new NodeOptions(), options.toArray(String[]::new))
                     .config();
         } catch (CommandLine.ParameterException e) {
-            throw new SettingsException("the options after -- are not those of a worker: "
+            throw new SettingsException("the options after -- are not valid for a worker: "
                     + Redaction.quotedArguments(String.valueOf(e.getMessage()), options)
                     + ". \"akkord node --help\" lists them");
         }

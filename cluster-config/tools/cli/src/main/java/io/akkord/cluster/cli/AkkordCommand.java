@@ -11,24 +11,24 @@ import picocli.CommandLine.Spec;
 /** The root of the command line. */
 @Command(
         name = "akkord",
-        description = "Runs graphs of tasks, durably, in one JVM or on a cluster.",
+        description = "Runs durable task graphs in one JVM or on a cluster.",
         mixinStandardHelpOptions = true,
         scope = ScopeType.INHERIT,
         versionProvider = Version.class,
         subcommands = picocli.CommandLine.HelpCommand.class,
         exitCodeListHeading = "%nExit codes:%n",
         exitCodeList = {
-            "0:done",
-            "1:a graph failed, or the command did",
-            "2:wrong usage or a wrong setting",
-            "3:no such graph, key or file",
-            "4:the graph was cancelled",
-            "5:not done in time",
-            "6:no cluster reached",
-            "7:the journal is damaged",
-            "8:a port, directory or other resource is not to be had",
-            "9:versions do not fit",
-            "130:interrupted"
+            "0:The command succeeded.",
+            "1:A graph or the command failed.",
+            "2:An argument or a setting is invalid.",
+            "3:The graph, key or file does not exist.",
+            "4:The graph was cancelled.",
+            "5:The command timed out.",
+            "6:The cluster could not be reached.",
+            "7:The journal is damaged.",
+            "8:A port, directory or other resource is unavailable.",
+            "9:The versions are incompatible.",
+            "130:The command was interrupted."
         })
 final class AkkordCommand implements Runnable {
 
@@ -39,7 +39,7 @@ final class AkkordCommand implements Runnable {
     @Option(
             names = {"-v", "--verbose"},
             scope = ScopeType.INHERIT,
-            description = "Show stack traces.")
+            description = "Prints stack traces with error messages.")
     private boolean verbose;
 
     boolean isVerbose() {
@@ -48,6 +48,6 @@ final class AkkordCommand implements Runnable {
 
     @Override
     public void run() {
-        throw new ParameterException(spec.commandLine(), "Name a command.");
+        throw new ParameterException(spec.commandLine(), "Specify a command.");
     }
 }

@@ -22,10 +22,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "console",
-        description = {
-            "Show graphs in a browser: as they run, and at any past moment.",
-            "With --cluster those of a running cluster, else those of a closed journal. Runs until Ctrl-C."
-        })
+        description = {"Serves the web console.", "The console shows graphs while they run and at any point in their history. With --cluster it shows a running cluster, and otherwise it reads a journal that is not in use. Press Ctrl-C to stop it."})
 final class ConsoleCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -33,16 +30,15 @@ final class ConsoleCommand implements Callable<Integer> {
     @Mixin
     private final JournalSource journal = new JournalSource();
 
-    @Option(names = "--port", paramLabel = "PORT", description = "On 127.0.0.1. Default: any free one.")
+    @Option(names = "--port", paramLabel = "PORT", description = "Listens on this port of 127.0.0.1. Default: a free port.")
     private int port;
 
-    @Option(names = "--images", paramLabel = "DIR", description = "Show the newest small PNG and JPEG files in here.")
+    @Option(names = "--images", paramLabel = "DIR", description = "Shows the newest small PNG and JPEG files from this directory on a graph's overview page.")
     private @Nullable Path images;
 
     @Option(
             names = "--full-access",
-            description =
-                    "Let the printed key also read values and logs, and act on graphs with the rights of this command.")
+            description = "Lets anyone with the printed address also read values and logs, and act on graphs with this command's permissions.")
     private boolean fullAccess;
 
     ConsoleCommand(CommandContext context) {
@@ -77,7 +73,7 @@ final class ConsoleCommand implements Callable<Integer> {
                 String address = server.address().toString();
                 context.terminal()
                         .say("The console shows " + graphs + (graphs == 1 ? " graph" : " graphs")
-                                + " until Ctrl-C, to whoever has this address:");
+                                + " until you press Ctrl-C. Open this address, which contains the access key:");
                 context.terminal().data(journal.json() ? Json.object().put("address", address) : address);
                 new CountDownLatch(1).await();
             }

@@ -43,7 +43,7 @@ abstract class FileCommand implements Callable<Integer> {
     @Option(
             names = "--out",
             paramLabel = "FILE",
-            description = "It is replaced if it is there. Default: named after the graph.")
+            description = "Writes to this file, replacing an existing file. Default: a file named after the graph.")
     private @Nullable Path out;
 
     FileCommand(CommandContext context, String ending) {

@@ -11,7 +11,7 @@ import picocli.CommandLine.Command;
 
 @Command(
         name = "report",
-        description = "Write the console's pages of a graph into one HTML file, which needs no server and no network.")
+        description = {"Writes an HTML report about a graph.", "The report is a single file with the graph's console pages, and it opens without a server or a network."})
 final class ReportCommand extends FileCommand {
 
     ReportCommand(CommandContext context) {
@@ -25,6 +25,6 @@ final class ReportCommand extends FileCommand {
 
     @Override
     String next() {
-        return "open it in a browser, or send it. It has the keys of tasks and what they threw, and no results";
+        return "open it in a browser, or send it. It contains task keys and exceptions, but no results";
     }
 }

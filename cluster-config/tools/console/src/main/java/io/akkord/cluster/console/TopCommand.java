@@ -19,8 +19,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "top",
-        description =
-                "Show the graphs that are open, the busiest nodes, and what runs now. On a terminal until Ctrl-C, elsewhere once.")
+        description = {"Shows the live activity of a cluster in the terminal.", "The view lists unfinished graphs, the busiest nodes and running tasks. In a terminal it refreshes until you press Ctrl-C, and otherwise it is printed once."})
 final class TopCommand implements Callable<Integer> {
 
     private static final Duration PAUSE = Duration.ofSeconds(2);
@@ -34,10 +33,10 @@ final class TopCommand implements Callable<Integer> {
     @Mixin
     private final ClusterOptions cluster = new ClusterOptions();
 
-    @Option(names = "--rows", paramLabel = "N", description = "Of each table. Default: ${DEFAULT-VALUE}.")
+    @Option(names = "--rows", paramLabel = "N", description = "Sets the maximum number of rows in each table. Default: ${DEFAULT-VALUE}.")
     private int rows = 5;
 
-    @Option(names = "--once", description = "Print once, also on a terminal.")
+    @Option(names = "--once", description = "Prints the view once and exits, even in a terminal.")
     private boolean once;
 
     TopCommand(CommandContext context) {
@@ -50,7 +49,7 @@ final class TopCommand implements Callable<Integer> {
             throw new SettingsException(
                     rows < 1
                             ? "--rows is " + rows + "; give 1 or more"
-                            : "top is for people; for JSON there are: akkord list --json, akkord nodes --json");
+                            : "top has no JSON output; use one of: akkord list --json, akkord nodes --json");
         }
         Terminal terminal = context.terminal();
         try (ClusterAccess access = cluster.connect(context)) {
@@ -72,7 +71,7 @@ final class TopCommand implements Callable<Integer> {
         try {
             text = view.next();
         } catch (ClusterUnavailableException e) {
-            text = "asking again: " + e.getMessage();
+            text = "retrying: " + e.getMessage();
         }
         return LocalTime.now(ZoneId.systemDefault()).truncatedTo(ChronoUnit.SECONDS) + "  " + text;
     }

@@ -15,7 +15,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 
 /** In the trace event format of Chromium: a process for each worker, a thread for each of its lanes. */
-@Command(name = "trace", description = "Write when and where the tasks of a graph ran, as a trace for Perfetto.")
+@Command(name = "trace", description = {"Writes a graph's timeline as a Perfetto trace.", "The trace shows when and on which worker each task ran."})
 final class TraceCommand extends FileCommand {
 
     TraceCommand(CommandContext context) {

@@ -308,7 +308,7 @@ class ConsoleTest {
 
     @Test
     void theConsoleOfAProgramShowsValuesOnlyWithFullAccess() {
-        assertThat(valuesInProgram.get(0)).contains("the key gives no values");
+        assertThat(valuesInProgram.get(0)).contains("the key does not grant access to values");
         assertThat(valuesInProgram.get(1)).contains("argument 1 of row-7");
     }
 }

@@ -128,7 +128,7 @@ class CoordinatorConsoleTest {
                         .POST(HttpRequest.BodyPublishers.ofString("{}"))
                         .build())) {
             assertThat(HTTP.send(asked, HttpResponse.BodyHandlers.ofString()).body())
-                    .contains("the key gives no values");
+                    .contains("the key does not grant access to values");
         }
         HttpRequest signed = HttpRequest.newBuilder(request("visitor?").uri())
                 .header("Authorization", "Bearer ada:" + "0".repeat(64))

@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
 /** The commands that operate a stream. They need none of its program's classes. */
-@Command(name = "stream", description = "Show, pause, resume, rewind or delete a stream.")
+@Command(name = "stream", description = "Shows, pauses, resumes, rewinds or deletes a stream.")
 public final class StreamCommand implements Runnable {
 
     @Spec
@@ -53,7 +53,7 @@ public final class StreamCommand implements Runnable {
     public void run() {
         throw new ParameterException(
                 spec.commandLine(),
-                "Name a command of stream: "
+                "Specify a subcommand of stream: "
                         + String.join(", ", spec.subcommands().keySet()));
     }
 
@@ -64,7 +64,7 @@ public final class StreamCommand implements Runnable {
         @Mixin
         final ClusterOptions cluster = new ClusterOptions();
 
-        @Parameters(paramLabel = "NAME", description = "The name with which the stream was started.")
+        @Parameters(paramLabel = "NAME", description = "Selects the stream by the name with which it was started.")
         String name = "";
 
         OnStream(CommandContext context) {
@@ -87,7 +87,7 @@ public final class StreamCommand implements Runnable {
 
         void sayIfWithoutWorker(ClusterAccess access) {
             if (access.admin().nodes().stream().allMatch(node -> node.worker().isEmpty())) {
-                terminal.say("The cluster has no worker. This command waits for one; end it to withdraw the request.");
+                terminal.say("The cluster has no worker. This command waits for one; press Ctrl-C to withdraw the request.");
             }
         }
 
@@ -115,7 +115,7 @@ public final class StreamCommand implements Runnable {
 
     @Command(
             name = "status",
-            description = "Show the figures of a stream, and why it has stopped or what it waits for.")
+            description = {"Shows the state and the metrics of a stream.", "If the stream has stopped or is waiting, the output includes the reason."})
     private static final class Status extends OnStream {
         Status(CommandContext context) {
             super(context);
@@ -128,7 +128,7 @@ public final class StreamCommand implements Runnable {
         }
     }
 
-    @Command(name = "pause", description = "Stop a stream until it is resumed. It keeps its offsets and its state.")
+    @Command(name = "pause", description = {"Pauses a stream.", "The stream keeps its offsets and its state, and continues after \"akkord stream resume\"."})
     private static final class Pause extends OnStream {
         Pause(CommandContext context) {
             super(context);
@@ -141,11 +141,11 @@ public final class StreamCommand implements Runnable {
         }
     }
 
-    @Command(name = "resume", description = "Continue a stream that is paused or has failed, with its own program.")
+    @Command(name = "resume", description = {"Resumes a paused or failed stream.", "The stream keeps the code and the options with which it was started."})
     private static final class Resume extends OnStream {
         @Option(
                 names = "--accept-data-loss",
-                description = "Skip the records that sources report as lost, until the stream has caught up.")
+                description = "Skips the records that sources report as lost, until the stream has caught up.")
         private boolean acceptsLosses;
 
         Resume(CommandContext context) {
@@ -164,14 +164,14 @@ public final class StreamCommand implements Runnable {
         }
     }
 
-    @Command(name = "rewind", description = "Drop the state of a stream, and write all results from a time on again.")
+    @Command(name = "rewind", description = {"Reprocesses a stream from an earlier event time.", "The stream discards its state and writes all results from that time onward again."})
     private static final class Rewind extends OnStream {
         @Option(
                 names = "--to",
                 required = true,
                 paramLabel = "TIME",
                 converter = TimeConverter.class,
-                description = "An event time with its offset, such as 2026-03-02T09:00Z.")
+                description = "Sets the event time to rewind to, with a UTC offset, such as 2026-03-02T09:00Z.")
         private Instant time = Instant.EPOCH;
 
         Rewind(CommandContext context) {
@@ -186,7 +186,7 @@ public final class StreamCommand implements Runnable {
         }
     }
 
-    @Command(name = "delete", description = "Stop a stream, and delete its offsets and its state. Its output stays.")
+    @Command(name = "delete", description = {"Stops a stream and deletes its offsets and its state.", "The output that the stream has written is kept."})
     private static final class Delete extends OnStream {
         Delete(CommandContext context) {
             super(context);

@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 /** Adds {@code akkord scale local}. */
 @Command(
         name = "local",
-        description = "Scale worker processes on this machine. They share its processors, and half of its memory.")
+        description = {"Scales worker processes on this machine.", "By default, the workers divide the machine's processors and half of its memory among themselves."})
 public final class LocalCommand extends ScaleCommand {
 
     @Parameters(paramLabel = "OPTION", description = WorkerCommand.OPTIONS)

@@ -19,16 +19,16 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Adds {@code akkord scale slurm}. */
-@Command(name = "slurm", description = "Scale workers that are jobs of SLURM, by sbatch, squeue and scancel.")
+@Command(name = "slurm", description = {"Scales workers that run as SLURM jobs.", "The command needs sbatch, squeue and scancel on the PATH, so it usually runs on a login node."})
 public final class SlurmCommand extends ScaleCommand {
 
     @Option(
             names = "--header",
             paramLabel = "FILE",
-            description = "How each job's script begins: lines of #SBATCH, then commands such as module load.")
+            description = "Reads the start of each job script from this file: #SBATCH lines, followed by commands such as module load.")
     private @Nullable Path header;
 
-    @Option(names = "--dry-run", description = "Only print the script of a job.")
+    @Option(names = "--dry-run", description = "Prints the job script without submitting a job.")
     private boolean dryRun;
 
     @Parameters(paramLabel = "OPTION", description = WorkerCommand.OPTIONS)
@@ -58,7 +58,7 @@ public final class SlurmCommand extends ScaleCommand {
             return new JobScript(
                     pool, new WorkerCommand(pool, options, 1), header == null ? List.of() : Files.readAllLines(header));
         } catch (IOException e) {
-            throw new SettingsException("--header " + header + " cannot be read; name a file of text in UTF-8");
+            throw new SettingsException("--header " + header + " cannot be read; specify a UTF-8 text file");
         }
     }
 }

@@ -53,7 +53,7 @@ final class SlurmScaler implements Scaler {
                 tools.run("squeue", "--noheader", "--all", user, "--name=" + script.jobName(), "--format=%A %T")) {
             Matcher job = JOB.matcher(line);
             if (!job.matches()) {
-                throw new IOException("squeue has said \"" + line + "\", which is no job with its state");
+                throw new IOException("squeue printed \"" + line + "\", which is not a job id followed by a state");
             }
             jobs.add(new Instance(script.prefix() + job.group(1), phase(job.group(2))));
         }

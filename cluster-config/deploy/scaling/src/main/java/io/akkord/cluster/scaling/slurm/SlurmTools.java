@@ -34,7 +34,7 @@ record SlurmTools(String prefix) {
             builder.environment().keySet().removeIf(name -> name.startsWith("SQUEUE_") || name.startsWith("SCANCEL_"));
             int status = await(tool, start(tool, builder));
             if (status != 0) {
-                throw new IOException(tool + " has ended with status " + status + ": "
+                throw new IOException(tool + " exited with status " + status + ": "
                         + text(errors).strip());
             }
             return text(output).lines().filter(line -> !line.isBlank()).toList();

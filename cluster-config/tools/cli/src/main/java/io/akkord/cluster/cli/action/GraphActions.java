@@ -138,7 +138,7 @@ public final class GraphActions {
                     !StandingGraphs.isEntity(graph.status().id().value())
                             && !StandingGraphs.isScattered(graph.status().id().value()),
                     graph,
-                    "takes signals only from the runtime; use it from a program");
+                    "accepts signals only from the runtime; use it from a program");
             GraphId id = graph.status().id();
             OperatorRequests requests = operator.admin().requests();
             AdminReply.Converted value = requests.convert(
@@ -163,7 +163,7 @@ public final class GraphActions {
                 .collect(Collectors.joining(", "));
         if (types.isEmpty() && pending.waitingCount() > pending.waiting().size()) {
             throw new GraphRejectedException("the signal \"" + name + "\" is not among the first " + PendingTasks.LIMIT
-                    + " waits of the graph; name the type of its value");
+                    + " waits of the graph; specify the type of its value");
         }
         require(
                 !types.isEmpty(),
@@ -172,15 +172,15 @@ public final class GraphActions {
                         + (StatusPrefix.isPaused(graph.status())
                                 ? ". It is paused, and may have received that signal already"
                                 : "")
-                        + ". To send it ahead of its wait, name the type of its value");
+                        + ". To send the signal before the graph waits for it, specify the type of its value");
         if (types.size() > 1) {
             throw new GraphRejectedException("the graph waits for this signal as " + String.join(" and as ", types)
-                    + "; name the type of its value");
+                    + "; specify the type of its value");
         }
         if (types.get(0).matches("java\\.util\\.\\w*(List|Set|Map|Collection|Queue|Deque|Optional)")) {
             throw new GraphRejectedException(
                     "the graph waits for a " + types.get(0) + ", whose element type is not known. If it expects"
-                            + " strings, booleans, Integers, Doubles, lists and maps as JSON gives them, confirm that by naming the type");
+                            + " strings, booleans, Integers, Doubles, lists and maps as they are parsed from JSON, confirm that by specifying the type");
         }
         return types.get(0);
     }

@@ -15,13 +15,13 @@ public final class ClusterOptions {
     @Mixin
     private final ConnectionOptions connection = new ConnectionOptions();
 
-    @Option(names = "--json", description = "Print JSON, one object a line.")
+    @Option(names = "--json", description = "Prints the output as JSON, with one object per line.")
     private boolean json;
 
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
-            description = "Set a setting, such as akkord.name=test. May be repeated.")
+            description = "Overrides one setting, such as akkord.name=test. You can repeat this option.")
     private List<String> settings = new ArrayList<>();
 
     public boolean json() {

@@ -66,7 +66,7 @@ public final class ConfigOptions {
     public ConfigOptions certificates(Path directory) {
         if (!Files.isDirectory(directory)) {
             throw new SettingsException(
-                    "--certs " + directory + " is no directory; make one with: akkord certs --out " + directory);
+                    "--certs " + directory + " is not a directory; create the certificates with: akkord certs --out " + directory);
         }
         return option("--certs", "akkord.tls.directory", directory.toString()).profiles(List.of("secure"));
     }
@@ -85,7 +85,7 @@ public final class ConfigOptions {
     /** These values over those of a file. */
     public Config load(Path file) {
         if (Files.isDirectory(file) || !Files.isReadable(file)) {
-            throw new SettingsException("--conf " + file + " cannot be read; name a file with settings");
+            throw new SettingsException("--conf " + file + " cannot be read; specify a HOCON file with settings");
         }
         sources.add(SettingsFiles.parse(file));
         return load();

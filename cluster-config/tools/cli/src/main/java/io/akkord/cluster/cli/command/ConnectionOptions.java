@@ -18,26 +18,25 @@ final class ConnectionOptions {
             names = "--cluster",
             split = ",",
             paramLabel = "HOST:PORT",
-            description = "Coordinators to ask. Where one is needed and none is named: the environment variable"
-                    + " AKKORD_CLUSTER, else 127.0.0.1:2551.")
+            description = "Connects to these coordinators, separated by commas. Default, if the command needs a cluster: the environment variable AKKORD_CLUSTER, or else 127.0.0.1:2551.")
     private List<String> cluster = new ArrayList<>();
 
     @Option(
             names = "--certs",
             paramLabel = "DIR",
-            description = "Connect by TLS, with ca.pem, node.pem and node-key.pem of this directory.")
+            description = "Connects over TLS, using the files ca.pem, node.pem and node-key.pem in this directory.")
     private List<Path> certs = new ArrayList<>();
 
     @Option(
             names = "--secret-file",
             paramLabel = "FILE",
-            description = "The cluster's secret, where it is another account's and has no certificates.")
+            description = "Reads the cluster's secret from this file. Use this option for a cluster without TLS that runs under another account. Default: AKKORD_SECRET_FILE, or else ~/.config/akkord/secret.")
     private List<Path> secret = new ArrayList<>();
 
     @Option(
             names = "--token-file",
             paramLabel = "FILE",
-            description = "Your token, where the cluster lists users. By default that of AKKORD_TOKEN_FILE.")
+            description = "Authenticates with the user token in this file. Default: the file in the environment variable AKKORD_TOKEN_FILE.")
     private List<Path> token = new ArrayList<>();
 
     List<HostPort> addresses() {

@@ -45,24 +45,23 @@ public final class JournalOptions {
     @Option(
             names = "--directory",
             paramLabel = "DIR",
-            description =
-                    "Directory of the coordinator. Default: .akkord, or the run below .akkord/runs that GRAPH is of.")
+            description = "Uses the journal in this coordinator directory. Default: .akkord, or the directory below .akkord/runs that contains GRAPH.")
     private @Nullable Path directory;
 
     @Option(
             names = "--profile",
             split = ",",
             paramLabel = "PROFILE",
-            description = "As of the coordinator: with postgresql, the journal is the one in the database.")
+            description = "Applies the coordinator's configuration profiles. With the profile postgresql, the command uses the journal in the database.")
     private List<String> profiles = new ArrayList<>();
 
-    @Option(names = "--conf", paramLabel = "FILE", description = "Settings of the coordinator, in HOCON.")
+    @Option(names = "--conf", paramLabel = "FILE", description = "Reads the coordinator's settings from this HOCON file.")
     private @Nullable Path conf;
 
-    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Set one setting. May be repeated.")
+    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Overrides one setting. You can repeat this option.")
     private List<String> settings = new ArrayList<>();
 
-    @Option(names = "--json", description = "Print JSON, one object a line.")
+    @Option(names = "--json", description = "Prints the output as JSON, with one object per line.")
     private boolean json;
 
     private boolean isChecked;
@@ -312,7 +311,7 @@ public final class JournalOptions {
         try (GraphJournal journal = opened) {
             String id = persistenceId(journal, graph);
             if (!isGraph(id)) {
-                throw new GraphNotFoundException(graph + " is no graph; \"akkord journal list\" shows the graphs");
+                throw new GraphNotFoundException(graph + " is not a graph; \"akkord journal list\" shows the graphs");
             }
             journal.forEach(id, GraphEventSchema.INSTANCE, stored -> {
                         requireBegin(graph, stored, run.graph().taskCount() == 0);
@@ -332,8 +331,7 @@ public final class JournalOptions {
     public static void requireBegin(String graph, StoredEvent<GraphEvent> stored, boolean isFirst) {
         if (isFirst && stored.event() instanceof GraphEvent.ResultsCarried) {
             throw new GraphNotFoundException("the journal of graph " + graph + " begins at event " + stored.number()
-                    + ": what came before was deleted, so that its run is not known from its begin on. Raise"
-                    + " akkord.journal.keep-events for graphs whose runs are to be looked at");
+                    + ": its earlier history was deleted, so the run cannot be analyzed. Raise akkord.journal.keep-events to keep complete histories for analysis");
         }
     }
 
@@ -346,6 +344,6 @@ public final class JournalOptions {
                 .orElseThrow(() -> new GraphNotFoundException("the journal has no graph \"" + name + "\". "
                         + SpellingSuggestion.to(name, graphs(journal))
                                 .map(near -> "Maybe you mean " + near + "; \"akkord journal list\" shows all")
-                                .orElse("It has none")));
+                                .orElse("It has no graphs")));
     }
 }

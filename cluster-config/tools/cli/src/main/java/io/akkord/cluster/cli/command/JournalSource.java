@@ -61,7 +61,7 @@ public final class JournalSource {
 
     private <T> T askInstead(
             CommandContext context, JournalOpenElsewhereException open, Function<ClusterAccess, T> running) {
-        context.terminal().say(open.holder() + " has the journal open, so its cluster is asked");
+        context.terminal().say(open.holder() + " has the journal open, so this command reads it through the cluster");
         return ask(context, running);
     }
 

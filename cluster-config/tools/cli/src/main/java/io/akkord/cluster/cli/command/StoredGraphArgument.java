@@ -9,7 +9,7 @@ public final class StoredGraphArgument {
             index = "0",
             paramLabel = "GRAPH",
             converter = StoredGraphConverter.class,
-            description = "Id of the graph.")
+            description = "Selects the graph by its id.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private String name;
 

@@ -31,13 +31,13 @@ final class ActionTarget {
             arity = "0..1",
             paramLabel = "GRAPH",
             converter = GraphIdConverter.class,
-            description = "Id of the graph. Without it, the filters choose the graphs.")
+            description = "Selects one graph by its id. Omit the id to select graphs with filters such as --prefix or --state.")
     private @Nullable GraphId graph;
 
     @Mixin
     private final ListFilter filter = new ListFilter();
 
-    @Option(names = "--dry-run", description = "Show which graphs would be changed, and change nothing.")
+    @Option(names = "--dry-run", description = "Lists the graphs that would be changed, without changing them.")
     private boolean dryRun;
 
     @Spec(Spec.Target.MIXEE)
@@ -51,7 +51,7 @@ final class ActionTarget {
                     .getParseResult()
                     .matchedOptionValue(option, option)
                     .isEmpty()) {
-                throw usage(option + " is empty; give a text, or use --all for all graphs");
+                throw usage(option + " is empty; specify a value, or use --all for all graphs");
             }
         }
         if ((graph != null) == filter.isGiven()) {

@@ -28,8 +28,7 @@ public final class Answers {
         } catch (TimeoutException e) {
             throw new ClusterUnavailableException("the cluster did not answer within " + SECONDS
                     + " s. Its coordinator may be starting or overloaded: try again, or look at its log. If the cluster"
-                    + " uses TLS, give --certs DIR; if it cannot reach this machine at the address that the command took,"
-                    + " name another with --set akkord.host=ADDRESS");
+                    + " uses TLS, give --certs DIR; if it cannot reach this machine at the address that the command chose, specify another with --set akkord.host=ADDRESS");
         }
     }
 
@@ -59,7 +58,7 @@ public final class Answers {
             throw new GraphNotFoundException("no graph \"" + id + "\" is known to the cluster. "
                     + SpellingSuggestion.to(id.value(), known)
                             .map(near -> "Maybe you mean " + near + "; \"akkord list\" shows all")
-                            .orElse("It has none"));
+                            .orElse("It has no graphs"));
         }
     }
 

@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-@Command(name = "cancel", description = "Cancel graphs. Their running tasks are interrupted, and their clean-up runs.")
+@Command(name = "cancel", description = {"Cancels graphs.", "The running tasks of a cancelled graph are interrupted, and then its cleanup tasks run."})
 public final class CancelCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -20,11 +20,11 @@ public final class CancelCommand implements Callable<Integer> {
     @Mixin
     private final ActionTarget target = new ActionTarget();
 
-    @Option(names = "--reason", defaultValue = "by akkord cancel", description = "Why; the journal keeps it.")
+    @Option(names = "--reason", defaultValue = "by akkord cancel", description = "Records this reason for the cancellation in the journal. Default: \"${DEFAULT-VALUE}\".")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private String reason;
 
-    @Option(names = "--force", description = "End the graph at once, without its clean-up.")
+    @Option(names = "--force", description = "Stops the graph immediately, without running its cleanup tasks.")
     private boolean force;
 
     public CancelCommand(CommandContext context) {

@@ -13,7 +13,7 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "delete",
-        description = "Delete a graph that has ended, or a published or scattered value, with its results.")
+        description = {"Deletes a finished graph and its results.", "The command also deletes published and scattered values. To delete a graph that is still running, cancel the graph first."})
 public final class DeleteCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -34,7 +34,7 @@ public final class DeleteCommand implements Callable<Integer> {
             GraphStatus status = Answers.status(access, graph.id());
             if (!status.state().isFinal()) {
                 throw new GraphRejectedException(
-                        "graph " + graph.id() + " has not ended; end it first with: akkord cancel " + graph.id());
+                        "graph " + graph.id() + " has not finished; cancel it first with: akkord cancel " + graph.id());
             }
             access.session().delete(graph.id());
             StatusView.print(status, cluster.json(), context.terminal());

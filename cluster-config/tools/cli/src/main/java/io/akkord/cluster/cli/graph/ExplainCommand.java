@@ -19,11 +19,7 @@ import picocli.CommandLine.Parameters;
 /** From the journal's directory if no process has it open; else, or if a cluster is named, by asking the coordinator. */
 @Command(
         name = "explain",
-        description = {
-            "Tell where the time of a graph went: critical path, time by operation, idle slots, bytes moved.",
-            "With a task: why it ran where and when it did: candidates with their scores, what it waited for, attempts.",
-            "Reads the journal's directory, or asks the coordinator if that has it open."
-        })
+        description = {"Explains the run time of a graph or the scheduling of a task.", "For a graph, the command shows the critical path, the time per operation, the idle time of slots and the bytes transferred.", "For a task, the command shows the candidate workers with their scores, what the task waited for, and its attempts.", "The command reads the journal directly, or asks the coordinator if the journal is in use."})
 public final class ExplainCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -38,7 +34,7 @@ public final class ExplainCommand implements Callable<Integer> {
             index = "1",
             arity = "0..1",
             paramLabel = "TASK",
-            description = "Key of the task, name of an output, or its number.")
+            description = "Selects a task by its key, its output name or its number. Default: the command explains the entire graph.")
     private @Nullable String task;
 
     public ExplainCommand(CommandContext context) {

@@ -97,14 +97,14 @@ final class ExplanationText {
                 .filter(candidate -> candidate.worker().equals(attempt.worker()))
                 .findFirst();
         if (byStrategy && !attempt.again().equals(attempt.worker())) {
-            line("asked again    the strategy chooses " + (attempt.again().isEmpty() ? "nobody" : attempt.again())
-                    + ": it also goes by what it chose before, which the journal does not have");
+            line("asked again    the strategy chooses " + (attempt.again().isEmpty() ? "no worker" : attempt.again())
+                    + ": it also depends on its earlier choices, which the journal does not record");
         }
         if (chosen.isEmpty()) {
-            line("difference     the chosen worker was not among those that could be given tasks by the journal");
+            line("difference     according to the journal, the chosen worker was not available for tasks");
         } else if (chosen.get().hasScore() && chosen.get().score() != attempt.score()) {
             line("difference     the recorded score is " + attempt.score() + ", computed again it is "
-                    + chosen.get().score() + ": the strategy also goes by what it chose before");
+                    + chosen.get().score() + ": the strategy also depends on its earlier choices");
         }
     }
 

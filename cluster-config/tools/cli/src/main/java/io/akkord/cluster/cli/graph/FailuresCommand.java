@@ -19,10 +19,7 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "failures",
-        description = {
-            "Show why tasks of a graph have failed, by cause: operation, exception and the place that threw it.",
-            "Reads the journal's directory, or asks the coordinator if that has it open."
-        })
+        description = {"Shows the failed tasks of a graph, grouped by cause.", "A cause is a combination of an operation, an exception class and the line that threw the exception.", "The command reads the journal directly, or asks the coordinator if the journal is in use."})
 public final class FailuresCommand implements Callable<Integer> {
 
     /** Causes for people; JSON has all. */
@@ -94,7 +91,7 @@ public final class FailuresCommand implements Callable<Integer> {
         }
         report.causes().stream().limit(SHOWN).forEach(cause -> lines.addAll(lines(cause)));
         if (report.causes().size() > SHOWN) {
-            lines.add("and " + (report.causes().size() - SHOWN) + " more causes, which --json has");
+            lines.add("and " + (report.causes().size() - SHOWN) + " more causes; use --json to see all");
         }
         return String.join(System.lineSeparator(), lines);
     }

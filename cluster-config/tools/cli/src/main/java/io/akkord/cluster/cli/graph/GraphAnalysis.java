@@ -45,7 +45,7 @@ record GraphAnalysis<S extends EventSink>(GraphId graph, Supplier<S> analysis, F
         try (GraphJournal journal = opened) {
             String id = JournalOptions.persistenceId(journal, graph.value());
             if (!JournalOptions.isGraph(id)) {
-                throw new GraphNotFoundException(graph + " is no graph; \"akkord journal list\" shows the graphs");
+                throw new GraphNotFoundException(graph + " is not a graph; \"akkord journal list\" shows the graphs");
             }
             List<Damage> damages = new ArrayList<>();
             journal.readAgainIfChanged(id, () -> analyse(journal, id, terminal).ifPresent(damages::add));
@@ -64,7 +64,7 @@ record GraphAnalysis<S extends EventSink>(GraphId graph, Supplier<S> analysis, F
         if (isThere.get()) {
             terminal.data(view.apply(sink));
         } else if (damage.isEmpty()) {
-            throw new GraphNotFoundException("the journal has nothing of graph " + graph
+            throw new GraphNotFoundException("the journal has no events of graph " + graph
                     + ": it was deleted, or never submitted; \"akkord journal list\" shows the graphs");
         }
         return damage;

@@ -27,7 +27,7 @@ final class GraphWait {
                 if (System.nanoTime() - started > timeout.toNanos()) {
                     throw new TimeoutException("graph " + id + " is " + status.state() + " after "
                             + timeout.toSeconds() + " s, with " + status.recorded() + " of " + status.tasks()
-                            + " tasks recorded. It goes on: wait longer, or look at akkord status " + id);
+                            + " tasks recorded. The graph keeps running: wait longer, or look at akkord status " + id);
                 }
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
                 status = Answers.status(access, id);

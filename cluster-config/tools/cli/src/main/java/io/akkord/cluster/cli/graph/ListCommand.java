@@ -26,8 +26,7 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "list",
-        description =
-                "Show the graphs that the cluster knows: what each does or waits for, since when, and whose it is; of streams also rate, lag, watermark and state size.")
+        description = {"Lists the graphs and streams of a cluster.", "For each graph, the list shows the state, the age and the owner. For each stream, it shows the throughput, lag, watermark and state size.", "Without filters, the list has all unfinished graphs and the last 20 finished graphs."})
 public final class ListCommand implements Callable<Integer> {
 
     private static final int EXPLAINED = 20;
@@ -110,7 +109,7 @@ public final class ListCommand implements Callable<Integer> {
                             terminal.say(status.id() + ": " + status.message().orElse("")));
             if (held.size() > EXPLAINED) {
                 terminal.say("For the other " + (held.size() - EXPLAINED)
-                        + " graphs that are held up, see: akkord status GRAPH");
+                        + " blocked graphs, see: akkord status GRAPH");
             }
         }
     }

@@ -25,7 +25,7 @@ import picocli.CommandLine.TypeConversionException;
 /** Which graphs are listed. With any of these options all that the cluster keeps are looked at. */
 final class ListFilter {
 
-    @Option(names = "--all", description = "All graphs that the cluster keeps.")
+    @Option(names = "--all", description = "Selects all graphs that the cluster retains.")
     private boolean all;
 
     @Option(
@@ -33,23 +33,23 @@ final class ListFilter {
             split = ",",
             paramLabel = "STATE",
             converter = StateConverter.class,
-            description = "Those in one of these states or conditions, such as running, failed or waits-for-code.")
+            description = "Selects graphs in one of these states or conditions, such as running, failed or waits-for-code.")
     private List<String> states = new ArrayList<>();
 
-    @Option(names = "--prefix", paramLabel = "TEXT", description = "Those whose id begins with this.")
+    @Option(names = "--prefix", paramLabel = "TEXT", description = "Selects graphs whose id starts with this prefix.")
     private String prefix = "";
 
-    @Option(names = "--owner", paramLabel = "NAME", description = "Those that this user or account submitted.")
+    @Option(names = "--owner", paramLabel = "NAME", description = "Selects graphs that this user or account submitted.")
     private @Nullable String owner;
 
-    @Option(names = "--program", paramLabel = "TEXT", description = "Those whose main class has this in its name.")
+    @Option(names = "--program", paramLabel = "TEXT", description = "Selects graphs submitted by a program whose main class name contains this string.")
     private @Nullable String program;
 
     @Option(
             names = "--since",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description = "Those that were submitted no longer ago, such as 2h.")
+            description = "Selects graphs that were submitted within this period, such as 2h.")
     private @Nullable Duration since;
 
     /** Takes a state or a condition, however it is written. */
@@ -63,7 +63,7 @@ final class ListFilter {
                     .filter(word -> word.replace('_', '-').equalsIgnoreCase(text.replace('_', '-')))
                     .findFirst()
                     .orElseThrow(() -> new TypeConversionException(
-                            "\"" + text + "\" is no state; give some of " + String.join(", ", words)));
+                            "\"" + text + "\" is not a state; choose from " + String.join(", ", words)));
         }
     }
 

@@ -129,7 +129,7 @@ public final class ProfileView {
                         duration(operation.queuedMicros() / operation.tasks()),
                         bytes(operation.resultBytes())));
         int more = profile.operations().size() - ROWS;
-        return table + (more > 0 ? System.lineSeparator() + "and " + more + " more, which --json has" : "");
+        return table + (more > 0 ? System.lineSeparator() + "and " + more + " more; use --json to see all" : "");
     }
 
     private static TextTable workers(GraphProfile profile) {

@@ -23,7 +23,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-@Command(name = "result", description = "Print the outputs of a graph, or the result of one task that has a key.")
+@Command(name = "result", description = "Prints the outputs of a graph or the result of one task.")
 public final class ResultCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -34,21 +34,21 @@ public final class ResultCommand implements Callable<Integer> {
     @Mixin
     private final GraphArgument graph = new GraphArgument();
 
-    @Parameters(index = "1..*", arity = "0..1", paramLabel = "KEY", description = "Key of a task; else all outputs.")
+    @Parameters(index = "1..*", arity = "0..1", paramLabel = "KEY", description = "Selects one task by its key. Default: the command prints all outputs of the graph.")
     private List<String> key = new ArrayList<>();
 
     @Option(
             names = "--classpath",
             split = "[:;]",
             paramLabel = "JAR",
-            description = "Jars with the classes of the results.")
+            description = "Loads the classes of the results from these jars.")
     private List<Path> classpath = new ArrayList<>();
 
     @Option(
             names = "--timeout",
             converter = DurationConverter.class,
             defaultValue = "10s",
-            description = "How long to wait for a result that is not there yet. Default: 10s.")
+            description = "Sets how long to wait for a result that is not yet available. Default: 10s.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private Duration timeout;
 
@@ -73,7 +73,7 @@ public final class ResultCommand implements Callable<Integer> {
                     : Collections.singletonMap(
                             key.get(0), Answers.within(handle.result(key.get(0)), timeout.toNanos()));
         } catch (TimeoutException e) {
-            throw new TimeoutException("the result is not there after " + timeout.toSeconds()
+            throw new TimeoutException("the result is not available after " + timeout.toSeconds()
                     + " s. Wait for it with: akkord wait " + graph.id());
         }
     }

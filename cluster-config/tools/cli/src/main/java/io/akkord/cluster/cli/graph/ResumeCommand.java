@@ -19,10 +19,7 @@ import picocli.CommandLine.Option;
 /** Resumes a graph that needs the decision of an operator. */
 @Command(
         name = "resume",
-        description = {
-            "Resume graphs that are paused. With an option, resume those that have failed, or that wait because their code has changed or a replay has diverged.",
-            "After every other interruption a graph resumes by itself."
-        })
+        description = {"Resumes paused, failed or blocked graphs.", "By default, the command resumes paused graphs. Its options resume graphs that have failed, whose code has changed, or whose replay has diverged from the journal.", "After any other interruption, such as a crash, a graph resumes automatically."})
 public final class ResumeCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -32,15 +29,12 @@ public final class ResumeCommand implements Callable<Integer> {
 
     @Option(
             names = "--accept-changed",
-            description = {
-                "Run what is left with the code that the workers have now. The journal keeps who accepted it.",
-                "What is recorded stays as the old code made it."
-            })
+            description = {"Runs the remaining tasks with the code that the workers have now. The journal records who accepted the change.", "Results that the old code has already recorded stay unchanged."})
     private boolean acceptChanged;
 
     @Option(
             names = "--failed",
-            description = "Run the failed tasks of a failed graph again, with the same effect tokens.")
+            description = "Runs the failed tasks of a failed graph again, with the same effect tokens.")
     private boolean failed;
 
     @ArgGroup
@@ -51,14 +45,12 @@ public final class ResumeCommand implements Callable<Integer> {
 
         @Option(
                 names = "--same-call",
-                description =
-                        "The new call that the status names is the recorded one: it gets the recorded answer and does not run.")
+                description = "Resolves a diverged replay by treating the new call in the graph's status as the recorded call. The new call returns the recorded result and does not run.")
         private boolean sameCall;
 
         @Option(
                 names = "--abandon-call",
-                description =
-                        "Go on without the recorded call that the status names. Its effect stays, and the new call runs.")
+                description = "Resolves a diverged replay by abandoning the recorded call in the graph's status. The effect of the recorded call is not undone, and the new call runs.")
         private boolean abandonCall;
 
         GraphHandle.Resolution resolution() {
@@ -78,7 +70,7 @@ public final class ResumeCommand implements Callable<Integer> {
     private GraphAction action() {
         if (divergence != null || (failed && acceptChanged)) {
             throw target.usage(
-                    "filters and --dry-run take at most one of --failed and --accept-changed, and no decision about a replay");
+                    "filters and --dry-run can be combined with at most one of --failed and --accept-changed, and not with --same-call or --abandon-call");
         }
         if (acceptChanged) {
             return GraphActions.acceptChangedCode();

@@ -8,8 +8,7 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "retry",
-        description =
-                "Run the failed tasks of failed graphs again, and start the next try of tasks that are being retried now.")
+        description = {"Retries failed tasks immediately.", "In a failed graph, the failed tasks run again. In a retrying graph, the next attempts start without waiting for the backoff."})
 public final class RetryCommand implements Callable<Integer> {
     private final CommandContext context;
 

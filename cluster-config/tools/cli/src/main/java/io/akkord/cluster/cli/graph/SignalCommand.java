@@ -11,34 +11,33 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "signal",
-        description = "Send a signal to graphs that wait for it. The program's classes are not needed.")
+        description = {"Sends a signal to graphs that are waiting for it.", "A worker converts the value to the expected type, so the command does not need the program's classes."})
 public final class SignalCommand implements Callable<Integer> {
     private final CommandContext context;
 
     @Mixin
     private final ActionTarget target = new ActionTarget();
 
-    @Option(names = "--name", required = true, paramLabel = "NAME", description = "The name of the signal.")
+    @Option(names = "--name", required = true, paramLabel = "NAME", description = "Sets the name of the signal.")
     private String name = "";
 
     @Option(
             names = "--value",
             required = true,
             paramLabel = "TEXT",
-            description = "A string as it is, or JSON for any other type.")
+            description = "Sets the value of the signal. Write a string as plain text, and any other type as JSON.")
     private String value = "";
 
     @Option(
             names = "--type",
             paramLabel = "CLASS",
-            description =
-                    "The class of the value, such as java.lang.String. With it, the signal is also sent to graphs that do not wait for it yet.")
+            description = "Sets the class of the value, such as java.lang.String. With this option, graphs that are not yet waiting for the signal receive it too. Default: the type that the graph is waiting for.")
     private @Nullable String type;
 
     @Option(
             names = "--idempotency-key",
             paramLabel = "KEY",
-            description = "A graph takes only the first signal with this name and key.")
+            description = "Makes the command safe to repeat, because a graph accepts only the first signal with the same name and key.")
     private @Nullable String key;
 
     public SignalCommand(CommandContext context) {

@@ -18,8 +18,7 @@ import picocli.CommandLine.Mixin;
 
 @Command(
         name = "status",
-        description =
-                "Show the state of a graph, its tasks that run, wait or are being retried, and the standings of a search.")
+        description = {"Shows the current state of a graph.", "The output lists the tasks that are running, waiting or being retried. For a hyperparameter search, it also ranks the candidates."})
 public final class StatusCommand implements Callable<Integer> {
 
     private final CommandContext context;

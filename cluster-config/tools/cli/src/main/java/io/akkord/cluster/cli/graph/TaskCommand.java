@@ -36,7 +36,7 @@ public abstract class TaskCommand implements Callable<Integer> {
             index = "1",
             arity = "0..1",
             paramLabel = "TASK",
-            description = "Key of a task, name of an output, or its number; else all tasks.")
+            description = "Selects a task by its key, its output name or its number. Default: all tasks.")
     private @Nullable String task;
 
     private TaskCommand(CommandContext context) {
@@ -60,7 +60,7 @@ public abstract class TaskCommand implements Callable<Integer> {
 
     @Command(
             name = "logs",
-            description = "Show the last lines that the tasks of a graph have printed, and their failed tries.")
+            description = {"Shows the recent output of a graph's tasks.", "The output includes the exceptions of failed attempts. Workers keep these lines in memory only."})
     public static final class Logs extends TaskCommand {
         private static final DateTimeFormatter TIME =
                 new DateTimeFormatterBuilder().appendInstant(3).toFormatter(Locale.ROOT);
@@ -79,12 +79,12 @@ public abstract class TaskCommand implements Callable<Integer> {
             }
             if (activity.log().isEmpty()) {
                 terminal.say(
-                        "No worker has such lines. A worker keeps recent lines in memory only, and what tasks print only with akkord.worker.capture-output = on.");
+                        "No worker has log lines for these tasks. A worker keeps recent lines in memory only, and captures the output of tasks only with akkord.worker.capture-output = on.");
             }
         }
     }
 
-    @Command(name = "stack", description = "Show where in their code the running tasks of a graph are now.")
+    @Command(name = "stack", description = "Shows the stack traces of a graph's running tasks.")
     public static final class Stacks extends TaskCommand {
         public Stacks(CommandContext context) {
             super(context);

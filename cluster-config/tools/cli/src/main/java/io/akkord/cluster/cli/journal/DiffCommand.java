@@ -20,10 +20,7 @@ import picocli.CommandLine.Parameters;
 /** Compares two runs by what their journals say. */
 @Command(
         name = "diff",
-        description = {
-            "Compare two runs: results, states, times by operation, and places. Reads journals that no process has open.",
-            "Ends with 0 if both came to the same results, with 1 if not."
-        })
+        description = {"Compares two runs.", "The command compares results, task states, the time per operation and the placement of tasks. It reads journals that no process has open.", "The exit code is 0 if both runs produced the same results, and 1 otherwise."})
 public final class DiffCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -35,7 +32,7 @@ public final class DiffCommand implements Callable<Integer> {
             index = "0",
             paramLabel = "GRAPH",
             converter = StoredGraphConverter.class,
-            description = "The first run.")
+            description = "Selects the first run by its graph id.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private String first;
 
@@ -43,20 +40,20 @@ public final class DiffCommand implements Callable<Integer> {
             index = "1",
             paramLabel = "GRAPH",
             converter = StoredGraphConverter.class,
-            description = "The second run.")
+            description = "Selects the second run by its graph id.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private String second;
 
     @Option(
             names = "--second-directory",
             paramLabel = "DIR",
-            description = "Directory of the second run's coordinator. Default: that of the first.")
+            description = "Reads the second run from this coordinator directory. Default: the directory of the first run.")
     private @Nullable Path secondDirectory;
 
     @Option(
             names = "--limit",
             paramLabel = "N",
-            description = "How many tasks to show that differ. Default: ${DEFAULT-VALUE}.")
+            description = "Sets the maximum number of differing tasks to show. Default: ${DEFAULT-VALUE}.")
     private int limit = 20;
 
     public DiffCommand(CommandContext context) {

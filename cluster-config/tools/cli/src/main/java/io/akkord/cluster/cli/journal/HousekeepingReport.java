@@ -41,11 +41,10 @@ final class HousekeepingReport {
         }
         terminal.say((dryRun ? "Would delete " : "Deleted ") + plan.graphs().size() + " graphs, "
                 + plan.snapshotFiles().size() + " snapshots and "
-                + plan.checkpointFolders().size() + " folders of stored results; " + plan.kept() + " graphs stay; "
+                + plan.checkpointFolders().size() + " directories of stored results; " + plan.kept() + " graphs remain; "
                 + (dryRun ? (before >> 10) + " KiB are in use" : (before >> 10) + " KiB became " + (after >> 10)));
         if (!plan.unknownFolders().isEmpty()) {
-            terminal.say(plan.unknownFolders().size() + " folders of stored results stay, as this journal does not know"
-                    + " them, such as " + plan.unknownFolders().get(0)
+            terminal.say(plan.unknownFolders().size() + " directories of stored results were kept because this journal does not know them, such as " + plan.unknownFolders().get(0)
                     + "; delete them by hand if no other cluster uses them");
         }
     }

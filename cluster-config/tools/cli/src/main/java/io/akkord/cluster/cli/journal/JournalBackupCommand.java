@@ -23,10 +23,7 @@ import picocli.CommandLine.Parameters;
 
 @Command(
         name = "backup",
-        description = {
-            "Copy the journal of a running cluster, with its stored results, sent code and the state of streams, into a new directory.",
-            "\"akkord journal restore\" puts it back."
-        })
+        description = {"Backs up a running cluster.", "The command copies the journal, the stored results, the code that programs have sent and the state of streams into a new directory.", "Use \"akkord journal restore\" to restore the backup."})
 final class JournalBackupCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -34,14 +31,13 @@ final class JournalBackupCommand implements Callable<Integer> {
     @Mixin
     private final ClusterOptions cluster = new ClusterOptions();
 
-    @Parameters(paramLabel = "DIR", description = "On this machine; it must not be there yet.")
+    @Parameters(paramLabel = "DIR", description = "Names the backup directory to create on this machine. The directory must not exist yet.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private Path directory;
 
     @Option(
             names = "--journal-only",
-            description =
-                    "Leave the stored results out, as for a bucket that is kept anyway. Sent code and streams are still copied.")
+            description = "Omits the stored results, for example because they are in a bucket that you retain separately. Sent code and streams are still copied.")
     private boolean journalOnly;
 
     JournalBackupCommand(CommandContext context) {
@@ -104,12 +100,11 @@ final class JournalBackupCommand implements Callable<Integer> {
                     "A restore also needs akkord.storage.checkpoints, with " + report.results() + " stored results");
         }
         report.brokenStreams()
-                .forEach((stream, flaw) -> terminal.error("stream " + stream + " is not whole in the backup: " + flaw));
+                .forEach((stream, flaw) -> terminal.error("stream " + stream + " is incomplete in the backup: " + flaw));
         report.damaged().forEach(damage -> terminal.error("left out of the backup: " + damage.message()));
         if (!report.missing().isEmpty()) {
             terminal.error(
-                    report.missing().size() + " stored results are left out, as the coordinator does not have them"
-                            + " intact, the first that of " + report.missing().get(0)
+                    report.missing().size() + " stored results are left out because the coordinator has no intact copy, starting with the result of " + report.missing().get(0)
                             + "; check that all nodes share akkord.storage.checkpoints");
         }
     }
@@ -121,7 +116,7 @@ final class JournalBackupCommand implements Callable<Integer> {
                             + graphs.get(0)
                             + (servesCode
                                     ? ". The coordinator does not have it intact; run the program again, which sends it, or delete these graphs"
-                                    : ". A cluster hands out code only after \"akkord upgrade\"; copy the folder "
+                                    : ". A cluster serves code for backups only after \"akkord upgrade\"; copy the directory "
                                             + ProgramCode.FOLDER + " of akkord.storage.checkpoints to "
                                             + directory.resolve("checkpoints")));
         }

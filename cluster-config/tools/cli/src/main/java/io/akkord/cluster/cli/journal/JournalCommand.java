@@ -10,11 +10,7 @@ import picocli.CommandLine.Spec;
 /** The commands that look after a journal. */
 @Command(
         name = "journal",
-        description = {
-            "Read the journal of a coordinator, and look after it.",
-            "list, show, prune and backup ask a running coordinator (--cluster). Otherwise no process may have a directory"
-                    + " open; one in a database can be read at any time."
-        })
+        description = {"Inspects, backs up and maintains the journal.", "The journal is the log in which coordinators record the events of every graph.", "The subcommands list, show, prune and backup can work through a running coordinator (--cluster). Otherwise, a journal directory must not be open in another process. A journal in PostgreSQL can be read at any time."})
 public final class JournalCommand implements Runnable {
 
     @Spec
@@ -43,7 +39,7 @@ public final class JournalCommand implements Runnable {
     public void run() {
         throw new ParameterException(
                 spec.commandLine(),
-                "Name a command of journal: "
+                "Specify a subcommand of journal: "
                         + String.join(", ", spec.subcommands().keySet()));
     }
 }

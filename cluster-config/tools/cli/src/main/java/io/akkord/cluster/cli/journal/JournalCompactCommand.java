@@ -12,10 +12,7 @@ import picocli.CommandLine.Option;
 /** Writes a journal anew without what nothing refers to. */
 @Command(
         name = "compact",
-        description = {
-            "Write the journal anew without what nothing refers to any more: ids without events, superseded snapshots,",
-            "results of graphs that are gone, and entries of the catalogue that later ones replaced. All events stay."
-        })
+        description = {"Rewrites the journal to reclaim disk space.", "Compaction removes ids without events, superseded snapshots, results of deleted graphs and superseded catalog entries. It deletes no event of a graph."})
 final class JournalCompactCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -23,7 +20,7 @@ final class JournalCompactCommand implements Callable<Integer> {
     @Mixin
     private final JournalOptions options = new JournalOptions();
 
-    @Option(names = "--dry-run", description = "Only say what would go.")
+    @Option(names = "--dry-run", description = "Reports what would be removed, without changing the journal.")
     private boolean dryRun;
 
     JournalCompactCommand(CommandContext context) {

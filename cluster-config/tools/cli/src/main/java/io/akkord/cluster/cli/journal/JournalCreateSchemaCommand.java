@@ -14,10 +14,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "create-schema",
-        description = {
-            "Make the tables of a journal in a PostgreSQL database; what is there stays as it is.",
-            "Without settings it is akkord at 127.0.0.1:5432; see akkord.journal.postgresql."
-        })
+        description = {"Creates the journal's tables in PostgreSQL.", "Existing tables are left unchanged. The default database is akkord at 127.0.0.1:5432, and the settings below akkord.journal.postgresql select another database."})
 final class JournalCreateSchemaCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -25,7 +22,7 @@ final class JournalCreateSchemaCommand implements Callable<Integer> {
     @Mixin
     private final JournalOptions options = new JournalOptions();
 
-    @Option(names = "--show-sql", description = "Print the statements, and run none of them.")
+    @Option(names = "--show-sql", description = "Prints the SQL statements without running them.")
     private boolean showSql;
 
     JournalCreateSchemaCommand(CommandContext context) {

@@ -22,8 +22,7 @@ import picocli.CommandLine.Parameters;
 /** Writes a graph into one file. */
 @Command(
         name = "export",
-        description =
-                "Write a graph, with its events, stored results, sent code and stream state, into one checked file.")
+        description = {"Exports a graph to a file.", "The file contains the graph's events, stored results, sent code and stream state, and is protected by checksums."})
 final class JournalExportCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -34,7 +33,7 @@ final class JournalExportCommand implements Callable<Integer> {
     @Mixin
     private final StoredGraphArgument graph = new StoredGraphArgument();
 
-    @Parameters(index = "1", paramLabel = "FILE", description = "The file; one that is there is replaced.")
+    @Parameters(index = "1", paramLabel = "FILE", description = "Names the file to write. An existing file is replaced.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private Path file;
 
@@ -92,7 +91,7 @@ final class JournalExportCommand implements Callable<Integer> {
     private void sayLeftOut(List<String> results, int taken) {
         context.terminal()
                 .say("Left out: " + results.size() + " of " + (results.size() + taken) + " stored results, which "
-                        + options.checkpoints(graph.name()) + " does not have intact. The first is that of "
-                        + results.get(0) + ". If they are elsewhere, name the coordinator's --conf or --directory");
+                        + options.checkpoints(graph.name()) + " does not have intact. The first is the result of "
+                        + results.get(0) + ". If they are elsewhere, specify the coordinator's --conf or --directory");
     }
 }

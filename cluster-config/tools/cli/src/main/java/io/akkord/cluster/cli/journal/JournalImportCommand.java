@@ -14,10 +14,7 @@ import picocli.CommandLine.Parameters;
 /** Puts an exported graph into a journal. */
 @Command(
         name = "import",
-        description = {
-            "Put an exported graph into the journal in --directory: the same graph, which goes on there if it has not ended.",
-            "A file that is damaged, or whose id is taken by another content, is refused."
-        })
+        description = {"Imports an exported graph into a journal.", "An unfinished graph resumes when the journal's coordinator starts.", "The command rejects a damaged file, and a graph whose id already belongs to a different graph."})
 final class JournalImportCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -25,7 +22,7 @@ final class JournalImportCommand implements Callable<Integer> {
     @Mixin
     private final JournalOptions options = new JournalOptions();
 
-    @Parameters(paramLabel = "FILE", description = "What \"akkord journal export\" wrote.")
+    @Parameters(paramLabel = "FILE", description = "Names a file that \"akkord journal export\" wrote.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private Path file;
 
@@ -45,7 +42,7 @@ final class JournalImportCommand implements Callable<Integer> {
                         put
                                 ? "Graph " + graph + " is now in " + journal + ", with "
                                         + archive.events().size() + " events"
-                                : "Graph " + graph + " is in " + journal + " already, the same to the last event");
+                                : "Graph " + graph + " is in " + journal + " already, with identical events");
         JournalExportCommand.lacking(graph).ifPresent(context.terminal()::say);
         if (options.json()) {
             context.terminal()

@@ -11,7 +11,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
-@Command(name = "list", description = "Show the graphs of a journal with the state that their events lead to.")
+@Command(name = "list", description = "Lists the graphs in a journal with their states.")
 final class JournalListCommand implements Callable<Integer> {
 
     private static final String ROW = "%-32s  %-10s  %8s  %9s  %9s  %7s  %5s%n";

@@ -26,10 +26,7 @@ import picocli.CommandLine.Spec;
 /** Deletes graphs that have ended. */
 @Command(
         name = "prune",
-        description = {
-            "Delete graphs that have ended, with their results, snapshots and marks; look with --dry-run first.",
-            "Unfinished and damaged graphs stay. Names stay taken for akkord.journal.keep-named-for."
-        })
+        description = {"Deletes finished graphs from the journal.", "The results, snapshots and high-water marks of these graphs are deleted too, so preview the selection with --dry-run.", "Unfinished and damaged graphs are kept. The names of deleted graphs stay reserved for the period in akkord.journal.keep-named-for."})
 final class JournalPruneCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -45,16 +42,16 @@ final class JournalPruneCommand implements Callable<Integer> {
             names = "--older-than",
             paramLabel = "TIME",
             converter = DurationConverter.class,
-            description = "Those that ended longer ago, such as 7d or 12h.")
+            description = "Deletes graphs that finished more than this time ago, such as 7d or 12h.")
     private @Nullable Duration olderThan;
 
-    @Option(names = "--keep", paramLabel = "N", description = "All but the N that ended last.")
+    @Option(names = "--keep", paramLabel = "N", description = "Deletes all finished graphs except the N most recent.")
     private @Nullable Integer keep;
 
-    @Option(names = "--free-names", description = "Also free the names of these graphs, so that they can run again.")
+    @Option(names = "--free-names", description = "Also releases the names of the deleted graphs, so that new graphs can run under these names.")
     private boolean freeNames;
 
-    @Option(names = "--dry-run", description = "Only say what would go.")
+    @Option(names = "--dry-run", description = "Lists the graphs that would be deleted, without deleting them.")
     private boolean dryRun;
 
     JournalPruneCommand(CommandContext context) {
@@ -64,7 +61,7 @@ final class JournalPruneCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         if (olderThan == null && keep == null) {
-            throw new ParameterException(spec.commandLine(), "Say what goes: --older-than TIME, --keep N, or both.");
+            throw new ParameterException(spec.commandLine(), "Specify which graphs to delete: --older-than TIME, --keep N, or both.");
         }
         if (keep != null && keep < 0) {
             throw new ParameterException(spec.commandLine(), "--keep is " + keep + "; give 0 graphs or more.");
@@ -96,7 +93,7 @@ final class JournalPruneCommand implements Callable<Integer> {
         } else {
             gone.forEach(terminal::data);
         }
-        terminal.say((dryRun ? "Would delete " : "Deleted ") + gone.size() + " graphs; " + kept + " graphs stay");
+        terminal.say((dryRun ? "Would delete " : "Deleted ") + gone.size() + " graphs; " + kept + " graphs remain");
         return gone.size() == expired.size() ? ExitCode.OK : ExitCode.FAILED;
     }
 

@@ -22,10 +22,7 @@ import picocli.CommandLine.Spec;
 
 @Command(
         name = "repair",
-        description = {
-            "Keep the events of a damaged graph up to one that is intact, and give up those behind it.",
-            "What is given up stays beside the journal: the old directory, or a table of the database."
-        })
+        description = {"Truncates the damaged history of a graph.", "The command keeps the events up to an intact event that you choose, and discards all later events.", "The discarded events remain available in a copy of the old journal directory, or in a separate database table."})
 final class JournalRepairCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -36,14 +33,14 @@ final class JournalRepairCommand implements Callable<Integer> {
     @Parameters(
             paramLabel = "GRAPH",
             converter = StoredGraphConverter.class,
-            description = "Id of the graph, catalogue, or coordination.")
+            description = "Selects the history to repair: a graph id, or one of the internal histories \"catalogue\" and \"coordination\".")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private String graph;
 
-    @Option(names = "--keep", required = true, paramLabel = "SEQ", description = "Number of the last event to keep.")
+    @Option(names = "--keep", required = true, paramLabel = "SEQ", description = "Sets the number of the last event to keep. With 0, the entire history is discarded.")
     private long keep;
 
-    @Option(names = "--dry-run", description = "Only say what would be given up.")
+    @Option(names = "--dry-run", description = "Reports which events would be discarded, without changing the journal.")
     private boolean dryRun;
 
     @Spec
@@ -62,15 +59,15 @@ final class JournalRepairCommand implements Callable<Integer> {
         }
         DiscardedEvents givenUp = givenUp();
         if (dryRun) {
-            context.terminal().say("This would give up " + givenUp);
+            context.terminal().say("This would discard " + givenUp);
             return ExitCode.OK;
         }
         String before = options.database()
                 .map(database -> repair(database, givenUp.persistenceId()))
                 .orElseGet(() -> repairDirectory(givenUp.persistenceId()));
         context.terminal()
-                .say("Kept events 1 to " + keep + " of " + givenUp.persistenceId() + ", and gave up " + givenUp + ". "
-                        + (options.database().isPresent() ? "They are in the table " : "The journal as it was is in ")
+                .say("Kept events 1 to " + keep + " of " + givenUp.persistenceId() + ", and discarded " + givenUp + ". "
+                        + (options.database().isPresent() ? "They are in the table " : "The original journal is in ")
                         + before);
         if (options.json()) {
             context.terminal()

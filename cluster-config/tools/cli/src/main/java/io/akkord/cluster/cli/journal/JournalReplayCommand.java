@@ -32,10 +32,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "replay",
-        description = {
-            "Show the state of a graph after its last event, or after any other.",
-            "The state is computed from all events, and again from snapshots and what follows them; both must be equal."
-        })
+        description = {"Shows the state of a graph at any point in its history.", "The command computes the state from all events, and again from each snapshot and the events after it. It reports an error if the results differ."})
 final class JournalReplayCommand implements Callable<Integer> {
 
     private static final ReplayProof<GraphState, GraphEvent> PROOF =
@@ -52,9 +49,7 @@ final class JournalReplayCommand implements Callable<Integer> {
     @Option(
             names = "--at",
             paramLabel = "SEQ|TIME",
-            description =
-                    "When to look: the number of an event, an instant such as 2026-11-21T14:00:00Z, by the clock of"
-                            + " the coordinator that wrote the events, or last. Default: ${DEFAULT-VALUE}.")
+            description = "Selects the point in the history: an event number, an instant such as 2026-11-21T14:00:00Z, or the word last. An instant refers to the clock of the coordinator that wrote the events. Default: ${DEFAULT-VALUE}.")
     private String at = "last";
 
     JournalReplayCommand(CommandContext context) {
@@ -67,7 +62,7 @@ final class JournalReplayCommand implements Callable<Integer> {
             String id = JournalOptions.persistenceId(journal, graph.name());
             if (!JournalOptions.isGraph(id)) {
                 throw new GraphNotFoundException(
-                        graph.name() + " is no graph; \"akkord journal list\" shows the graphs");
+                        graph.name() + " is not a graph; \"akkord journal list\" shows the graphs");
             }
             return replay(id, journal.history(id));
         }
@@ -137,7 +132,7 @@ final class JournalReplayCommand implements Callable<Integer> {
         for (ReplayProof.Outcome outcome : outcomes) {
             outcome.difference()
                     .ifPresent(difference -> terminal.error("from the snapshot at " + outcome.snapshotAt() + ": "
-                            + difference + ". Delete the snapshots: the journal alone holds the truth"));
+                            + difference + ". Delete the snapshots: the state can be rebuilt from the journal alone"));
         }
     }
 }

@@ -22,10 +22,7 @@ import picocli.CommandLine.Parameters;
 /** Verifies a backup and puts it where a coordinator's settings say. */
 @Command(
         name = "restore",
-        description = {
-            "Put a backup into an empty journal, in --directory or in the database of --conf.",
-            "Stored results, sent code and the state of streams go to akkord.storage.checkpoints. No node may run."
-        })
+        description = {"Restores a backup into an empty journal.", "Select the journal with --directory, or with --conf for a database. Stop all nodes first.", "Stored results, sent code and the state of streams are copied to akkord.storage.checkpoints."})
 final class JournalRestoreCommand implements Callable<Integer> {
 
     private static final int SHOWN = 20;
@@ -37,13 +34,13 @@ final class JournalRestoreCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "BACKUP",
-            description = "The directory that \"akkord journal backup\" wrote. It is only read.")
+            description = "Names the directory that \"akkord journal backup\" wrote. The backup is not modified.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private Path backup;
 
     @Option(
             names = "--allow-incomplete",
-            description = "Restore a backup that lacks results, code or state, such as one made with --journal-only.")
+            description = "Restores a backup even if it lacks results, code or state, such as a backup created with --journal-only.")
     private boolean allowIncomplete;
 
     JournalRestoreCommand(CommandContext context) {
@@ -62,8 +59,8 @@ final class JournalRestoreCommand implements Callable<Integer> {
         damaged.stream().limit(SHOWN).map(FindingView::line).forEach(context.terminal()::say);
         if (!damaged.isEmpty() && !allowIncomplete) {
             context.terminal()
-                    .error("nothing was restored, because the backup is not whole (" + damaged.size()
-                            + " damaged); take another backup, or restore the rest with --allow-incomplete");
+                    .error("nothing was restored, because the backup is incomplete (" + damaged.size()
+                            + " damaged); use another backup, or restore the rest with --allow-incomplete");
             return ExitCode.DAMAGED;
         }
         long graphs = options.restore().from(journal, store);

@@ -16,7 +16,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-@Command(name = "show", description = "Print the events of a graph, one a line.")
+@Command(name = "show", description = "Prints the events of a graph, one per line.")
 final class JournalShowCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -27,7 +27,7 @@ final class JournalShowCommand implements Callable<Integer> {
     @Mixin
     private final StoredGraphArgument graph = new StoredGraphArgument();
 
-    @Option(names = "--full", description = "With --json: whole columns, not only how long they are.")
+    @Option(names = "--full", description = "With --json, prints the contents of each event's arrays instead of only their lengths.")
     private boolean full;
 
     JournalShowCommand(CommandContext context) {

@@ -30,11 +30,7 @@ import picocli.CommandLine.Parameters;
 /** Says what of a journal is whole. Writes nothing. */
 @Command(
         name = "verify",
-        description = {
-            "Check every history, the files, snapshots, stored results, sent code and stream state of a journal, and name what is damaged and"
-                    + " where.",
-            "Writes nothing. Ends with 0 if everything that was acknowledged is there, with 7 if not."
-        })
+        description = {"Checks a journal or a backup for damage.", "The command checks histories, journal files, snapshots, stored results, sent code and stream state, and reports where each problem is. It changes nothing.", "The exit code is 0 if all acknowledged data is intact, and 7 if any data is damaged."})
 final class JournalVerifyCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -45,7 +41,7 @@ final class JournalVerifyCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "DIR|GRAPH",
-            description = "A coordinator's directory or its journal, or a graph. Default: all that is in --directory.")
+            description = "Selects what to check: a coordinator directory, a journal directory or one graph. Default: everything in --directory.")
     private @Nullable String target;
 
     JournalVerifyCommand(CommandContext context) {
@@ -97,7 +93,7 @@ final class JournalVerifyCommand implements Callable<Integer> {
         } else {
             context.terminal()
                     .say(
-                            "Stored results, sent code and the state of streams were not checked; name their place with akkord.storage.checkpoints or --directory");
+                            "Stored results, sent code and the state of streams were not checked; specify their location with akkord.storage.checkpoints or --directory");
         }
         if (name != null && findings.isEmpty()) {
             throw new GraphNotFoundException(
@@ -139,9 +135,9 @@ final class JournalVerifyCommand implements Callable<Integer> {
                             .put("harmless", harmless));
         }
         context.terminal()
-                .say(findings.size() + " things checked in " + journal + ": " + damaged + " damaged"
+                .say(findings.size() + " items checked in " + journal + ": " + damaged + " damaged"
                         + (harmless > 0
-                                ? ", " + harmless + " with bytes that are not intact, and nothing missing"
+                                ? ", " + harmless + " with corrupt bytes that caused no data loss"
                                 : ""));
         return damaged > 0 ? worst(findings) : ExitCode.OK;
     }

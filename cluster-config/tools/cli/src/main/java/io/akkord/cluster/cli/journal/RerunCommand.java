@@ -23,13 +23,7 @@ import picocli.CommandLine.Option;
 /** Runs one recorded task again, here. */
 @Command(
         name = "rerun",
-        description = {
-            "Run one task of a graph again, in this JVM and its main thread, with the inputs that it had.",
-            "The journal is read and not changed, and no process may have it open. To stop in the task, start with"
-                    + " JAVA_TOOL_OPTIONS=-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=127.0.0.1:5005"
-                    + " and attach a debugger.",
-            "Ends with 0 if the task ends well and as it was recorded, with 1 if not."
-        })
+        description = {"Runs one recorded task again for debugging.", "The task runs with its original inputs, on the main thread of this JVM. The command does not change the journal, which no other process may have open.", "To use breakpoints, set JAVA_TOOL_OPTIONS=-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=127.0.0.1:5005 and attach a debugger.", "The exit code is 0 if the task succeeds and agrees with any recorded result, and 1 otherwise."})
 public final class RerunCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -40,7 +34,7 @@ public final class RerunCommand implements Callable<Integer> {
     @Mixin
     private final StoredGraphArgument graph = new StoredGraphArgument();
 
-    @Option(names = "--task", required = true, paramLabel = "KEY", description = "Key of the task.")
+    @Option(names = "--task", required = true, paramLabel = "KEY", description = "Selects the task by its key.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private String key;
 
@@ -48,11 +42,11 @@ public final class RerunCommand implements Callable<Integer> {
             names = "--local",
             required = true,
             arity = "0",
-            description = "Here. There is no other place yet; it must be said.")
+            description = "Runs the task in this JVM. This is the only mode, but the option is required.")
     @SuppressWarnings("UnusedVariable") // only that it is given counts
     private boolean local;
 
-    @Option(names = "--classpath", split = "[:;]", paramLabel = "JAR", description = "Jars with the user's operations.")
+    @Option(names = "--classpath", split = "[:;]", paramLabel = "JAR", description = "Loads your operations from these jars.")
     private List<Path> classpath = new ArrayList<>();
 
     public RerunCommand(CommandContext context) {
@@ -64,14 +58,14 @@ public final class RerunCommand implements Callable<Integer> {
         RunRecord run = JournalOptions.runRecord(options.open(graph.name()), graph.name(), context.terminal());
         int task = run.graph().find(key);
         if (task < 0) {
-            throw new GraphNotFoundException("graph " + graph.name() + " has no task \"" + key + "\"; failed are "
+            throw new GraphNotFoundException("graph " + graph.name() + " has no task \"" + key + "\"; the failed tasks are "
                     + failed(run) + ", and \"akkord journal show " + graph.name() + "\" shows what happened");
         }
         CheckpointStore checkpoints = new CheckpointStore(options.checkpoints(graph.name()));
         TaskRerun rerun = new TaskRerun(new GraphId(graph.name()), run, checkpoints, UserClasses.loader(classpath));
         List<String> first = rerun.prepare(task);
         if (!first.isEmpty()) {
-            context.terminal().say("Not durable, and computed again first: " + first);
+            context.terminal().say("These inputs were not stored and were recomputed first: " + first);
         }
         return run(rerun, run, task);
     }
@@ -93,7 +87,7 @@ public final class RerunCommand implements Callable<Integer> {
             outcome = rerun.run(task);
         } catch (Throwable thrown) {
             thrown.printStackTrace(context.terminal().messages());
-            run.failure(task).ifPresent(before -> context.terminal().say("Recorded then: " + before.failure()));
+            run.failure(task).ifPresent(before -> context.terminal().say("Recorded failure: " + before.failure()));
             print("THROWN", Json.object().put("thrown", thrown.toString()), start);
             return ExitCode.FAILED;
         }

@@ -16,12 +16,12 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "certs",
-        description = "Make a private authority and a certificate for nodes, as PEM files for --certs.")
+        description = {"Creates or renews TLS certificates.", "By default, the command creates a private certificate authority (CA) and a node certificate as PEM files. Pass their directory to other commands with --certs."})
 public final class CertsCommand implements Callable<Integer> {
 
     private final CommandContext context;
 
-    @Option(names = "--out", required = true, paramLabel = "DIR", description = "Directory to make the files in.")
+    @Option(names = "--out", required = true, paramLabel = "DIR", description = "Writes the certificate files to this directory.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private Path out;
 
@@ -29,26 +29,24 @@ public final class CertsCommand implements Callable<Integer> {
             names = "--host",
             split = ",",
             paramLabel = "NAME",
-            description =
-                    "Names and addresses by which nodes are reached, besides those of loopback; *.DOMAIN for all right below it.")
+            description = "Lists the host names and IP addresses for which the certificate is valid. Loopback is always included. *.DOMAIN matches every name directly below DOMAIN.")
     private List<String> hosts = new ArrayList<>();
 
     @Option(
             names = "--ca",
             paramLabel = "DIR",
-            description = "Sign with the authority that an earlier run made in this directory.")
+            description = "Signs the certificate with the existing CA in this directory. Default: a new CA, or the CA in --out when renewing.")
     private @Nullable Path authority;
 
     @Option(
             names = "--user",
             paramLabel = "NAME",
-            description = "Make it for the commands and programs of this user, not for nodes. Needs --ca.")
+            description = "Creates a client certificate that identifies this user and cannot start a node. This option requires --ca.")
     private @Nullable String user;
 
     @Option(
             names = "--renew",
-            description =
-                    "Put a new certificate in the place of the one in --out, for the same names; nodes that run take it.")
+            description = "Replaces the certificate in --out with a new certificate for the same names. Running nodes load it without a restart.")
     private boolean renew;
 
     public CertsCommand(CommandContext context) {
@@ -69,9 +67,9 @@ public final class CertsCommand implements Callable<Integer> {
             return ExitCode.OK;
         }
         CertificateFiles.make(out, hosts, Optional.ofNullable(authority));
-        terminal.say("Made ca.pem, node.pem and node-key.pem in " + out + ": copy these three to each node.");
+        terminal.say("Created ca.pem, node.pem and node-key.pem in " + out + ": copy these three files to each node.");
         if (authority == null) {
-            terminal.say("ca-key.pem can make certificates that every node trusts: keep it apart.");
+            terminal.say("ca-key.pem can sign certificates that every node trusts: store it separately.");
         }
         terminal.say("next: akkord node --role coordinator --certs " + out);
         terminal.data(out);
@@ -83,10 +81,10 @@ public final class CertsCommand implements Callable<Integer> {
             throw new SettingsException(
                     renew
                             ? "--renew keeps the user of a certificate; leave out --user"
-                            : "--user needs the authority of the cluster; name its directory with --ca DIR");
+                            : "--user needs the cluster's certificate authority; specify its directory with --ca DIR");
         }
         CertificateFiles.makeForUser(out, name, hosts, authority);
-        terminal.say("Made the certificate of " + name + " in " + out
+        terminal.say("Created the certificate of " + name + " in " + out
                 + ", for --certs. Coordinators need the setting: akkord.access.users.\"" + name
                 + "\".right = submitter");
         terminal.data(out);

@@ -26,10 +26,7 @@ import picocli.CommandLine.Spec;
 /** Says whether a node would start and get into its cluster, and if not, why. */
 @Command(
         name = "doctor",
-        description = {
-            "Try all that a node with these options needs: settings, network, certificates, clock, disks, database.",
-            "One line for each check. The first that fails is said again with what to do, and decides the exit code."
-        })
+        description = {"Diagnoses why a node cannot start or join a cluster.", "The command accepts the options of \"akkord node\" and checks the settings, network, certificates, clock, disks and database.", "It prints one line per check. The first failure is repeated with a remedy and determines the exit code."})
 public final class DoctorCommand implements Callable<Integer> {
 
     private static final Duration SHORTEST = Duration.ofMillis(100);
@@ -44,10 +41,10 @@ public final class DoctorCommand implements Callable<Integer> {
             names = "--timeout",
             converter = DurationConverter.class,
             paramLabel = "TIME",
-            description = "How long an answer of a coordinator may take. Default: 5s.")
+            description = "Sets how long to wait for each response from a coordinator. Default: 5s.")
     private Duration timeout = CoordinatorProbe.PATIENCE;
 
-    @Option(names = "--json", description = "Print JSON, one object a line.")
+    @Option(names = "--json", description = "Prints the output as JSON, with one object per line.")
     private boolean json;
 
     @Spec

@@ -29,11 +29,7 @@ import picocli.CommandLine.Parameters;
 /** Has a node leave as SIGTERM does, from elsewhere. */
 @Command(
         name = "drain",
-        description = {
-            "Have a node leave the cluster in good order, and wait until it has.",
-            "A worker is given nothing more, ends what it runs, and others take the results that only it has; a coordinator's"
-                    + " graphs go on at another one. Then its process ends."
-        })
+        description = {"Removes a node from the cluster gracefully.", "A worker receives no new tasks, finishes its running tasks and hands its results to other workers. A coordinator hands its graphs to another coordinator.", "The command waits until the node has left, and the node's process then exits."})
 public final class DrainCommand implements Callable<Integer> {
 
     private static final long PAUSE_MILLIS = 250;
@@ -43,7 +39,7 @@ public final class DrainCommand implements Callable<Integer> {
     @Mixin
     private final ClusterOptions cluster = new ClusterOptions();
 
-    @Parameters(paramLabel = "NODE", description = "Address of the node, HOST:PORT, as akkord nodes shows it.")
+    @Parameters(paramLabel = "NODE", description = "Selects the node by its HOST:PORT address, as \"akkord nodes\" shows it.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private String node;
 
@@ -52,11 +48,11 @@ public final class DrainCommand implements Callable<Integer> {
             converter = DurationConverter.class,
             defaultValue = "90s",
             showDefaultValue = Visibility.ALWAYS,
-            description = "Stop watching after this time. The node leaves all the same.")
+            description = "Stops waiting after this time. The node still leaves the cluster.")
     @SuppressWarnings("NullAway.Init") // set by picocli
     private Duration timeout;
 
-    @Option(names = "--dry-run", description = "Only say what would move, and what the cluster would lack.")
+    @Option(names = "--dry-run", description = "Reports which work would move and which capacity the cluster would lose, without draining the node.")
     private boolean dryRun;
 
     public DrainCommand(CommandContext context) {
@@ -77,7 +73,7 @@ public final class DrainCommand implements Callable<Integer> {
             while (others.isEmpty()) {
                 if (watch.seconds() > timeout.toMillis() / 1000.0) {
                     throw new TimeoutException(node + " has not left after " + timeout.toSeconds()
-                            + " s. It does when its tasks have ended, or after its akkord.worker.leave-timeout");
+                            + " s. It will leave when its tasks have finished, or after its akkord.worker.leave-timeout");
                 }
                 TimeUnit.MILLISECONDS.sleep(PAUSE_MILLIS);
                 others = Answers.of(access.askToLeave(node));

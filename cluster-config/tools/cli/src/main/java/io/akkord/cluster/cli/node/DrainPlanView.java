@@ -43,7 +43,7 @@ final class DrainPlanView {
         }
         List<String> lines = new ArrayList<>(List.of(node + " would leave"));
         if (plan.node().isCoordinator()) {
-            lines.add(plan.supervised().size() + " graphs would go on at another coordinator");
+            lines.add(plan.supervised().size() + " graphs would continue on another coordinator");
         }
         if (plan.node().worker().isPresent()) {
             lines.addAll(ofWorker(plan));
@@ -54,13 +54,13 @@ final class DrainPlanView {
     private static List<String> ofWorker(DrainPlan plan) {
         List<String> lines = new ArrayList<>();
         if (plan.slotsLeft() == 0) {
-            lines.add("it is the last worker: graphs would wait for another, which makes these results again");
+            lines.add("it is the last worker: graphs would wait for a new worker, which would recompute these results");
         } else {
             lines.add(
-                    plan.slotsLeft() + " slots would stay; its tasks would end there or move, and these results move");
+                    plan.slotsLeft() + " slots would remain; the worker's tasks would finish or move, and these results would move");
             if (!plan.lacking().isEmpty()) {
-                lines.add("no worker that stays has " + String.join(", ", plan.lacking())
-                        + ": tasks that need that would wait, and then fail");
+                lines.add("no remaining worker has " + String.join(", ", plan.lacking())
+                        + ": tasks with these requirements would wait, and then fail");
             }
         }
         TextTable table = new TextTable("GRAPH", ">TASKS", ">RESULTS", ">BYTES");

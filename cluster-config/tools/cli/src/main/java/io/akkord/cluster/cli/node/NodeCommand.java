@@ -33,10 +33,7 @@ import picocli.CommandLine.Spec;
 /** A node in the foreground, until it is told to end. */
 @Command(
         name = "node",
-        description = {
-            "Start a node: a coordinator, a worker, or both in one.",
-            "When it is up, one line of JSON with \"ready\":true goes to standard output. It ends at SIGTERM or Ctrl-C."
-        })
+        description = {"Starts a coordinator, a worker, or a node with both roles.", "When the node is ready, it prints one line of JSON with \"ready\":true to standard output. SIGTERM or Ctrl-C stops the node gracefully."})
 public final class NodeCommand implements Callable<Integer> {
 
     private final CommandContext context;
@@ -44,7 +41,7 @@ public final class NodeCommand implements Callable<Integer> {
     @Mixin
     private final NodeOptions options = new NodeOptions();
 
-    @Option(names = "--exit-with", hidden = true, paramLabel = "PID", description = "End when this process has ended.")
+    @Option(names = "--exit-with", hidden = true, paramLabel = "PID", description = "Stops the node when the process with this id exits.")
     private @Nullable Long companion;
 
     @Spec
@@ -59,7 +56,7 @@ public final class NodeCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException, ExecutionException {
         if (!options.sayWhatItDoes()) {
             throw new ParameterException(
-                    spec.commandLine(), "Say what the node does, such as --role coordinator,worker");
+                    spec.commandLine(), "Specify the node's roles, such as --role coordinator,worker");
         }
         endWith(companion);
         if (options.jsonLogs()) {
@@ -102,7 +99,7 @@ public final class NodeCommand implements Callable<Integer> {
         node.http().ifPresent(url -> say.accept("metrics at " + url + "/metrics, health at /health/ready"));
         node.console().ifPresent(url -> say.accept("console at " + url));
         if (node.roles().contains(Role.WORKER) && node.allowsNothing()) {
-            say.accept("Nothing may run here yet: name the user's code with --classpath or --allow.");
+            say.accept("This worker is not allowed to run any code yet: specify your code with --classpath or --allow.");
         }
         if (node.roles().contains(Role.COORDINATOR)) {
             String secure =

@@ -24,76 +24,75 @@ public final class NodeOptions {
             names = "--role",
             split = ",",
             paramLabel = "ROLE",
-            description = "coordinator, worker or client; or several. They win over those in --conf.")
+            description = "Sets the node's roles, separated by commas: coordinator, worker or client. This option overrides the roles in --conf.")
     private List<String> roles = new ArrayList<>();
 
-    @Option(names = "--host", description = "Address to listen on. Default: 127.0.0.1.")
+    @Option(names = "--host", description = "Sets the address on which the node listens. Default: 127.0.0.1.")
     private @Nullable String host;
 
-    @Option(names = "--port", description = "Port to listen on; 0 for any. Default: 2551 for a coordinator, else 0.")
+    @Option(names = "--port", description = "Sets the port on which the node listens, where 0 selects a free port. Default: 2551 for a coordinator, and 0 for other nodes.")
     private @Nullable Integer port;
 
     @Option(
             names = "--http",
             paramLabel = "PORT",
-            description = "Serve health and metrics on this port; 0 for any. Default: on none.")
+            description = "Serves health checks, metrics and a coordinator's console on this port, where 0 selects a free port. Default: no HTTP port.")
     private @Nullable Integer http;
 
-    @Option(names = "--json-logs", description = "Log one object of JSON a line, with graph, task, attempt and node.")
+    @Option(names = "--json-logs", description = "Writes the log as one JSON object per line, with fields for the graph, task, attempt and node.")
     private boolean jsonLogs;
 
-    @Option(names = "--join", split = ",", paramLabel = "HOST:PORT", description = "Coordinators to join.")
+    @Option(names = "--join", split = ",", paramLabel = "HOST:PORT", description = "Joins the cluster of these coordinators, separated by commas.")
     private List<String> join = new ArrayList<>();
 
     @Option(
             names = "--directory",
             paramLabel = "DIR",
-            description = "Where journal and results are kept. Default: .akkord.")
+            description = "Stores the journal and the results in this directory. Default: .akkord.")
     private @Nullable Path directory;
 
-    @Option(names = "--slots", description = "Tasks that run at the same time. Default: one a processor.")
+    @Option(names = "--slots", description = "Sets how many tasks a worker runs concurrently. Default: the number of processors.")
     private @Nullable Integer slots;
 
-    @Option(names = "--classpath", split = "[:;]", paramLabel = "JAR", description = "Jars with the user's operations.")
+    @Option(names = "--classpath", split = "[:;]", paramLabel = "JAR", description = "Loads your operations from these jars.")
     private List<Path> classpath = new ArrayList<>();
 
     @Option(
             names = "--allow",
             split = ",",
             paramLabel = "ENTRY",
-            description = "What may run here: package.*, package.**, Class or Class#method(signature). Default: the"
-                    + " classes in --classpath, unless akkord.allow is set.")
+            description = "Allows the worker to run this code: package.*, package.**, Class or Class#method(signature). Default: the classes in --classpath, unless akkord.allow is set.")
     private List<String> allow = new ArrayList<>();
 
     @Option(
             names = "--allow-files",
             split = ",",
             paramLabel = "FOLDER|URL",
-            description = "Where tables and bags may read and write; * for everywhere. Default: nowhere.")
+            description = "Allows tables and bags to read and write below these directories or URLs, where * allows every location. Default: no location.")
     private List<String> allowFiles = new ArrayList<>();
 
     @Option(
             names = "--profile",
             split = ",",
-            description = "Profiles beside those in --conf, such as secure, or files that end in .conf.")
+            description = "Applies configuration profiles in addition to the profiles in --conf. Each entry is a name such as secure, or a file whose name ends in .conf.")
     private List<String> profiles = new ArrayList<>();
 
     @Option(
             names = "--certs",
             paramLabel = "DIR",
-            description = "Use TLS, with the files that akkord certs made there.")
+            description = "Enables TLS with the files that \"akkord certs\" created in this directory.")
     private @Nullable Path certs;
 
     @Option(
             names = "--secret-file",
             paramLabel = "FILE",
-            description = "The secret of a cluster of several accounts, where it has no certificates.")
+            description = "Reads the cluster's secret from this file, so that several accounts can share a cluster without TLS. Default: AKKORD_SECRET_FILE, or else ~/.config/akkord/secret.")
     private @Nullable Path secret;
 
-    @Option(names = "--conf", paramLabel = "FILE", description = "Settings in HOCON.")
+    @Option(names = "--conf", paramLabel = "FILE", description = "Reads settings from this HOCON file.")
     private @Nullable Path conf;
 
-    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Set one setting. May be repeated.")
+    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Overrides one setting, such as akkord.worker.slots=4. You can repeat this option.")
     private List<String> settings = new ArrayList<>();
 
     boolean sayWhatItDoes() {
@@ -150,7 +149,7 @@ public final class NodeOptions {
         String written = WrittenSettings.origins(layered).get(ALLOW);
         if (written != null && !WrittenSettings.entries(layered, ALLOW).isEmpty()) {
             report.accept(
-                    Check.SETTINGS.ok(ALLOW + " (" + written + ") says what may run; --classpath adds nothing to it"));
+                    Check.SETTINGS.ok(ALLOW + " (" + written + ") determines which code may run; --classpath adds nothing to it"));
             return config;
         }
         given(options, "--classpath", ALLOW, classes);

@@ -8,15 +8,15 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-@Command(name = "settings", description = "Show every setting with its default, range and meaning.")
+@Command(name = "settings", description = "Lists every setting with its default, range and meaning.")
 public final class SettingsCommand implements Callable<Integer> {
 
     private final CommandContext context;
 
-    @Option(names = "--markdown", description = "As docs/reference/settings.md.")
+    @Option(names = "--markdown", description = "Prints the settings as the Markdown reference page of the manual.")
     private boolean markdown;
 
-    @Option(names = "--json", description = "Print JSON, one object a line.")
+    @Option(names = "--json", description = "Prints the output as JSON, with one object per line.")
     private boolean json;
 
     public SettingsCommand(CommandContext context) {

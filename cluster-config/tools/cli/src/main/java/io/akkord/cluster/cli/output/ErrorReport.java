@@ -93,7 +93,7 @@ public final class ErrorReport implements IExecutionExceptionHandler, IParameter
             }
         }
         terminal.error("unexpected " + redaction.apply(error.toString())
-                + (verbose.getAsBoolean() ? "" : ". Run again with --verbose to see where"));
+                + (verbose.getAsBoolean() ? "" : ". Run again with --verbose to see the stack trace"));
         return ExitCode.FAILED;
     }
 

@@ -7,6 +7,6 @@ public final class OutputLostException extends AkkordException {
     private static final long serialVersionUID = 1L;
 
     OutputLostException() {
-        super("standard output takes no more data");
+        super("standard output accepts no more data");
     }
 }

@@ -88,7 +88,7 @@ public final class Terminal {
     public void sayLost() {
         if (!(data instanceof StandardStream stream && stream.isPipe())) {
             error(
-                    "not all data could be written to standard output. Make room where it goes, and run the command again");
+                    "not all data could be written to standard output. Free up space at its destination, and run the command again");
         }
     }
 

@@ -10,8 +10,7 @@ import picocli.CommandLine.Spec;
 /** The commands that run graphs on a cluster that is only simulated, in virtual time. */
 @Command(
         name = "simulate",
-        description =
-                "Run graphs on a simulated cluster, in virtual time, by the core that decides in" + " production.")
+        description = {"Runs graphs on a simulated cluster.", "The simulation uses virtual time and the same scheduling code as a real cluster."})
 public final class SimulateCommand implements Runnable {
 
     @Spec
@@ -34,7 +33,7 @@ public final class SimulateCommand implements Runnable {
     public void run() {
         throw new ParameterException(
                 spec.commandLine(),
-                "Name a command of simulate: "
+                "Specify a subcommand of simulate: "
                         + String.join(", ", spec.subcommands().keySet()) + ".");
     }
 }

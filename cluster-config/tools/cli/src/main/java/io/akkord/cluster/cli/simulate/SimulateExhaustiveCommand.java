@@ -15,12 +15,12 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "exhaustive",
-        description = "Drop, repeat and delay every single message of a graph of 50 tasks, one at a time.")
+        description = {"Tests a fault in every message of a small graph.", "The command drops, duplicates and delays each message of a graph with 50 tasks, with one fault per run."})
 final class SimulateExhaustiveCommand implements Callable<Integer> {
 
     private final Terminal terminal;
 
-    @Option(names = "--json", description = "One JSON object a line: each violation, and the sums last.")
+    @Option(names = "--json", description = "Prints one JSON object per line for each violation, followed by the totals.")
     private boolean json;
 
     SimulateExhaustiveCommand(CommandContext context) {

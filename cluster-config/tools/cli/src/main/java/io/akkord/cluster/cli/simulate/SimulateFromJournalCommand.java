@@ -26,11 +26,7 @@ import picocli.CommandLine.Option;
 /** What a run that really happened would have taken on another cluster. */
 @Command(
         name = "from-journal",
-        description = {
-            "Simulate a completed run from its journal: first as it was, which shows how far the simulation is off, then on"
-                    + " another cluster or by another policy.",
-            "Tasks run as long as they did; more workers on the same processors are not foreseen to slow each other down."
-        })
+        description = {"Predicts how long a recorded run would take on another cluster.", "The command first simulates the completed run unchanged, which shows the error of the simulation. It then simulates the run with the cluster size or scheduling policy that you choose.", "Tasks keep their recorded run times, so the prediction ignores contention between workers that share processors."})
 final class SimulateFromJournalCommand implements Callable<Integer> {
 
     private static final double BITS_A_BYTE = 8;
@@ -43,22 +39,22 @@ final class SimulateFromJournalCommand implements Callable<Integer> {
     @Mixin
     private final StoredGraphArgument graph = new StoredGraphArgument();
 
-    @Option(names = "--workers", description = "Worker processes. Default: as many as the run had.")
+    @Option(names = "--workers", description = "Sets the number of simulated workers. Default: the number in the recorded run.")
     private @Nullable Integer workers;
 
-    @Option(names = "--slots", description = "Tasks that each runs at a time. Default: as many as a worker could.")
+    @Option(names = "--slots", description = "Sets how many tasks each worker runs concurrently. Default: the number in the recorded run.")
     private @Nullable Integer slots;
 
     @Option(
             names = "--bandwidth",
             paramLabel = "GBIT",
-            description = "Rate of each worker's network in Gbit/s. Default: what was measured, else 10.")
+            description = "Sets each worker's network bandwidth in Gbit/s. Default: the measured bandwidth, or else 10.")
     private @Nullable Double bandwidth;
 
-    @Option(names = "--strategy", description = "Sharding strategy. Default: that of the run.")
+    @Option(names = "--strategy", description = "Sets the sharding strategy, which assigns tasks to workers. Default: the strategy of the recorded run.")
     private @Nullable String strategy;
 
-    @Option(names = "--ordering", description = "Ordering. Default: that of the run.")
+    @Option(names = "--ordering", description = "Sets the ordering, which decides which ready task runs first. Default: the ordering of the recorded run.")
     private @Nullable String ordering;
 
     SimulateFromJournalCommand(CommandContext context) {
@@ -76,8 +72,7 @@ final class SimulateFromJournalCommand implements Callable<Integer> {
         if (run.lives() > 1) {
             context.terminal()
                     .say("the run was interrupted " + (run.lives() - 1)
-                            + " times, which the simulation does not know of;"
-                            + " what was lost and done again shows as its error");
+                            + " times, which the simulation does not model; the repeated work appears as simulation error");
         }
         if (options.json()) {
             context.terminal().data(whatIf.json(graph.name()));
@@ -92,7 +87,7 @@ final class SimulateFromJournalCommand implements Callable<Integer> {
             String id = JournalOptions.persistenceId(journal, graph.name());
             if (!JournalOptions.isGraph(id)) {
                 throw new GraphNotFoundException(
-                        graph.name() + " is no graph; \"akkord journal list\" shows the graphs");
+                        graph.name() + " is not a graph; \"akkord journal list\" shows the graphs");
             }
             RunRecorder recorder = new RunRecorder();
             AtomicBoolean isFirst = new AtomicBoolean(true);

@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "mutants",
-        description = "Plant deliberate bugs, one at a time, and look which seed finds each out. Needs a checkout.")
+        description = {"Checks that the simulation detects deliberate bugs.", "The command injects one bug (a mutant) at a time and reports which seed detects it. The command works only in a source checkout."})
 final class SimulateMutantsCommand implements Callable<Integer> {
 
     private final Terminal terminal;
@@ -26,17 +26,17 @@ final class SimulateMutantsCommand implements Callable<Integer> {
             names = "--seeds",
             paramLabel = "N",
             defaultValue = "5000",
-            description = "Seeds to try for each (default: 5000).")
+            description = "Sets the maximum number of seeds to try per mutant. Default: 5000.")
     private long seeds;
 
     @Option(
             names = "--least",
             paramLabel = "SHARE",
             defaultValue = "0.95",
-            description = "Share that must be found out, or the command fails (default: 0.95).")
+            description = "Sets the fraction of mutants that must be detected for the command to succeed. Default: 0.95.")
     private double least;
 
-    @Option(names = "--json", description = "One JSON object a line: each mutant, and the sums last.")
+    @Option(names = "--json", description = "Prints one JSON object per line for each mutant, followed by the totals.")
     private boolean json;
 
     SimulateMutantsCommand(CommandContext context) {
@@ -91,7 +91,7 @@ final class SimulateMutantsCommand implements Callable<Integer> {
                     .put("seconds", stopwatch.seconds())
                     .put("cpuSeconds", stopwatch.cpuSeconds()));
         } else {
-            terminal.data(found + " of " + mutants + " mutants found out");
+            terminal.data(found + " of " + mutants + " mutants detected");
         }
     }
 }

@@ -22,7 +22,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-@Command(name = "run", description = "Run a generated graph on a simulated cluster where nothing goes wrong.")
+@Command(name = "run", description = "Simulates a generated graph without injecting faults.")
 final class SimulateRunCommand implements Callable<Integer> {
 
     private static final double NANOS_A_SECOND = 1e9;
@@ -37,41 +37,41 @@ final class SimulateRunCommand implements Callable<Integer> {
             names = "--pattern",
             required = true,
             paramLabel = "NAME",
-            description = "Pattern of Task Bench, such as stencil_1d, fft, tree or random_nearest.")
+            description = "Selects the Task Bench dependency pattern, such as stencil_1d, fft, tree or random_nearest.")
     private String pattern;
 
-    @Option(names = "--width", paramLabel = "N", defaultValue = "100", description = "Columns (default: 100).")
+    @Option(names = "--width", paramLabel = "N", defaultValue = "100", description = "Sets the number of columns in the generated graph. Default: 100.")
     private int width;
 
-    @Option(names = "--steps", paramLabel = "N", defaultValue = "100", description = "Time steps (default: 100).")
+    @Option(names = "--steps", paramLabel = "N", defaultValue = "100", description = "Sets the number of time steps in the generated graph. Default: 100.")
     private int steps;
 
     @Option(
             names = "--task-micros",
             paramLabel = "N",
             defaultValue = "1000",
-            description = "Run time of a task (default: 1000).")
+            description = "Sets the run time of each task in microseconds. Default: 1000.")
     private long taskMicros;
 
-    @Option(names = "--bytes", paramLabel = "N", defaultValue = "64", description = "Size of a result (default: 64).")
+    @Option(names = "--bytes", paramLabel = "N", defaultValue = "64", description = "Sets the size of each result in bytes. Default: 64.")
     private long bytes;
 
     @Option(
             names = "--strategy",
             defaultValue = "LOCALITY",
-            description = "Where tasks go: ${COMPLETION-CANDIDATES} (default: LOCALITY).")
+            description = "Selects how tasks are assigned to workers: ${COMPLETION-CANDIDATES}. Default: LOCALITY.")
     private ShardingStrategy strategy;
 
     @Option(
             names = "--ordering",
             defaultValue = "CRITICAL_PATH",
-            description = "Which ready task runs first: ${COMPLETION-CANDIDATES} (default: CRITICAL_PATH).")
+            description = "Selects which ready task runs first: ${COMPLETION-CANDIDATES}. Default: CRITICAL_PATH.")
     private Ordering ordering;
 
-    @Option(names = "--check-all", description = "Check everything after each commit, and keep the journal for it.")
+    @Option(names = "--check-all", description = "Checks all invariants after every commit, and retains the simulated journal for these checks.")
     private boolean checkAll;
 
-    @Option(names = "--json", description = "One JSON object.")
+    @Option(names = "--json", description = "Prints the result as one JSON object.")
     private boolean json;
 
     @SuppressWarnings("NullAway.Init") // set by picocli
@@ -92,7 +92,7 @@ final class SimulateRunCommand implements Callable<Integer> {
             print(work, spec, (checkAll ? run.checked() : run).run(), stopwatch);
             return ExitCode.OK;
         } catch (Violation violation) {
-            terminal.error(violation.invariant() + ": " + violation.what() + ". This is a bug of Akkord's: report it.");
+            terminal.error(violation.invariant() + ": " + violation.what() + ". This is a bug in Akkord; please report it.");
             return ExitCode.FAILED;
         }
     }

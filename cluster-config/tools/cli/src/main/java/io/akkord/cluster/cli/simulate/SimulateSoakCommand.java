@@ -16,32 +16,32 @@ import picocli.CommandLine.Option;
 
 @Command(
         name = "soak",
-        description = "Run random graphs through random faults, one schedule a seed, and check what must always hold.")
+        description = {"Tests random graphs under random faults.", "Each seed produces one reproducible run, during which the command checks the invariants of the runtime."})
 final class SimulateSoakCommand implements Callable<Integer> {
 
     private static final int SHOWN = 10;
 
     private final Terminal terminal;
 
-    @Option(names = "--seeds", paramLabel = "N", defaultValue = "1000", description = "How many seeds (default: 1000).")
+    @Option(names = "--seeds", paramLabel = "N", defaultValue = "1000", description = "Sets the number of seeds to run. Default: 1000.")
     private long seeds;
 
-    @Option(names = "--from", paramLabel = "N", defaultValue = "1", description = "The first seed (default: 1).")
+    @Option(names = "--from", paramLabel = "N", defaultValue = "1", description = "Sets the first seed. Default: 1.")
     private long from;
 
-    @Option(names = "--seed", paramLabel = "N", description = "Only this seed, again.")
+    @Option(names = "--seed", paramLabel = "N", description = "Runs only this seed, for example to reproduce a violation.")
     private Long only;
 
     @Option(
             names = "--faults",
             defaultValue = "ALL",
-            description = "What goes wrong: ${COMPLETION-CANDIDATES} (default: ALL).")
+            description = "Selects the faults to inject: ${COMPLETION-CANDIDATES}. Default: ALL.")
     private FaultSet faults;
 
-    @Option(names = "--trace", description = "Tell every message and fact; for one seed.")
+    @Option(names = "--trace", description = "Prints every message and event. Use this option with a single seed.")
     private boolean trace;
 
-    @Option(names = "--json", description = "One JSON object a line: each violation, and the sums last.")
+    @Option(names = "--json", description = "Prints one JSON object per line for each violation, followed by the totals.")
     private boolean json;
 
     @SuppressWarnings("NullAway.Init") // set by picocli

@@ -11,38 +11,38 @@ final class SimulatedClusterOptions {
     private static final long BYTES_A_MEGABIT = 125_000;
     private static final long MEBIBYTE = 1L << 20;
 
-    @Option(names = "--workers", paramLabel = "N", defaultValue = "8", description = "Workers (default: 8).")
+    @Option(names = "--workers", paramLabel = "N", defaultValue = "8", description = "Sets the number of simulated workers. Default: 8.")
     private int workers;
 
-    @Option(names = "--slots", paramLabel = "N", defaultValue = "4", description = "Slots of a worker (default: 4).")
+    @Option(names = "--slots", paramLabel = "N", defaultValue = "4", description = "Sets how many tasks each worker runs concurrently. Default: 4.")
     private int slots;
 
     @Option(
             names = "--memory-mib",
             paramLabel = "N",
             defaultValue = "8192",
-            description = "Memory of a worker for results (default: 8192).")
+            description = "Sets each worker's memory for results in MiB. Default: 8192.")
     private long memoryMebibytes;
 
     @Option(
             names = "--latency-micros",
             paramLabel = "N",
             defaultValue = "100",
-            description = "Latency of a message (default: 100).")
+            description = "Sets the latency of a message in microseconds. Default: 100.")
     private long latencyMicros;
 
     @Option(
             names = "--mbit",
             paramLabel = "N",
             defaultValue = "10000",
-            description = "Bandwidth of a worker's interface in Mbit/s (default: 10000).")
+            description = "Sets each worker's network bandwidth in Mbit/s. Default: 10000.")
     private long megabits;
 
     @Option(
             names = "--commit-micros",
             paramLabel = "N",
             defaultValue = "1000",
-            description = "Time that the journal takes for a commit (default: 1000).")
+            description = "Sets the duration of a journal commit in microseconds. Default: 1000.")
     private long commitMicros;
 
     /**

@@ -69,7 +69,7 @@ public record WhatIf(RecordedRun run, int workers, int slots, GraphOptions how, 
                         on(run.workers(), run.slots(), run.options())),
                 String.format(
                         Locale.ROOT,
-                        "simulated   %9.3f s  on the same, so the error is %+.1f %%",
+                        "simulated   %9.3f s  on the same cluster, so the error is %+.1f %%",
                         before.nanos() / NANOS_A_SECOND,
                         before.errorPercent(run)),
                 String.format(

@@ -74,7 +74,7 @@ final class SignIn {
                     "the key needs a client certificate on this port; sign in with a token instead");
         } else if (!MessageDigest.isEqual(given, key.getBytes(StandardCharsets.UTF_8))) {
             throw new GraphRejectedException(
-                    "the key in this address is not that of the console; open the one that it has printed, or sign in with a token");
+                    "the key in this address is not valid for this console; open the address that the console printed, or sign in with a token");
         }
         return new Visitor(Optional.empty(), Right.VIEWER, keyHasFullAccess);
     }

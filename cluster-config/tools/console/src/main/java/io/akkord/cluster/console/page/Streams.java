@@ -125,7 +125,7 @@ final class Streams implements AutoCloseable {
                     ? topic.latest
                     : new Event(":\n\n", sent.replaced());
         } catch (InterruptedException e) {
-            throw new CancellationException("nobody interrupts the threads of the console");
+            throw new CancellationException("a console thread was interrupted unexpectedly");
         }
     }
 

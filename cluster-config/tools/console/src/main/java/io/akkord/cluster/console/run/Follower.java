@@ -67,7 +67,7 @@ public final class Follower {
         if (run.bytes() > mostBytes) {
             beginAnew();
             throw new SettingsException("graph " + id + " needs more than the " + HumanFormat.bytes(mostBytes)
-                    + " that this console may take; run \"akkord console\" with a larger -Xmx in AKKORD_JAVA_OPTS");
+                    + " that this console may use; run \"akkord console\" with a larger -Xmx in AKKORD_JAVA_OPTS");
         }
         movedNanos = System.nanoTime();
     }
@@ -76,7 +76,7 @@ public final class Follower {
     public synchronized <T> T look(Function<Run, T> question) {
         if (run.isEmpty()) {
             throw new GraphNotFoundException(damage.map(Damage::message)
-                    .orElse("the journal has nothing of graph " + id
+                    .orElse("the journal has no events of graph " + id
                             + ": it was deleted, never submitted, or has the durability"
                             + " none; \"akkord journal list\" shows the graphs"));
         }

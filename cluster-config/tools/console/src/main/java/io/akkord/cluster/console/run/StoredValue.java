@@ -78,6 +78,6 @@ public record StoredValue(Function<GraphSource, Optional<byte[]>> bytes, String 
                         "absent",
                         encoded.isEmpty()
                                 ? absence
-                                : "It cannot be read without its classes, which akkord result takes with --classpath.");
+                                : "It cannot be read without its classes. Use akkord result with --classpath.");
     }
 }

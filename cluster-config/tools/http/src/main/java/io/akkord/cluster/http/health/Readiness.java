@@ -86,7 +86,7 @@ public final class Readiness {
         Optional<NodeStatus.Incarnation> life = vitals.life();
         if (life.isEmpty() || vitals.end().isPresent()) {
             return Optional.of(
-                    "the node is in no cluster" + (plan.join().isEmpty() ? "" : "; it joins " + plan.join()));
+                    "the node has not joined a cluster" + (plan.join().isEmpty() ? "" : "; it is trying to join " + plan.join()));
         }
         if (vitals.host().filter(host -> !host.leases().isAnyHeld()).isPresent()) {
             return Optional.of("no coordinator has confirmed the lease of this worker");

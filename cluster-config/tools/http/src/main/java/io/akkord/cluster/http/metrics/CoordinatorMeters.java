@@ -57,7 +57,7 @@ final class CoordinatorMeters {
         });
         meters.gauge(
                 "akkord.longest.retry.seconds",
-                "How long the task has been retried that has been failing longest.",
+                "The longest time for which any task has been retrying.",
                 () -> statistics().retries().longest(System.currentTimeMillis()).toSeconds());
         meters.gauge(
                 "akkord.longest.pause.seconds",
@@ -71,7 +71,7 @@ final class CoordinatorMeters {
         if (limit > 0) {
             meters.gauge(
                     "akkord.quota.used.ratio",
-                    "The share of a quota that its user takes.",
+                    "The fraction of a user's quota that is in use.",
                     () -> (double) used.applyAsLong(statistics().quotaUse(user)) / limit,
                     "user",
                     user,
@@ -81,7 +81,7 @@ final class CoordinatorMeters {
     }
 
     private void addGraphs(Meters meters) {
-        String help = "Graphs that have a supervisor here and have not ended.";
+        String help = "Unfinished graphs that this coordinator supervises.";
         for (String state : GraphMetrics.words()) {
             meters.gauge(
                     "akkord.graphs",
@@ -93,13 +93,13 @@ final class CoordinatorMeters {
         meters.gauge("akkord.graphs", help, () -> statistics().damagedGraphs(), "state", "damaged");
         meters.gauge(
                 "akkord.open.graphs",
-                "Graphs of the cluster with a journal that have not ended, passivated ones too.",
+                "Unfinished graphs in the cluster's journal, including passivated graphs.",
                 () -> statistics().openGraphs());
         for (GraphStatus.State end :
                 List.of(GraphStatus.State.COMPLETED, GraphStatus.State.FAILED, GraphStatus.State.CANCELLED)) {
             meters.counter(
                     "akkord.graphs.ended",
-                    "Graphs that have ended here.",
+                    "Graphs that have finished on this coordinator.",
                     () -> (double) statistics().ended(end),
                     "state",
                     Meters.word(end));
@@ -109,7 +109,7 @@ final class CoordinatorMeters {
     private void addTasks(Meters meters) {
         TASK_STATES.forEach((state, count) -> meters.gauge(
                 "akkord.tasks",
-                "Tasks of the graphs that have a supervisor here and have not ended.",
+                "Tasks of the unfinished graphs that this coordinator supervises.",
                 () -> graphs().mapToLong(graph -> count.applyAsInt(graph.tasks()))
                         .sum(),
                 "state",
@@ -117,7 +117,7 @@ final class CoordinatorMeters {
         for (Statistics.AttemptEnd end : Statistics.AttemptEnd.values()) {
             meters.counter(
                     "akkord.attempts",
-                    "Attempts of tasks by how they ended.",
+                    "Task attempts by outcome.",
                     () -> (double) statistics().attempts(end),
                     "outcome",
                     Meters.word(end));
@@ -129,11 +129,11 @@ final class CoordinatorMeters {
                 "akkord.workers",
                 "Workers that are registered.",
                 () -> workers().get().workers().size());
-        meters.counter("akkord.workers.lost", "Workers whose lease has run out.", () ->
+        meters.counter("akkord.workers.lost", "Workers whose lease has expired.", () ->
                 (double) workers().lost());
         meters.gauge(
                 "akkord.expected.work.seconds",
-                "Expected run time of the tasks that have not ended.",
+                "Expected run time of all unfinished tasks.",
                 () -> demands().stream().mapToDouble(Demand::workMicros).sum() / 1e6);
         meters.gauge(
                 "akkord.desired.workers",

@@ -32,7 +32,7 @@ final class Histograms implements MultiCollector {
                 byOperation(
                         named(
                                 "akkord_task_queue_seconds",
-                                "Time for which a task that could run waited at its worker."),
+                                "Time that a ready task waited for a slot on its worker."),
                         operations,
                         OperationTimes.Times::queue),
                 byOperation(

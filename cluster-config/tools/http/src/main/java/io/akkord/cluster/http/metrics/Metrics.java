@@ -68,7 +68,7 @@ public final class Metrics implements AutoCloseable {
         for (Readiness.Check check : Readiness.Check.values()) {
             meters.gauge(
                     "akkord.check.failing",
-                    "1 if a check of readiness fails.",
+                    "1 if a readiness check fails.",
                     () -> failing.contains(check) ? 1 : 0,
                     "check",
                     check.word());
@@ -79,7 +79,7 @@ public final class Metrics implements AutoCloseable {
         Disks.of(plan)
                 .forEach((place, disk) -> meters.gauge(
                         "akkord.disk.free.bytes",
-                        "Free space where the node writes.",
+                        "Free space on each disk that the node writes to.",
                         disk::freeBytes,
                         "place",
                         place));
@@ -87,7 +87,7 @@ public final class Metrics implements AutoCloseable {
         Map.of("admission", limits.admission(), "dispatch", limits.dispatch())
                 .forEach((stops, bytes) -> meters.gauge(
                         "akkord.disk.limit.bytes",
-                        "Free space below which something stops.",
+                        "Free space below which admission or dispatch stops.",
                         () -> bytes,
                         "stops",
                         stops));
@@ -96,7 +96,7 @@ public final class Metrics implements AutoCloseable {
     public void addCertificate(Supplier<TlsMaterial> files) {
         meters.gauge(
                 "akkord.certificate.remaining.seconds",
-                "Time until the certificate of the node ends.",
+                "Time until the node's certificate expires.",
                 () -> Duration.between(Instant.now(), files.get().end()).toSeconds());
     }
 

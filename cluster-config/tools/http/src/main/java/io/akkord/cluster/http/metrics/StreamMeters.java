@@ -29,7 +29,7 @@ record StreamMeters(StreamSurvey survey) implements MultiCollector {
                         it -> it.state() == StreamFigures.State.RUNNING
                                 ? it.figures().rate()
                                 : 0),
-                all.gauge("lag", "What is available and not read, in the offsets of the sources.", it ->
+                all.gauge("lag", "Unread input, measured in source offsets.", it ->
                         (double) it.figures().lag()),
                 all.gauge("state_bytes", "Size of the keyed state in the checkpoint store.", it ->
                         (double) it.details().stateBytes()),
@@ -39,11 +39,11 @@ record StreamMeters(StreamSurvey survey) implements MultiCollector {
                         it -> seconds(it.figures().watermark())),
                 all.gauge(
                         "updated_timestamp_seconds",
-                        "Time of the stream's figures.",
+                        "Time at which the stream's metrics were last updated.",
                         it -> seconds(it.figures().asOf())),
                 all.counter("read_records", "Records read from the sources.", it -> it.figures()
                         .read()),
-                all.counter("written_records", "Records given to the sinks.", it -> it.figures()
+                all.counter("written_records", "Records written to the sinks.", it -> it.figures()
                         .written()),
                 all.counter("late_records", "Records that came after their window had closed.", it -> it.figures()
                         .late()),

@@ -16,22 +16,22 @@ final class WorkerMeters {
         meters.gauge("akkord.worker.slots", "Tasks that can run at the same time.", settings::slots);
         meters.gauge("akkord.worker.busy.slots", "Slots that run a task.", () -> now.get()
                 .busySlots());
-        meters.gauge("akkord.worker.tasks", "Tasks that are here and have not ended.", () -> now.get()
+        meters.gauge("akkord.worker.tasks", "Unfinished tasks that were dispatched to this worker.", () -> now.get()
                 .tasks());
         meters.gauge("akkord.worker.stuck.tasks", "Tasks that ignore their interrupt.", () -> now.get()
                 .stuck());
         meters.gauge("akkord.worker.memory.bytes", "Results in memory.", () -> now.get()
                 .memoryBytes());
         meters.gauge(
-                "akkord.worker.memory.limit.bytes", "Results in memory above which they spill.", settings::memoryLimit);
-        meters.gauge("akkord.worker.spill.bytes", "Results that lie spilled on disk.", () -> now.get()
+                "akkord.worker.memory.limit.bytes", "Memory limit above which results spill to disk.", settings::memoryLimit);
+        meters.gauge("akkord.worker.spill.bytes", "Size of the results that are spilled to disk.", () -> now.get()
                 .diskBytes());
         meters.counter(
                 "akkord.worker.failed.tries",
-                "Tries of tasks that have failed, whether or not they were retried.",
+                "Failed task attempts, whether or not they were retried.",
                 () -> (double)
                         vitals.host().map(host -> host.monitor().failedTries()).orElse(0L));
-        meters.counter("akkord.worker.scratch.bytes", "What operations have spilled while they ran.", () ->
+        meters.counter("akkord.worker.scratch.bytes", "Bytes that running operations have spilled to disk.", () ->
                 (double) now.get().scratchBytes());
     }
 }

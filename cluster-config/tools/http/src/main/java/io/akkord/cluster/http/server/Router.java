@@ -25,18 +25,18 @@ final class Router implements HttpHandler {
         Exchange exchange = new Exchange(request);
         Route route = routes.get(request.getRequestURI().getPath());
         if (route == null) {
-            exchange.refuse(404, "there is no such path; there are " + String.join(", ", routes.keySet()));
+            exchange.refuse(404, "there is no such path; the available paths are " + String.join(", ", routes.keySet()));
         } else if (!methods(route).contains(request.getRequestMethod())) {
             request.getResponseHeaders().set("Allow", String.join(", ", methods(route)));
-            exchange.refuse(405, route.path() + " is asked by " + route.method());
+            exchange.refuse(405, route.path() + " requires the method " + route.method());
         } else if (route.method() == Route.Method.POST && !exchange.isFromOwnSite()) {
-            exchange.refuse(403, route.path() + " takes only application/json, and nothing from pages of other sites");
+            exchange.refuse(403, route.path() + " accepts only application/json, and no cross-site requests");
         } else if (!admits(route, exchange, request instanceof HttpsExchange)) {
             exchange.refuse(
                     403,
                     route.path()
                             + (request instanceof HttpsExchange
-                                    ? " needs a client certificate of the cluster's authority; \"akkord certs\" makes one"
+                                    ? " needs a client certificate of the cluster's authority; \"akkord certs\" creates one"
                                     : " is served without TLS only under the names localhost, 127.0.0.1 and [::1]"));
         } else {
             answer(route, exchange);
