@@ -393,7 +393,7 @@ public class StreamCommandsTest {
         CommandRun broken =
                 command("journal", "backup", directory.resolve("broken").toString());
         assertThat(broken.code()).isEqualTo(ExitCode.DAMAGED);
-        assertThat(broken.err()).contains("stream saved is not whole");
+        assertThat(broken.err()).contains("stream saved is incomplete");
     }
 
     private static Path backUp(String name) {
