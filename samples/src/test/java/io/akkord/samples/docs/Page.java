@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 record Page(Path file, String text) {
 
     private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```\\w*$(.*?)^ *```$");
+    private static final Pattern PROSE_BLOCK = Pattern.compile("(?ms)^```(?:mermaid|text|output)$.*?^```$");
     static final Pattern SPAN = Pattern.compile("`([^`]+)`");
     private static final Pattern LINK = Pattern.compile("]\\((?!https?:)([^)\\s]+)\\)");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
@@ -56,11 +57,11 @@ record Page(Path file, String text) {
                 .replace(' ', '-'));
     }
 
-    /** What is set as code: within sentences, and line by line in blocks. */
+    /** Returns the code spans, and the lines of all code blocks except diagrams and program output. */
     Stream<String> code() {
         return Stream.concat(
                 found(SPAN, prose()).map(span -> span.replaceAll("\\s+", " ")),
-                found(BLOCK, text)
+                found(BLOCK, PROSE_BLOCK.matcher(text).replaceAll(""))
                         .flatMap(block -> block.replaceAll("\\\\\n", " ").lines()));
     }
 

@@ -22,6 +22,8 @@ class PagesTest {
     /** Types, and members behind a dot. What follows a dash or a colon is an option of some program. */
     private static final Pattern NAME = Pattern.compile("(?<![\\w:-])[A-Z]\\w*[a-z]\\w*|(?<=\\w[.#])[a-z]+[A-Z]\\w*");
 
+    private static final Pattern WORD = Pattern.compile("\\w+");
+
     private static final Set<String> OF_OTHERS = Set.of("Haswell", "ServicesResourceTransformer", "TimeoutStopSec");
 
     private static final Pattern SETTING = Pattern.compile("(?<![\\w.])akkord(?:\\.[a-z][a-z-]*+)++(?![\\w.(])");
@@ -34,9 +36,15 @@ class PagesTest {
 
     @Test
     void namesAreThoseOfTheSources() throws IOException {
-        Set<String> known = inSources(Pattern.compile("\\w+"));
+        Set<String> known = inSources(WORD);
         known.addAll(OF_OTHERS);
-        check(page -> page.code().flatMap(code -> all(NAME, code)).filter(name -> !known.contains(name)));
+        check(page -> {
+            // GuidesTest checks the names in Java code, which may also declare new ones.
+            Set<String> inExamples = new GuideProgram(page).blocks().stream()
+                    .flatMap(block -> all(WORD, block.text()))
+                    .collect(Collectors.toSet());
+            return page.code().flatMap(code -> all(NAME, code)).filter(name -> !known.contains(name) && !inExamples.contains(name));
+        });
     }
 
     @Test
