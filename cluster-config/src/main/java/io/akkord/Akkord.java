@@ -20,7 +20,9 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Where a program begins: each method gives a {@link Session}, and the rest of the program is the same whichever it is.
+ * Opens the {@link Session} in which a program runs its tasks. Use {@link #local()} to run in this JVM,
+ * {@link #connect(String...)} to run on a cluster, or {@link #open()} to choose by configuration. The rest of the
+ * program is the same in each case.
  *
  * <pre>{@code
  * try (Session akkord = Akkord.local()) {
@@ -41,9 +43,12 @@ public final class Akkord {
     }
 
     /**
-     * Where the settings say: {@link #connect} if somebody has set {@code akkord.cluster}, in {@code application.conf}, as a system
-     * property or by the environment variable {@code AKKORD_CLUSTER}, and else {@link #local()}. A cluster that is named and not
-     * reached is an error, never a reason to run here. Within a task it is {@link Session#current()}.
+     * Connects to a cluster if the setting {@code akkord.cluster} is present, and otherwise opens a
+     * {@linkplain #local() local session}. The setting can come from {@code application.conf}, a system property or the
+     * environment variable {@code AKKORD_CLUSTER}.
+     *
+     * <p>If the configured cluster is unreachable, this method throws instead of falling back to a local session.
+     * Inside a task, this method returns {@link Session#current()}.
      */
     public static Session open() {
         if (CurrentSession.isBound()) {
@@ -54,34 +59,40 @@ public final class Akkord {
                 : local(LocalOptions.DEFAULT, CALLERS.getCallerClass());
     }
 
-    /** In the caller's thread, for a debugger: nothing is journaled, and the order is always the same. */
+    /**
+     * Opens a session that runs tasks in the calling thread in a deterministic order, which is useful for debugging. An
+     * inline session has no journal, so its graphs do not survive a restart.
+     */
     public static Session inline() {
         begin(CALLERS.getCallerClass());
         return new InlineSession();
     }
 
     /**
-     * One JVM that is the whole cluster, with its journal in {@code ./.akkord}. Graphs that an earlier process left
-     * unfinished there wait until they are asked for.
-     * A program that forgets to close the session still ends with its main method. Other nodes
-     * and clients can reach it only if {@code akkord.port} is set. Within a task it is {@link Session#current()}.
+     * Opens a session that schedules and runs tasks in this JVM, with its journal in {@code ./.akkord} by default.
+     * Unfinished graphs of an earlier process resume when you submit them again or request their results. Set
+     * {@code akkord.local.resume = on} to resume all of them at startup.
      *
-     * @throws io.akkord.persistence.store.JournalUnavailableException if another process has the directory open
+     * <p>The session does not keep the JVM alive after the main method returns. Other nodes and clients can connect
+     * only if {@code akkord.port} is set. Inside a task, this method returns {@link Session#current()}.
+     *
+     * @throws io.akkord.persistence.store.JournalUnavailableException if another process is using the directory
      */
     public static Session local() {
         return CurrentSession.isBound() ? Session.current() : local(LocalOptions.DEFAULT, CALLERS.getCallerClass());
     }
 
-    /** As {@link #local()}, with another directory. */
+    /** Opens a {@linkplain #local() local session} that stores its journal and results in the given directory. */
     public static Session local(Path directory) {
         return local(LocalOptions.DEFAULT.withDirectory(directory), CALLERS.getCallerClass());
     }
 
     /**
-     * As {@link #local()}, with a number of threads, or with worker processes: then it returns when all have joined.
+     * Opens a {@linkplain #local() local session} with the given options. If the options request worker processes, this
+     * method blocks until all of them have joined.
      *
-     * @throws io.akkord.api.SettingsException if an option is out of its range
-     * @throws io.akkord.cluster.node.NodeStartException if a worker process does not start
+     * @throws io.akkord.api.SettingsException if an option is out of range
+     * @throws io.akkord.cluster.node.NodeStartException if a worker process fails to start
      */
     public static Session local(LocalOptions options) {
         return local(options, CALLERS.getCallerClass());
@@ -94,13 +105,16 @@ public final class Akkord {
     }
 
     /**
-     * For as long as an actor system lives that the program made itself. Beside a plain one runs what {@link #local()} starts,
-     * with the system's {@code akkord} settings. For a part in a cluster, include {@code akkord/coordinator.conf}, {@code
-     * worker.conf} or {@code client.conf} in the system's configuration: then it joins {@code akkord.join}, unless it is a
-     * member already or has seed nodes. Closing the session does not end the system.
+     * Opens a session whose runtime lives as long as an existing Akka actor system. For a plain actor system, Akkord
+     * starts a {@linkplain #local() local runtime} with the system's {@code akkord} settings. Closing the session does
+     * not terminate the actor system.
      *
-     * @throws io.akkord.api.SettingsException if a setting of the system is wrong
-     * @throws io.akkord.api.ClusterUnavailableException if the system is in no cluster and finds none
+     * <p>To make the system a cluster node, include {@code akkord/coordinator.conf}, {@code akkord/worker.conf} or
+     * {@code akkord/client.conf} in its configuration. The system then joins the addresses in {@code akkord.join},
+     * unless it is already a member or has seed nodes.
+     *
+     * @throws io.akkord.api.SettingsException if a setting of the actor system is invalid
+     * @throws io.akkord.api.ClusterUnavailableException if the actor system is not in a cluster and cannot reach one
      */
     public static Session get(ActorSystem<?> system) {
         begin(CALLERS.getCallerClass());
@@ -109,12 +123,18 @@ public final class Akkord {
     }
 
     /**
-     * A client of a running cluster. The program's jars and class folders go with its graphs, to workers that lack them
-     * and whose {@code akkord.allow-code} lets them in.
+     * Connects to a running cluster as a client. The program's jars and class directories are uploaded with its graphs.
+     * Workers that lack the classes load the uploaded code if their {@code akkord.allow-code} setting permits it.
      *
-     * @param coordinators where coordinators listen, as {@code host:port}; none for the setting {@code akkord.cluster},
-     *     which the environment variable {@code AKKORD_CLUSTER} sets
-     * @throws io.akkord.api.ClusterUnavailableException if nothing listens there
+     * <pre>{@code
+     * try (Session akkord = Akkord.connect("127.0.0.1:2551")) {
+     *   System.out.println(akkord.compute(Task.call(String::length, "tea")));
+     * }
+     * }</pre>
+     *
+     * @param coordinators the coordinator addresses as {@code host:port}; omit them to use the setting
+     *     {@code akkord.cluster} or the environment variable {@code AKKORD_CLUSTER}
+     * @throws io.akkord.api.ClusterUnavailableException if no coordinator is reachable
      */
     public static Session connect(String... coordinators) {
         return connect(Arrays.stream(coordinators).map(HostPort::parse).toList(), CALLERS.getCallerClass());

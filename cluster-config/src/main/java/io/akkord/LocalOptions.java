@@ -14,12 +14,20 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * How {@link Akkord#local(LocalOptions)} runs. Each option except for the instances is a setting, and wins over {@code application.conf} and system
- * properties; values are checked when the session starts. Immutable.
+ * Configures a session of {@link Akkord#local(LocalOptions)}. Every option except {@link #withInstance} corresponds to
+ * a setting, and overrides {@code application.conf} and system properties. Options are immutable, and their values are
+ * validated when the session starts.
+ *
+ * <pre>{@code
+ * LocalOptions options = LocalOptions.DEFAULT.withDirectory(Path.of("data")).withThreads(4);
+ * try (Session akkord = Akkord.local(options)) {
+ *   System.out.println(akkord.compute(Task.call(String::length, "tea")));
+ * }
+ * }</pre>
  */
 public final class LocalOptions {
 
-    /** All as the settings say. */
+    /** The options that override no setting. */
     public static final LocalOptions DEFAULT = new LocalOptions(ConfigFactory.empty(), new NamedInstances());
 
     private final Config settings;
@@ -31,46 +39,54 @@ public final class LocalOptions {
         this.settings = settings;
     }
 
-    /** Where the journal and results are kept; {@code ./.akkord} by default. */
+    /** Returns a copy that stores the journal and results in the given directory. The default is {@code ./.akkord}. */
     public LocalOptions withDirectory(Path directory) {
         return withSetting("akkord.directory", directory.toString());
     }
 
-    /** How many tasks run at once in this JVM, or in each worker process. By default there is one for each processor in all. */
+    /**
+     * Returns a copy that runs the given number of tasks concurrently in this JVM, or in each worker process. By
+     * default, the total parallelism equals the number of processors.
+     */
     public LocalOptions withThreads(int threads) {
         return withSetting("akkord.worker.slots", threads);
     }
 
     /**
-     * Runs tasks in so many JVMs of their own, so that a task that crashes or fills its heap does not end the program. One that
-     * dies is replaced; all end with the program, however it ends. Static fields that the program has set are not set there.
+     * Returns a copy that runs tasks in the given number of separate JVMs, which protects the program from tasks that
+     * crash or exhaust the heap. A worker process that dies is replaced, and all worker processes exit with the
+     * program. They do not see values that the program has assigned to static fields.
      */
     public LocalOptions withProcesses(int processes) {
         return withSetting("akkord.local.processes", processes);
     }
 
-    /** Options of Java for each worker process, such as {@code -Xmx4g}. */
+    /** Returns a copy that starts each worker process with the given JVM options, such as {@code -Xmx4g}. */
     public LocalOptions withJavaOptions(String... options) {
         return withSetting("akkord.local.java-options", List.of(options));
     }
 
     /**
-     * Registers an object whose methods may be operations, as in {@code Task.call(payments::charge, order)}. Such a task calls the
-     * object itself and not a copy, possibly in several threads at once. The journal stores only the name, so a later run of the
-     * program must register its object under the same name; until one does, the graph waits. Worker processes have no instances.
+     * Returns a copy that registers an object whose methods can be operations, as in
+     * {@code Task.call(payments::charge, order)}. Tasks call the registered object itself, possibly from several
+     * threads concurrently.
      *
-     * @throws IllegalArgumentException if the name is blank, or if the name or the object is registered already
+     * <p>The journal stores only the name. After a restart, a graph waits until the program registers an object under
+     * the same name. Registered objects cannot be used with worker processes.
+     *
+     * @throws IllegalArgumentException if the name is blank, or if the name or the object is already registered
      */
     public LocalOptions withInstance(String name, Object instance) {
         return new LocalOptions(settings, instances.with(name, instance));
     }
 
     /**
-     * Any other setting.
+     * Returns a copy that overrides any Akkord or Akka setting.
      *
-     * @param key such as {@code akkord.local.resume}
-     * @param value a text, number, boolean or {@link Duration}, or a list of such
-     * @throws SettingsException if the key is neither Akkord's nor Akka's, or the value of another type
+     * @param key the full name of the setting, such as {@code akkord.local.resume}
+     * @param value a string, number, boolean or {@link Duration}, or a list of these values
+     * @throws SettingsException if the key starts with neither {@code akkord.} nor {@code akka.}, or if the value has
+     *     an unsupported type
      */
     public LocalOptions withSetting(String key, Object value) {
         if (!key.startsWith("akkord.") && !key.startsWith("akka.")) {

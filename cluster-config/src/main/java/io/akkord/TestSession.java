@@ -10,17 +10,18 @@ import java.time.Instant;
 import java.util.function.Predicate;
 
 /**
- * A session for unit tests of programs: in memory, in the test's own thread, always in the same order, and with a time of its own.
- * That stands still until the test {@linkplain #advance advances} it, or waits by {@code compute} or {@code await}: then it jumps over
- * timers and the pauses of retries. A wait that nothing would end fails at once.
+ * Runs graphs for unit tests in memory, in the test's thread, and in a deterministic order. The session uses virtual
+ * time, which moves only when the test calls {@link #advance} or blocks in {@code compute} or {@code await}. A blocking
+ * call skips over timers and retry backoffs, and fails immediately if nothing could ever complete it.
  *
  * <pre>{@code
- * TestSession akkord = TestSession.start();
- * GraphHandle<String> order = akkord.submit("order-7", Orders.process(7));
- * akkord.advance(Duration.ofDays(2));
- * akkord.killWorker();
- * akkord.signal("order-7", "approved", true);
- * assertEquals("shipped", order.await());
+ * try (TestSession test = TestSession.start()) {
+ *   var approval = Task.awaiting("approved", Boolean.class, Duration.ofDays(3));
+ *   GraphHandle<Optional<Boolean>> order = test.submit("order-7", approval);
+ *   test.advance(Duration.ofDays(2));
+ *   test.signal("order-7", "approved", true);
+ *   boolean approved = order.await().orElseThrow();
+ * }
  * }</pre>
  */
 public final class TestSession extends InlineSession {
@@ -37,34 +38,40 @@ public final class TestSession extends InlineSession {
         this.faults = faults;
     }
 
-    /** A session whose time begins with the year 2001, on a Monday. */
+    /** Starts a session whose virtual clock shows midnight UTC on Monday, January 1, 2001. */
     public static TestSession start() {
         return startAt(Instant.parse("2001-01-01T00:00:00Z"));
     }
 
-    /** A session whose time begins here. */
+    /** Starts a session whose virtual clock shows the given time. */
     public static TestSession startAt(Instant time) {
         return new TestSession(new VirtualClock(time), new InlineFaults(), new NamedInstances());
     }
 
     /**
-     * Registers an object whose methods may be operations, as {@link LocalOptions#withInstance} does. It stands for a Spring bean.
+     * Registers an object whose methods can be operations, like {@link LocalOptions#withInstance}. Use this method to
+     * substitute a test double for a Spring bean.
      *
      * @return this session
-     * @throws IllegalArgumentException if the name is blank, or if the name or the object is registered already
+     * @throws IllegalArgumentException if the name is blank, or if the name or the object is already registered
      */
     public TestSession withInstance(String name, Object instance) {
         instances.add(name, instance);
         return this;
     }
 
-    /** The session's time; {@code akkord::now} is an {@link java.time.InstantSource}. */
+    /** Returns the virtual time. A reference to this method can serve as an {@link java.time.InstantSource}. */
     @Override
     public Instant now() {
         return super.now();
     }
 
-    /** Lets time pass. When this returns, all timers and schedules that were due meanwhile have run, each at its time. */
+    /**
+     * Advances the virtual clock. Every timer and schedule that becomes due runs at its own virtual time before this
+     * method returns.
+     *
+     * @throws IllegalArgumentException if the duration is negative
+     */
     public void advance(Duration time) {
         if (time.isNegative()) {
             throw new IllegalArgumentException("the time to advance is " + time + "; give zero or more");
@@ -74,14 +81,18 @@ public final class TestSession extends InlineSession {
     }
 
     /**
-     * Kills the worker at the worst moment: the operation that runs now, or else the next one, does all its work, but its completion is
-     * lost. It runs again with the same {@link io.akkord.api.EffectToken}. May be called by a task, or by the fake of a service.
+     * Simulates a worker crash just before a completion is recorded. The running operation, or else the next operation,
+     * does all its work and then runs again with the same {@link io.akkord.api.EffectToken}. A task or a fake service
+     * can also call this method.
      */
     public void killWorker() {
         faults.killNow();
     }
 
-    /** As {@link #killWorker()}, once in each task from now on whose key passes: {@code key -> true} for all. */
+    /**
+     * Simulates the crash of {@link #killWorker()} once in every future task whose key matches the predicate. Pass
+     * {@code key -> true} to affect all tasks.
+     */
     public void killWorkerIn(Predicate<String> keys) {
         faults.killIn(keys);
     }

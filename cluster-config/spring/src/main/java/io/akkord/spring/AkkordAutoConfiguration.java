@@ -29,9 +29,9 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.util.ClassUtils;
 
 /**
- * Gives an application a {@link Session}, unless it makes one itself, and Actuator its health. Spring closes the session after the
- * web server has answered its last request, and after the beans that use it. Methods of singleton beans may be operations, and
- * tasks run only while the context is up.
+ * Provides a {@link Session} bean unless the application defines its own, and adds a health indicator if Actuator is
+ * present. Methods of singleton beans can be operations, and tasks run only while the application context is running.
+ * Spring closes the session after the web server and the beans that use the session have stopped.
  */
 @AutoConfiguration
 public final class AkkordAutoConfiguration {

@@ -1,6 +1,6 @@
 /**
- * Akkord in Spring Boot 3 and 4. Applications import nothing from here: they ask for a bean of {@link io.akkord.api.Session}, which
- * any thread may use.
+ * Integrates Akkord with Spring Boot 3 and 4. Applications do not import this package. They inject the thread-safe
+ * {@link io.akkord.api.Session} bean instead.
  */
 @NullMarked
 package io.akkord.spring;

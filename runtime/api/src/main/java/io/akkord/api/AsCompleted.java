@@ -8,19 +8,22 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Futures in the order in which they are done, well or not:
+ * Iterates over futures in the order in which they finish, whether they succeed, fail or are cancelled.
  *
  * <pre>{@code
- * AsCompleted<Page> pages = AsCompleted.of(graph.map(Crawler::read, addresses));
- * for (TaskFuture<Page> page : pages) {
- *   page.await().links().forEach(link -> pages.add(graph.submit(Task.call(Crawler::read, link))));
+ * try (OpenGraph graph = akkord.open()) {
+ *   List<TaskFuture<Integer>> lengths = graph.map(String::length, List.of("tea", "cake"));
+ *   for (TaskFuture<Integer> done : AsCompleted.of(lengths)) {
+ *     System.out.println(done.await());
+ *   }
  * }
  * }</pre>
  *
- * <p>It ends when all that were added have been given. Safe for use by several threads, each of which gets others; only who adds
- * must not let it end before.
+ * <p>You can add futures during the iteration, which ends when every added future has been returned. Several threads
+ * may iterate concurrently, and each future goes to only one thread. An iteration does not wait for futures that
+ * another thread has not added yet.
  *
- * @param <T> type of the values
+ * @param <T> the result type of the futures
  */
 public final class AsCompleted<T> implements Iterable<TaskFuture<T>> {
 
@@ -29,22 +32,22 @@ public final class AsCompleted<T> implements Iterable<TaskFuture<T>> {
 
     private AsCompleted() {}
 
-    /** Some futures, to which others may be added. */
+    /** Creates an iteration over the given futures. More futures can be added later. */
     public static <T> AsCompleted<T> of(Collection<TaskFuture<T>> futures) {
         AsCompleted<T> all = new AsCompleted<>();
         futures.forEach(all::add);
         return all;
     }
 
-    /** One more, also while the others are gone through. */
+    /** Adds a future to the iteration, which may already be in progress. */
     public void add(TaskFuture<T> future) {
         left.incrementAndGet();
         future.whenDone().whenComplete((same, error) -> done.add(future));
     }
 
     /**
-     * Goes on where others have come to: each future is given once. {@code next} waits until one is done, and throws an {@link
-     * AkkordException} if its thread is interrupted.
+     * Returns an iterator over the futures that no iterator has returned yet. Its {@code next} method blocks until a
+     * future finishes, and throws {@link AkkordException} if the thread is interrupted.
      */
     @Override
     public Iterator<TaskFuture<T>> iterator() {

@@ -6,18 +6,32 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** For runtimes: what a task of kind {@link Task.Kind#AWAIT} waits for. Programs use the methods of {@link Task} that make one. */
+/**
+ * Describes the event that a task of kind {@link Task.Kind#AWAIT} waits for. This type is intended for runtime
+ * implementations. Applications use factory methods such as {@link Task#after} instead.
+ */
 public sealed interface Awaited {
 
-    /** So much time has passed since the task's input was there; without one, since the task joined its graph. */
+    /**
+     * Waits for a delay that starts when the task's input is available. Without an input, the delay starts when the
+     * task is added to its graph.
+     *
+     * @param length the length of the delay, at most 1,000 years
+     */
     record Delay(Duration length) implements Awaited {
+        /** Creates a delay. A negative length is treated as zero. */
         public Delay {
             length = checkedLength(length);
         }
     }
 
-    /** The clock has reached this. */
+    /**
+     * Waits until the coordinator's clock reaches a point in time.
+     *
+     * @param instant the time at which the wait ends
+     */
     record Time(Instant instant) implements Awaited {
+        /** Creates a wait for an instant, which must be within 8,000 years of 1970. */
         public Time {
             if (Math.abs(instant.getEpochSecond()) > TimeUnit.DAYS.toSeconds(365 * 8000)) {
                 throw new IllegalArgumentException("the time is " + instant + "; give one within 8,000 years of 1970");
@@ -26,18 +40,24 @@ public sealed interface Awaited {
     }
 
     /**
-     * Somebody has sent the graph a signal.
+     * Waits until the graph receives a signal.
      *
-     * @param type name of the class that its value must have
-     * @param limit after which there is none; empty to wait for ever
+     * @param name the name of the signal
+     * @param type the name of the class that the signal's value must have
+     * @param limit the timeout, or empty to wait indefinitely
      */
     record Signal(String name, String type, Optional<Duration> limit) implements Awaited {
+        /** Creates a wait for a signal, and validates the name and the timeout. */
         public Signal {
             requireName(name);
             limit = limit.map(Awaited::checkedLength);
         }
 
-        /** The name, if a signal can have it. */
+        /**
+         * Validates a signal name and returns it.
+         *
+         * @throws IllegalArgumentException unless the name has 1 to 200 characters and is valid Unicode
+         */
         public static String requireName(String name) {
             if (name.isEmpty() || name.length() > 200 || !UnicodeText.isWellFormed(name)) {
                 throw new IllegalArgumentException(
@@ -48,20 +68,23 @@ public sealed interface Awaited {
     }
 
     /**
-     * Another graph has a durable result.
+     * Waits for a durable result of another graph.
      *
-     * @param type name of the class that it must have
+     * @param graph the graph that produces the result
+     * @param key the task key or output name of the result
+     * @param type the name of the class that the result must have
      */
     record Result(GraphId graph, String key, String type) implements Awaited {
+        /** Creates a wait for a result whose key must be valid Unicode. */
         public Result {
             UnicodeText.requireWellFormed("the key", key);
         }
     }
 
-    /** Nothing: in a run of a schedule, the value is the time at which the run was due. */
+    /** Provides the time at which a run of a schedule was due, without waiting. */
     record RunTime() implements Awaited {}
 
-    /** What never comes: the one task of a graph that is a schedule. */
+    /** Waits indefinitely. This wait is the only task of the graph that represents a schedule. */
     record Runs() implements Awaited {}
 
     /** A negative time is that until a deadline which has just passed, and it is over at once. */

@@ -20,28 +20,36 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Bytes that never change, as a value between tasks. Large ones lie in a file of the {@linkplain TaskEnvironment#scratch scratch folder}
- * and take no heap, wherever they travel. A result has at most 1 TiB with its blobs. Safe for use by several threads.
+ * Holds an immutable sequence of bytes that tasks can accept and return. Large blobs are stored in the
+ * {@linkplain TaskEnvironment#scratch scratch directory} and use no heap, even while they are transferred. A result,
+ * including its blobs, is limited to 1 TiB. This class is thread-safe.
  *
- * <p>On a worker the file is deleted as soon as no running task and no result has the blob, so do not keep one in a static field.
- * Elsewhere it is left to the garbage collector.
+ * <pre>{@code
+ * Task<Blob> data = Task.call(() -> Blob.write(out -> out.write(new byte[100_000])));
+ * long size = akkord.compute(data.map(Blob::size));
+ * }</pre>
+ *
+ * <p>A worker deletes a blob's file as soon as no running task and no result refers to the blob, so do not keep a blob
+ * in a static field. Outside workers, the file is deleted after the blob has been garbage collected.
  */
 public final class Blob {
-    /** Up to so many bytes stay in memory. */
+    /** The largest size, in bytes, of a blob that is kept in memory instead of in a file. */
     public static final int SMALL_BYTES = 32 * 1024;
 
     /** A fetched blob of this size gets a file of its own, which {@link #copyTo} need not copy. */
     private static final int OWN_FILE_BYTES = 1 << 20;
 
-    /** Writes the bytes of one of several blobs. It may close the stream. */
+    /** Produces the contents of the blobs that {@link Blob#writeAll} creates. */
     @FunctionalInterface
     public interface IndexedWriting {
+        /** Writes the contents of the blob with the given index. Closing the stream is optional. */
         void to(int index, OutputStream out) throws IOException;
     }
 
-    /** Writes the bytes of a blob, once. It may close the stream. */
+    /** Produces the contents of a single blob. */
     @FunctionalInterface
     public interface Writing {
+        /** Writes the contents of the blob. This method is called once, and closing the stream is optional. */
         void to(OutputStream out) throws IOException;
     }
 
@@ -53,12 +61,15 @@ public final class Blob {
         this.file = file;
     }
 
-    /** A copy of these bytes, in memory however many they are. */
+    /** Creates a blob from a copy of the array. The blob stays in memory regardless of its size. */
     public static Blob of(byte[] bytes) {
         return new Blob(bytes.clone(), null);
     }
 
-    /** The bytes of a file, which is gone afterwards. One in the scratch folder is not copied. */
+    /**
+     * Creates a blob from a file and removes the file from its original path. A file in the scratch directory is taken
+     * over without copying.
+     */
     public static Blob take(Path file) throws IOException {
         long size = Files.size(file);
         if (size > SMALL_BYTES && !Files.isSymbolicLink(file)) {
@@ -75,9 +86,9 @@ public final class Blob {
     }
 
     /**
-     * The next so many bytes of a stream, which stays open.
+     * Reads exactly {@code size} bytes from a stream into a new blob, and leaves the stream open.
      *
-     * @throws java.io.EOFException if it has fewer
+     * @throws java.io.EOFException if the stream ends early
      */
     public static Blob read(InputStream in, long size) throws IOException {
         if (size < 0) {
@@ -93,14 +104,18 @@ public final class Blob {
                 size < OWN_FILE_BYTES ? TaskEnvironment.holds().pack() : null);
     }
 
-    /** What is written to a stream, which has a buffer. If that throws, or the disk is full, no file stays. */
+    /**
+     * Creates a blob from the bytes that the callback writes to a buffered stream. If the callback throws or the disk
+     * is full, no file is left behind.
+     */
     public static Blob write(Writing writing) throws IOException {
         return write(writing, null);
     }
 
     /**
-     * As {@link #write(Writing)}, for each index from 0 in turn. The large blobs share files, which is cheaper when there are many, as
-     * for {@link Parts}. A file is deleted with the last of its blobs.
+     * Creates {@code count} blobs by calling the callback for each index in order, starting at 0. The large blobs share
+     * files, which is cheaper than one file each when you create many {@link Parts}. A shared file is deleted together
+     * with its last blob.
      */
     public static List<Blob> writeAll(int count, IndexedWriting writing) throws IOException {
         if (count < 0) {
@@ -126,16 +141,20 @@ public final class Blob {
         }
     }
 
+    /** Returns the size of this blob in bytes. */
     public long size() {
         return file == null ? bytes.length : file.size();
     }
 
-    /** A new stream of the bytes, without a buffer. */
+    /** Opens a new, unbuffered stream over the contents. The caller must close the stream. */
     public InputStream open() throws IOException {
         return file == null ? new ByteArrayInputStream(bytes) : file.open();
     }
 
-    /** Makes a new file with these bytes, which is to be read or deleted, never changed: it may be a hard link. */
+    /**
+     * Creates a new file with the contents of this blob. The file may be a hard link, so you may read or delete it but
+     * must never modify it.
+     */
     public void copyTo(Path target) throws IOException {
         if (file == null) {
             Files.write(target, bytes, StandardOpenOption.CREATE_NEW);
@@ -144,12 +163,14 @@ public final class Blob {
         }
     }
 
-    /** For runtimes: where the bytes lie; empty if in memory. */
+    /**
+     * Returns the backing file, or empty if the blob is in memory. This method is intended for runtime implementations.
+     */
     public Optional<ScratchFile> file() {
         return Optional.ofNullable(file);
     }
 
-    /** Whether the other one has the same bytes. */
+    /** Returns whether the other object is a blob with the same contents. */
     @Override
     public boolean equals(Object other) {
         return this == other
@@ -173,7 +194,7 @@ public final class Blob {
         }
     }
 
-    /** The CRC32C of the bytes; reads no file. */
+    /** Returns the CRC32C checksum of the contents without reading the backing file. */
     @Override
     public int hashCode() {
         if (file != null) {

@@ -1,9 +1,12 @@
 package io.akkord.api;
 
-/** The cluster runs another version of Akkord, which this one must not talk to; the message names both and what to do. */
+/**
+ * Indicates that the cluster runs an incompatible version of Akkord. The message reports both versions and the remedy.
+ */
 public final class ClusterVersionException extends ClusterUnavailableException {
     private static final long serialVersionUID = 1L;
 
+    /** Creates an exception with the given message. */
     public ClusterVersionException(String message) {
         super(message);
     }

@@ -3,7 +3,10 @@ package io.akkord.api;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** For runtimes: says what {@link Session#current()} is in this thread, until it is closed. */
+/**
+ * Binds the session that {@link Session#current()} returns to a thread until the binding is closed. This class is
+ * intended for runtime implementations.
+ */
 public final class CurrentSession implements AutoCloseable {
 
     private static final ThreadLocal<@Nullable Supplier<Session>> BOUND = new ThreadLocal<>();
@@ -12,14 +15,18 @@ public final class CurrentSession implements AutoCloseable {
 
     private CurrentSession() {}
 
-    /** @param session is asked only if a task wants one */
+    /**
+     * Binds a session to the calling thread.
+     *
+     * @param session the supplier of the session, which is called only when a task requests its session
+     */
     public static CurrentSession bind(Supplier<Session> session) {
         CurrentSession binding = new CurrentSession();
         BOUND.set(session);
         return binding;
     }
 
-    /** Whether this thread runs a task. */
+    /** Returns whether the calling thread is running a task. */
     public static boolean isBound() {
         return BOUND.get() != null;
     }

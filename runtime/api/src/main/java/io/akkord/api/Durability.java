@@ -1,16 +1,25 @@
 package io.akkord.api;
 
-/** What of a graph outlives its processes; chosen per graph. Journals hold the position of a constant: new ones go to the end. */
+/**
+ * Determines how much of a graph's progress survives a crash. Select a level with {@link GraphOptions#withDurability}.
+ * Journals store the ordinal of a constant, so the order of the constants is fixed.
+ */
 public enum Durability {
-    /** No journal: the graph ends with its supervisor. */
+    /** Writes no journal. The graph is lost when its supervisor stops, for example because the coordinator crashes. */
     NONE,
-    /** The journal holds every completion and small results; lost larger results are recomputed by lineage. */
+    /**
+     * Records every task completion and all small results in the journal. Larger results that are lost are recomputed
+     * from their inputs. This level is the default.
+     */
     RECORDED,
-    /** As {@link #RECORDED}, and every result larger than the inline limit is stored in the checkpoint directory. */
+    /**
+     * Extends {@link #RECORDED} by writing every result that exceeds {@code akkord.worker.inline-limit} to the
+     * checkpoint store.
+     */
     CHECKPOINTED,
     /**
-     * As {@link #RECORDED}, and a result is stored in the checkpoint directory where making it again, with all that it would
-     * need, is expected to take longer than storing it: by learnt or expected run times and sizes, and the nodes' store rate.
+     * Extends {@link #RECORDED} by checkpointing a result when recomputing it and its inputs would take longer than
+     * storing it. The estimate uses measured or declared run times and sizes, and the write throughput of the nodes.
      */
     CHECKPOINTED_BY_COST
 }

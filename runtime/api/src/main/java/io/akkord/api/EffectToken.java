@@ -3,30 +3,40 @@ package io.akkord.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Names one effect for the outside: the same in every try and every attempt of its task, and no other task's. An effect
- * runs at least once; with the token, as a file's name or as a service's idempotency key, what it does becomes once. Two
- * tries may overlap for a moment if a worker was cut off, so the outside should decide by the token in one step: an
- * atomic rename, a unique key.
+ * Identifies one {@linkplain Task#effect() effect} to external systems. The token is the same in every attempt of a
+ * task and differs between tasks. An effect runs at least once, so use the token as an idempotency key or a file name
+ * to make repetitions harmless.
  *
- * @param graph the {@linkplain GraphId#key key} of the graph; if the user gave it, with a mark that no other graph of the name has, so that the effects of a
- *     new graph are not taken for those of a deleted one
- * @param task number of the task in it
+ * <pre>{@code
+ * static Path createJobDirectory() throws IOException {
+ *   return Files.createDirectories(Path.of("jobs", EffectToken.current().text()));
+ * }
+ *
+ * akkord.compute("job-7", Task.call(Example::createJobDirectory).effect());
+ * }</pre>
+ *
+ * <p>Two attempts can overlap if a worker was disconnected. The external system should therefore check the token and
+ * apply the change atomically, for example with a rename or a unique key.
+ *
+ * @param graph the {@linkplain GraphId#key key} of the graph, with a marker that distinguishes a named graph from
+ *     deleted graphs of the same name
+ * @param task the number of the task within the graph
  */
 public record EffectToken(String graph, int task) {
 
     private static final ThreadLocal<@Nullable EffectToken> CURRENT = new ThreadLocal<>();
 
-    /** Ends the binding of a token to a thread. */
+    /** Restores the thread's previous token when it is closed. */
     public interface Binding extends AutoCloseable {
         @Override
         void close();
     }
 
     /**
-     * The token of the effect that this thread runs. Threads that it starts do not have it: read it first, then give it to
-     * them.
+     * Returns the token of the effect that the calling thread is running. Threads that the effect starts do not inherit
+     * the token, so read it first and pass it to them.
      *
-     * @throws IllegalStateException if this thread runs no effect
+     * @throws IllegalStateException if the calling thread is not running an effect
      */
     public static EffectToken current() {
         EffectToken token = CURRENT.get();
@@ -37,14 +47,20 @@ public record EffectToken(String graph, int task) {
         return token;
     }
 
-    /** For runtimes: binds the token to this thread until the binding is closed. */
+    /**
+     * Binds this token to the calling thread until the binding is closed. This method is intended for runtime
+     * implementations.
+     */
     public Binding bind() {
         EffectToken before = CURRENT.get();
         CURRENT.set(this);
         return () -> CURRENT.set(before);
     }
 
-    /** The token as one word of letters, digits, {@code . _ - ~}: fit for a file's name or an idempotency key. */
+    /**
+     * Returns the token as a string that is safe to use as a file name or an idempotency key. The string contains only
+     * letters, digits and the characters {@code . _ - ~}.
+     */
     public String text() {
         return graph + "-" + task;
     }

@@ -3,11 +3,25 @@ package io.akkord.api;
 import java.util.List;
 
 /**
- * A durable object that any client, and any task, calls by its name. Its methods run on the workers, one at a time and in the order in
- * which the calls were acknowledged. Each call changes the state once, whatever is killed. A call that throws changes nothing, and
- * its caller gets a {@link TaskFailedException}. The object is a value like the result of a task. Safe for use by several threads.
+ * Represents a durable object that any client or task can call by name. Its methods run on the workers one at a time,
+ * in the order in which the calls were acknowledged.
  *
- * @param <S> class of the object
+ * <pre>{@code
+ * static class Account {
+ *   long cents;
+ *
+ *   long deposit(long amount) { return cents += amount; }
+ * }
+ *
+ * Entity<Account> account = akkord.entity("account-7", Account::new);
+ * long balance = account.callOnce("payment-1", Account::deposit, 100L);
+ * }</pre>
+ *
+ * <p>Each call changes the state exactly once, even if processes crash. A call that throws leaves the state unchanged,
+ * and the caller receives a {@link TaskFailedException}. The object must be serializable in the same way as a task
+ * result. This class is thread-safe.
+ *
+ * @param <S> the type of the object
  * @see Session#entity
  */
 public final class Entity<S> {
@@ -22,27 +36,40 @@ public final class Entity<S> {
         this.constructor = constructor;
     }
 
-    /** The graph that holds the entity. {@linkplain Session#delete Deleting} it deletes the entity. */
+    /**
+     * Returns the id of the graph that stores this entity. {@linkplain Session#delete Deleting} that graph deletes the
+     * entity.
+     */
     public GraphId id() {
         return id;
     }
 
-    /** Calls a method and waits for its answer. */
+    /** Calls a method of the entity and blocks until its result is available. */
     public <R> R call(Operation1<S, R> method) {
         return callOnce(session.randomUUID().toString(), method);
     }
 
-    /** Calls a method with a value and waits for its answer. */
+    /** Calls a method of the entity with a non-null argument and blocks until its result is available. */
     public <A, R> R call(Operation2<S, A, R> method, A argument) {
         return callOnce(session.randomUUID().toString(), method, argument);
     }
 
-    /** As {@link #call(Operation1)}, but only the first call with this key runs. Later ones get its answer. */
+    /**
+     * Calls a method of the entity unless a call with the same key was already made, and blocks until the result is
+     * available. A repeated call returns the result of the first call.
+     *
+     * @param idempotencyKey the identifier of the call, with at most 200 characters and no NUL character
+     */
     public <R> R callOnce(String idempotencyKey, Operation1<S, R> method) {
         return send(idempotencyKey, List.of(idempotencyKey, Portable.of(constructor), Portable.of(method)));
     }
 
-    /** As {@link #call(Operation2, Object)}, but only the first call with this key runs. Later ones get its answer. */
+    /**
+     * Calls a method of the entity unless a call with the same key was already made, and blocks until the result is
+     * available. A repeated call returns the result of the first call.
+     *
+     * @param idempotencyKey the identifier of the call, with at most 200 characters and no NUL character
+     */
     public <A, R> R callOnce(String idempotencyKey, Operation2<S, A, R> method, A argument) {
         return send(
                 idempotencyKey,

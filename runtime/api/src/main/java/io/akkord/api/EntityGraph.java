@@ -4,29 +4,36 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * For runtimes: the graph of an {@link Entity}: a loop that takes one call as a signal, runs it, and waits for the next. It names no
- * code of the user's, so every program submits the same graph. A request is a list of the key, the constructor, the method and its
- * argument. A state is a list with the object, or an empty one if there is none. Stored graphs name these operations.
+ * Defines the graph of an {@link Entity}: a loop that receives a call as a signal, runs the call, and waits for the
+ * next call. This class is intended for runtime implementations, and stored graphs refer to its methods by name.
+ *
+ * <p>The graph contains no user code, so every program submits an identical graph. A request is a list of the
+ * idempotency key, the constructor, the method and the argument. A state is a list that contains the object, or an
+ * empty list if there is no object.
  */
 public final class EntityGraph {
 
-    /** The name of the signals. */
+    /** The name of the signal that carries a call. */
     public static final String CALL = "call";
 
     private static final String ANSWER = "entity answer ";
 
     private EntityGraph() {}
 
-    /** The key of the task that has the answer to a call. */
+    /** Returns the key of the task that holds the result of a call. */
     public static String answerTo(String idempotencyKey) {
         return ANSWER + idempotencyKey;
     }
 
-    /** Whether a key is that of an answer, which a client waits for although its task does not exist yet. */
+    /**
+     * Returns whether a task key identifies the result of a call. A client may wait for such a key before the task
+     * exists.
+     */
     public static boolean isAnswer(String key) {
         return key.startsWith(ANSWER);
     }
 
+    /** Returns the initial task of an entity's graph. */
     public static Task<Object> start() {
         return next(Task.literal(List.of()), List.of());
     }
@@ -36,7 +43,12 @@ public final class EntityGraph {
                 EntityGraph::accept, Task.awaiting(CALL, Object.class), changed, Task.<List<?>>literal(before));
     }
 
-    /** @param changed the state that the last call has left; empty if that call has failed */
+    /**
+     * Returns the tasks that process one request and then wait for the next request.
+     *
+     * @param changed the state after the previous call, or an empty list if that call failed
+     * @param before the state before the previous call
+     */
     public static Task<Object> accept(Object request, List<?> changed, List<?> before) {
         List<?> state = changed.isEmpty() ? before : changed;
         List<?> fields = (List<?>) request;
@@ -50,7 +62,7 @@ public final class EntityGraph {
                 state);
     }
 
-    /** Gives the next state and the answer. */
+    /** Runs a request on a copy of the state, and returns the new state and the call's result as two parts. */
     @SuppressWarnings({"unchecked", "NullAway"
     }) // the entity's methods have checked the types, and an answer may be null
     public static Parts<Object> invoke(List<?> request, List<?> state) throws Exception {
@@ -66,11 +78,12 @@ public final class EntityGraph {
         return Parts.of(Arrays.asList(List.of(codec.copy(object)), codec.copy(answer)));
     }
 
-    /** The answer is an input so that it is recorded before the next call begins. */
+    /** Returns the state. The call's result is a parameter only so that it is recorded before the next call starts. */
     public static List<?> stateAfter(Object state, Object answer) {
         return (List<?>) state;
     }
 
+    /** Returns a task with an empty list, which indicates that a failed call left the state unchanged. */
     public static Task<List<?>> unchanged(Throwable failure) {
         return Task.literal(List.of());
     }

@@ -5,21 +5,29 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * A lock of the whole cluster, given in the order in which it is asked for, and not reentrant. A holder whose process is not heard of for
- * {@code akkord.coordinator.lock-lease} loses it, perhaps without knowing: its {@link Fence} is what keeps it from writing on.
+ * Provides a cluster-wide, non-reentrant lock that is granted in request order. A holder loses the lock, possibly
+ * without noticing, if its process is unreachable for {@code akkord.coordinator.lock-lease}. Use the holder's
+ * {@link Fence} to reject writes from such a former holder.
+ *
+ * <pre>{@code
+ * Coordination shared = akkord.coordination();
+ * shared.lock("report").run(Duration.ofMinutes(1),
+ *     fence -> shared.variable("state", String.class).under(fence).set("written"));
+ * }</pre>
  */
 public interface FencedLock {
 
     /**
-     * Waits for the lock, runs the action in this thread, and gives the lock back.
+     * Acquires the lock, runs the action in the calling thread, and releases the lock.
      *
-     * @param wait zero to take it only if it is free
-     * @throws WaitTimeoutException if it was not to be had in that time; the action has not run
-     * @throws LockLostException if the lock was lost before the action began or returned
+     * @param wait the maximum time to wait, or zero to acquire the lock only if it is free
+     * @return the result of the action
+     * @throws WaitTimeoutException if the lock was not acquired in time, in which case the action has not run
+     * @throws LockLostException if the lock was lost before the action started or returned
      */
     <T> T call(Duration wait, Function<Fence, T> action);
 
-    /** As {@link #call}, for an action without a value. */
+    /** Runs an action that has no result while holding the lock, with the same rules as {@link #call}. */
     default void run(Duration wait, Consumer<Fence> action) {
         call(wait, fence -> {
             action.accept(fence);

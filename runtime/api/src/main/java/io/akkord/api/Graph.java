@@ -8,13 +8,26 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * A DAG of tasks with the outputs that are wanted. Made from tasks, which cannot form a cycle, or by {@link #builder()}
- * from keys, which can and is then refused.
+ * Describes a directed acyclic graph (DAG) of tasks by its named outputs. Create a graph from {@link Task} objects, or
+ * use {@link #builder()} to connect tasks by string keys.
  *
- * @param outputs the wanted results, by the name under which the handle gives them
+ * <pre>{@code
+ * Graph graph = Graph.builder()
+ *     .literal("word", "tea")
+ *     .task("length", String::length, "word")
+ *     .build("length");
+ * Map<String, Object> results = akkord.submit(graph, GraphOptions.DEFAULT).await();
+ * }</pre>
+ *
+ * @param outputs the tasks to compute, keyed by the names under which the graph's handle returns their results
  */
 public record Graph(Map<String, Task<?>> outputs) {
 
+    /**
+     * Creates a graph from a copy of the map of outputs.
+     *
+     * @throws GraphRejectedException if the map is empty
+     */
     public Graph {
         if (outputs.isEmpty()) {
             throw new GraphRejectedException("the graph is empty: no output is asked for");
@@ -26,12 +39,20 @@ public record Graph(Map<String, Task<?>> outputs) {
     /** {@code Map.of} has another order in each process, in which the same program would give another graph. */
     private static final Class<?> UNORDERED = Map.of("a", 1, "b", 2).getClass();
 
-    /** A graph with one output, named by its key or {@code result}. */
+    /**
+     * Creates a graph with one output. The output is named after the task's key, or {@code result} if the task has no
+     * key.
+     */
     public static Graph of(Task<?> output) {
         return new Graph(Map.of(output.key().orElse("result"), output));
     }
 
-    /** A graph with several outputs, each named by its key or by its place in the list. */
+    /**
+     * Creates a graph with several outputs. Each output is named after its task's key, or after its list index if the
+     * task has no key.
+     *
+     * @throws GraphRejectedException if the list is empty or two different tasks get the same name
+     */
     public static Graph of(List<? extends Task<?>> outputs) {
         Map<String, Task<?>> named = new LinkedHashMap<>();
         for (int i = 0; i < outputs.size(); i++) {
@@ -46,44 +67,72 @@ public record Graph(Map<String, Task<?>> outputs) {
         return new Graph(named);
     }
 
-    /** Builds a graph from keys: tasks may name inputs that are added later. */
+    /**
+     * Returns a builder in which tasks refer to their inputs by key. An input may be added after the task that reads
+     * it.
+     */
     public static Builder builder() {
         return new Builder();
     }
 
-    /** Collects tasks by key; {@link #build} checks for duplicate keys, missing inputs and cycles. */
+    /**
+     * Collects the tasks of a graph by key. {@link #build} checks for duplicate keys, missing inputs and cycles. A
+     * builder is not thread-safe.
+     */
     public static final class Builder {
 
         private final List<KeyedTask> tasks = new ArrayList<>();
 
         private Builder() {}
 
+        /** Adds a task that calls an operation without arguments. */
         public <R> Builder task(String key, Operation0<R> operation) {
             return add(key, Task.Kind.CALL, operation, List.of());
         }
 
+        /** Adds a task that calls the operation with the result of the task whose key is {@code a}. */
         public <A, R> Builder task(String key, Operation1<A, R> operation, String a) {
             return add(key, Task.Kind.CALL, operation, List.of(a));
         }
 
+        /**
+         * Adds a task that calls the operation with the results of other tasks. The parameters after the operation are
+         * the keys of those tasks, in argument order.
+         */
         public <A, B, R> Builder task(String key, Operation2<A, B, R> operation, String a, String b) {
             return add(key, Task.Kind.CALL, operation, List.of(a, b));
         }
 
+        /**
+         * Adds a task that calls the operation with the results of other tasks. The parameters after the operation are
+         * the keys of those tasks, in argument order.
+         */
         public <A, B, C, R> Builder task(String key, Operation3<A, B, C, R> operation, String a, String b, String c) {
             return add(key, Task.Kind.CALL, operation, List.of(a, b, c));
         }
 
+        /**
+         * Adds a task that calls the operation with the results of other tasks. The parameters after the operation are
+         * the keys of those tasks, in argument order.
+         */
         public <A, B, C, D, R> Builder task(
                 String key, Operation4<A, B, C, D, R> operation, String a, String b, String c, String d) {
             return add(key, Task.Kind.CALL, operation, List.of(a, b, c, d));
         }
 
+        /**
+         * Adds a task that calls the operation with the results of other tasks. The parameters after the operation are
+         * the keys of those tasks, in argument order.
+         */
         public <A, B, C, D, E, R> Builder task(
                 String key, Operation5<A, B, C, D, E, R> operation, String a, String b, String c, String d, String e) {
             return add(key, Task.Kind.CALL, operation, List.of(a, b, c, d, e));
         }
 
+        /**
+         * Adds a task that calls the operation with the results of other tasks. The parameters after the operation are
+         * the keys of those tasks, in argument order.
+         */
         public <A, B, C, D, E, F, R> Builder task(
                 String key,
                 Operation6<A, B, C, D, E, F, R> operation,
@@ -96,6 +145,10 @@ public record Graph(Map<String, Task<?>> outputs) {
             return add(key, Task.Kind.CALL, operation, List.of(a, b, c, d, e, f));
         }
 
+        /**
+         * Adds a task that calls the operation with the results of other tasks. The parameters after the operation are
+         * the keys of those tasks, in argument order.
+         */
         public <A, B, C, D, E, F, G, R> Builder task(
                 String key,
                 Operation7<A, B, C, D, E, F, G, R> operation,
@@ -109,6 +162,10 @@ public record Graph(Map<String, Task<?>> outputs) {
             return add(key, Task.Kind.CALL, operation, List.of(a, b, c, d, e, f, g));
         }
 
+        /**
+         * Adds a task that calls the operation with the results of other tasks. The parameters after the operation are
+         * the keys of those tasks, in argument order.
+         */
         public <A, B, C, D, E, F, G, H, R> Builder task(
                 String key,
                 Operation8<A, B, C, D, E, F, G, H, R> operation,
@@ -123,18 +180,18 @@ public record Graph(Map<String, Task<?>> outputs) {
             return add(key, Task.Kind.CALL, operation, List.of(a, b, c, d, e, f, g, h));
         }
 
-        /** Folds the inputs from left to right. */
+        /** Adds a task that combines the results of the tasks with the given input keys from left to right. */
         public <T> Builder fold(String key, Operation2<T, T, T> operation, List<String> inputs) {
             return add(key, Task.Kind.FOLD, operation, inputs);
         }
 
-        /** A value that is given. */
+        /** Adds a constant, non-null value under the given key. */
         public Builder literal(String key, Object value) {
             tasks.add(new KeyedTask(key, Task.literal(value).withKey(key), Task.Kind.LITERAL, List.of()));
             return this;
         }
 
-        /** Adds a finished task under its key. */
+        /** Adds an existing task, together with its dependencies, under the given key. */
         public Builder task(String key, Task<?> task) {
             tasks.add(new KeyedTask(key, task.withKey(key), Task.Kind.LITERAL, List.of()));
             return this;
@@ -146,9 +203,9 @@ public record Graph(Map<String, Task<?>> outputs) {
         }
 
         /**
-         * Builds the graph.
+         * Builds the graph whose outputs are the tasks with the given keys.
          *
-         * @throws GraphRejectedException naming the keys, on a duplicate key, a missing input or a cycle
+         * @throws GraphRejectedException if a key is duplicated, an input is missing, or the tasks form a cycle
          */
         public Graph build(String... outputs) {
             return new KeyedGraph(tasks).build(List.of(outputs));

@@ -1,9 +1,10 @@
 package io.akkord.api;
 
-/** The graph was cancelled; the message carries the reason. */
+/** Indicates that a graph was cancelled. The message contains the reason for the cancellation. */
 public final class GraphCancelledException extends AkkordException {
     private static final long serialVersionUID = 1L;
 
+    /** Creates an exception with the given message. */
     public GraphCancelledException(String message) {
         super(message);
     }

@@ -3,8 +3,16 @@ package io.akkord.api;
 import java.util.EnumSet;
 import java.util.Set;
 
-/** Which graphs {@link Session#graphs(GraphFilter)} lists. Immutable. */
+/**
+ * Selects the graphs that {@link Session#graphs(GraphFilter)} lists. Filters are immutable.
+ *
+ * <pre>{@code
+ * GraphFilter failed = GraphFilter.ALL.withPrefix("order-").withStates(GraphStatus.State.FAILED);
+ * List<GraphStatus> orders = Results.await(akkord.graphs(failed));
+ * }</pre>
+ */
 public final class GraphFilter {
+    /** The filter that accepts every graph. */
     public static final GraphFilter ALL = new GraphFilter("", EnumSet.allOf(GraphStatus.State.class));
 
     private final String given;
@@ -23,26 +31,37 @@ public final class GraphFilter {
         this.states = Set.copyOf(states);
     }
 
-    /** Only those whose id begins with this. Spaces and control characters are escaped as {@link GraphId#of} escapes them. */
+    /**
+     * Returns a copy that accepts only graphs whose id starts with the prefix. Spaces and control characters are
+     * escaped as in {@link GraphId#of}.
+     */
     public GraphFilter withPrefix(String value) {
         return new GraphFilter(value, states);
     }
 
-    /** Only those in one of these states. */
+    /** Returns a copy that accepts only graphs in one of the given states. */
     public GraphFilter withStates(GraphStatus.State first, GraphStatus.State... others) {
         return new GraphFilter(given, EnumSet.of(first, others));
     }
 
-    /** The text with which every id begins that {@link #accepts} has to see: at most the first 87 bytes of the prefix. */
+    /**
+     * Returns at most the first 87 bytes of the escaped prefix. Use this string to preselect the ids that
+     * {@link #accepts} then checks.
+     */
     public String prefix() {
         return kept;
     }
 
+    /** Returns the graph states that this filter accepts. */
     public Set<GraphStatus.State> states() {
         return states;
     }
 
-    /** @throws IllegalArgumentException if the graph's id keeps too little of its name to compare it with the prefix */
+    /**
+     * Returns whether a graph matches the prefix and the states of this filter.
+     *
+     * @throws IllegalArgumentException if the graph's id contains too little of its name to be compared with the prefix
+     */
     public boolean accepts(GraphStatus graph) {
         if (states.contains(graph.state())
                 && graph.id().hasHashAfter(kept)

@@ -7,115 +7,149 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
- * A graph that was submitted. Losing the handle does not stop the graph: {@link Session#attach} gets it back, from any
- * process. Safe for use by several threads.
+ * Provides access to the result and status of a submitted graph, and lets you cancel or resume the graph. Discarding a
+ * handle does not stop the graph, and any process can obtain a new handle from {@link Session#attach}. Handles are
+ * thread-safe.
  *
- * @param <T> type of the single output, or of the map of outputs by name
+ * <pre>{@code
+ * GraphHandle<Integer> handle = akkord.submit("length-1", Task.call(String::length, "tea"));
+ * handle.onProgress(status -> System.out.println(status.recorded() + "/" + status.tasks()));
+ * int length = handle.await();
+ * }</pre>
+ *
+ * @param <T> the type of the graph's only output, or of the map from output names to values
  */
 public interface GraphHandle<T> {
 
+    /** Returns the id of the graph. */
     GraphId id();
 
-    /** The state now, asked of the supervisor. */
+    /** Requests the current status of the graph. */
     CompletionStage<GraphStatus> status();
 
     /**
-     * Where each task stands, inputs before what reads them. A large graph is read in pages while it goes on. What waits for the
-     * result of a {@link Task#flatMap} is listed once that has returned its tasks.
+     * Requests the status of every task, with each task listed after its inputs. A large graph is read in pages while
+     * it keeps running. Tasks that depend on a {@link Task#flatMap} appear only after its operation has returned.
      */
     default CompletionStage<List<TaskStatus>> tasks() {
         throw new UnsupportedOperationException(
                 getClass().getName() + " does not implement tasks(); take one that a session gave");
     }
 
-    /** Calls the listener whenever the state has changed, at most ten times a second, on a thread of the session. */
+    /**
+     * Registers a listener for changes of the graph's status. The listener runs on a thread of the session, at most ten
+     * times per second.
+     */
     void onProgress(Consumer<GraphStatus> listener);
 
     /**
-     * The output, once every requested output is durable. Fails with {@link TaskFailedException}, {@link
-     * GraphCancelledException} or {@link GraphDamagedException}.
+     * Returns a stage that completes with the graph's result once every requested output is durable. The stage can fail
+     * with {@link TaskFailedException}, {@link GraphCancelledException} or {@link GraphDamagedException}.
      */
     CompletionStage<T> result();
 
-    /** Waits for the {@link #result()}. What went wrong is thrown as by {@link Session#compute(Task)}. */
+    /**
+     * Blocks until the graph's {@link #result()} is available and returns it.
+     *
+     * @throws TaskFailedException if a task that the result depends on has failed
+     * @throws GraphCancelledException if the graph was cancelled
+     */
     default T await() {
         return Results.await(result());
     }
 
     /**
-     * The result of one task that has a key, or is an output; waits until it is recorded. Outputs stay. A large result of any
-     * other task goes when no task of the graph needs it any more, and this fails with {@link GraphNotFoundException}: make
-     * the task an output, or {@link Task#checkpointed()}. It fails in the same way for a key that a {@code flatMap} has yet to add.
+     * Returns a stage that completes with the result of one task once that task is recorded.
+     *
+     * <p>Outputs remain available, but a large intermediate result is released when no task needs it anymore. The stage
+     * then fails with {@link GraphNotFoundException}. To keep such a result, make the task an output or mark it
+     * {@link Task#checkpointed()}. The stage also fails with that exception if a {@code flatMap} has not added the key
+     * yet.
+     *
+     * @param key the key of a task or the name of an output
      */
     CompletionStage<Object> result(String key);
 
     /**
-     * Accepts that operations which the graph still has to run have other code on the workers than when it was submitted:
-     * from now on that code is theirs. What is recorded stays. Completes when the journal holds it; fails with {@link
-     * GraphRejectedException} if nothing has changed, if the workers differ among each other, or if a lambda has changed.
+     * Lets the graph continue with operations whose code has changed on the workers since submission. Recorded results
+     * are kept, and the remaining tasks run the new code.
      *
-     * @param by who accepts it; the journal keeps it
+     * <p>The stage completes when the decision is recorded in the journal. It fails with {@link GraphRejectedException}
+     * if no code has changed, the workers have different versions, or a lambda has changed.
+     *
+     * @param by the name of the person or system that accepts the change, which is recorded in the journal
      */
     CompletionStage<GraphStatus> acceptChanged(String by);
 
     /**
-     * Gives a graph whose code was sent the code of this program instead, for example after a bug was fixed. Changed operations are then
-     * accepted as by {@link #acceptChanged}. Tasks that are running begin again with the new code. Fails with {@link
-     * GraphRejectedException} if the graph has completed or was cancelled, or if the graph or this session sends no code.
+     * Replaces the code that was uploaded with the graph by the code of this program, for example to fix a bug. Changed
+     * operations are accepted as by {@link #acceptChanged}, and running tasks restart with the new code.
      *
-     * @param by who asks for it; the journal keeps it
+     * <p>The stage fails with {@link GraphRejectedException} if the graph has completed or was cancelled. It also fails
+     * if the graph has no uploaded code or this session uploads none.
+     *
+     * @param by the name of the requester, which is recorded in the journal
      */
     default CompletionStage<GraphStatus> replaceCode(String by) {
         return CompletableFuture.failedStage(
                 new GraphRejectedException("this session sends no code, so it has none to give to graph " + id()));
     }
 
-    /** What an operator says about a replay that has left out a call with an effect. */
+    /** Specifies how to continue a replay that has omitted a recorded call with side effects. */
     enum Resolution {
-        /** The new call is the recorded one, so it gets the recorded answer and does not run. */
+        /** Treats the new call as the recorded call. The new call returns the recorded result and does not run. */
         SAME_CALL,
-        /** The replay may go on without the recorded call. Its effect is not undone, and the new call runs. */
+        /** Continues without the recorded call and runs the new call. The effect of the recorded call is not undone. */
         ABANDON_CALL
     }
 
     /**
-     * Resumes a task whose {@linkplain Session#current() replay} has diverged; the status names both calls. Completes when the
-     * journal holds the decision, and fails with {@link GraphRejectedException} if no replay has stopped.
+     * Resumes a task whose {@linkplain Session#current() replay} has diverged from its recorded calls. The graph's
+     * status shows the recorded call and the new call. The stage completes when the decision is recorded, and fails
+     * with {@link GraphRejectedException} if no replay has stopped.
      *
-     * @param by who decides; the journal keeps it
+     * @param by the name of the person or system that decides, which is recorded in the journal
      */
     default CompletionStage<GraphStatus> resolveDivergence(Resolution resolution, String by) {
         return CompletableFuture.failedStage(new GraphRejectedException("no replay of graph " + id() + " has stopped"));
     }
 
     /**
-     * Resumes a graph that has failed. Its failed tasks run again with the same {@linkplain EffectToken tokens}, and so does what
-     * waited for them. What is recorded stays. Completes when the journal holds it; ask for the {@link #result()} again then. Fails with
-     * {@link GraphRejectedException} if the graph has not failed, or if a part that would be resumed has been cleaned up.
+     * Resumes a failed graph. The failed tasks run again with the same {@linkplain EffectToken effect tokens}, followed
+     * by the tasks that depend on them. Recorded results are kept.
      *
-     * @param by who asks for it; the journal keeps it
+     * <p>The stage completes when the request is recorded in the journal. Call {@link #result()} again afterward to
+     * obtain the new outcome. The stage fails with {@link GraphRejectedException} if the graph has not failed, or if
+     * cleanup has already run for tasks that would be resumed.
+     *
+     * @param by the name of the requester, which is recorded in the journal
      */
     default CompletionStage<GraphStatus> retry(String by) {
         throw new UnsupportedOperationException(getClass().getName() + " does not implement retry");
     }
 
     /**
-     * The last value that a task of the graph has {@linkplain Session#expose exposed} under a name; empty if there is none yet. It is
-     * still there when the graph has ended. Asking does not wake a graph that waits.
+     * Requests the latest value that a task has {@linkplain Session#expose exposed} under the name, or empty if there
+     * is none. The value remains available after the graph has finished. This request does not reactivate a passivated
+     * graph.
      */
     default <S> CompletionStage<Optional<S>> exposed(String name, Class<S> type) {
         throw new UnsupportedOperationException(getClass().getName() + " does not implement exposed");
     }
 
-    /** Ends the graph at once and without clean-up. Running tasks are interrupted. Completes when the journal holds it. */
+    /**
+     * Stops the graph immediately, interrupts its running tasks, and skips all cleanup. The stage completes when the
+     * termination is recorded in the journal.
+     */
     default CompletionStage<GraphStatus> terminate(String reason) {
         return cancel(reason);
     }
 
     /**
-     * Cancels the graph. Running tasks are interrupted. If the graph has {@linkplain Task#onCancel clean-up tasks}, or a task that has
-     * had effects through {@link Session#current()}, it runs until these have cleaned up. Completes when the journal holds the end, or
-     * after ten seconds of clean-up.
+     * Cancels the graph and interrupts its running tasks. The graph first runs its
+     * {@linkplain Task#onCancel cleanup tasks}, and lets methods that have run effects through
+     * {@link Session#current()} compensate them. The stage completes when the end of the graph is recorded, or after
+     * ten seconds if cleanup is still running.
      */
     CompletionStage<GraphStatus> cancel(String reason);
 }

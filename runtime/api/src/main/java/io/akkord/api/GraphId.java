@@ -10,9 +10,11 @@ import java.util.HexFormat;
 import java.util.regex.Pattern;
 
 /**
- * The id of a graph: its unit of journal, cancel and recovery. It has no spaces or control characters, and at most 120
- * bytes in UTF-8; {@link #of} gives the id for any other name. Ids are compared exactly. A leading {@code ~} marks a graph of durability {@link
- * Durability#NONE}; sessions add it themselves.
+ * Identifies a graph, which is the unit of journaling, cancellation and recovery. Ids are compared exactly. Use
+ * {@link #of} to convert an arbitrary name into an id. Sessions add a leading {@code ~} to the ids of graphs with
+ * {@link Durability#NONE}.
+ *
+ * @param value the id, which has 1 to 120 bytes in UTF-8 and no spaces or control characters
  */
 public record GraphId(String value) implements Comparable<GraphId> {
 
@@ -29,6 +31,11 @@ public record GraphId(String value) implements Comparable<GraphId> {
     private static final String BASE64 = "_-";
     private static final int LONGEST_ESCAPED = 180;
 
+    /**
+     * Creates an id from a string that is already a valid id.
+     *
+     * @throws IllegalArgumentException if the string is not a valid id
+     */
     public GraphId {
         String name = withoutMark(value);
         int bytes = UnicodeText.toUtf8("the graph's name", name).length;
@@ -45,11 +52,13 @@ public record GraphId(String value) implements Comparable<GraphId> {
     }
 
     /**
-     * The id of the graph with this name, as every method that takes a name forms it. A name that is a valid id is its own id.
-     * Any other name gives its first 87 bytes, with spaces and control characters escaped as in a URL, then {@code #} and a hash
-     * of the whole name. Such an id may be given wherever its name may.
+     * Returns the id of the graph with the given name. Every method that accepts a graph name applies this conversion,
+     * and also accepts the resulting id.
      *
-     * @throws IllegalArgumentException if the name is empty or has half of a surrogate pair
+     * <p>A name that is a valid id is used unchanged. In any other name, spaces and control characters are escaped as
+     * in a URL. The id then consists of the first 87 bytes, a {@code #}, and a hash of the full name.
+     *
+     * @throws IllegalArgumentException if the name is empty or contains an unpaired surrogate
      */
     public static GraphId of(String name) {
         String text = withoutMark(name);
@@ -102,9 +111,9 @@ public record GraphId(String value) implements Comparable<GraphId> {
     }
 
     /**
-     * For runtimes: the id that has this {@link #key}.
+     * Converts a {@link #key} back into an id. This method is intended for runtime implementations.
      *
-     * @throws IllegalArgumentException if no id has it
+     * @throws IllegalArgumentException if the string is not the key of any id
      */
     public static GraphId ofKey(String key) {
         GraphId id = new GraphId((key.startsWith("~") ? "~" : "") + decode(withoutMark(key)));
@@ -115,15 +124,15 @@ public record GraphId(String value) implements Comparable<GraphId> {
     }
 
     /**
-     * The name as one word of ASCII letters, digits and {@code . _ - ~} that no other name has, for the names of files
-     * and for URLs. A name of at most 100 letters, digits, dots, dashes and underscores that begins with a letter or
-     * digit is its own key.
+     * Returns a unique encoding of this id for file names and URLs, using only ASCII letters, digits and
+     * {@code . _ - ~}. An id of at most 100 ASCII letters, digits, dots, dashes and underscores is returned unchanged
+     * if it starts with a letter or digit.
      */
     public String key() {
         return (isTransient() ? "~" : "") + encode(withoutMark(value));
     }
 
-    /** Whether the graph has no journal. */
+    /** Returns whether this id belongs to a graph that has no journal. */
     public boolean isTransient() {
         return value.startsWith("~");
     }

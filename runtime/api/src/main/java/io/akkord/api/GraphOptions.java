@@ -3,19 +3,24 @@ package io.akkord.api;
 import java.util.Optional;
 
 /**
- * How one graph is run.
+ * Configures how a graph is scheduled and stored. Options are immutable: start with {@link #DEFAULT} and derive
+ * modified copies.
  *
- * @param id the id chosen by the client, so that submitting twice is one graph; empty for the structural hash
- * @param sharding which node a task goes to
- * @param ordering which ready task runs first
- * @param durability what outlives the processes
- * @param failFast whether the first failed task ends the graph; otherwise what does not depend on it goes on
- * @param fuse whether chains of tasks are joined into one
- * @param seed seed of the random strategy
- * @param weight share of a worker's time that the graph gets beside other graphs, 1 to 10,000: one of weight 2 gets twice
- *     the time of one of weight 1 while both have ready tasks there
- * @param speculation how many times its expected run time a pure task may run before a worker with an idle slot gets a
- *     copy of it, 1 to 1,000; the first completion counts. 0 for no copies
+ * <pre>{@code
+ * GraphOptions options = GraphOptions.DEFAULT.withId("report-7").withFailFast();
+ * akkord.submit(Task.call(String::length, "tea"), options).await();
+ * }</pre>
+ *
+ * @param id the name under which submissions are deduplicated, or empty to create a new graph for each submission
+ * @param sharding the strategy that assigns tasks to workers
+ * @param ordering the order in which ready tasks run
+ * @param durability how much progress survives a crash
+ * @param failFast whether the first failed task stops the graph instead of letting independent tasks continue
+ * @param fuse whether chains of tasks are fused into single tasks
+ * @param seed the seed of {@link ShardingStrategy#RANDOM}
+ * @param weight the graph's relative share of worker time, from 1 to 10,000
+ * @param speculation the multiple of its expected run time after which a pure task gets a speculative copy, from 1 to
+ *     1,000, or 0 to disable speculation
  */
 public record GraphOptions(
         Optional<GraphId> id,
@@ -28,9 +33,15 @@ public record GraphOptions(
         int weight,
         double speculation) {
 
+    /** The maximum weight of a graph. */
     public static final int MOST_WEIGHT = 10_000;
+    /** The maximum speculation factor. */
     public static final int MOST_SPECULATION = 1_000;
 
+    /**
+     * The default options: no name, locality sharding, critical-path ordering, recorded durability, fusion and a weight
+     * of 1. Fail-fast and speculation are disabled.
+     */
     public static final GraphOptions DEFAULT = new GraphOptions(
             Optional.empty(),
             ShardingStrategy.LOCALITY,
@@ -42,6 +53,11 @@ public record GraphOptions(
             1,
             0);
 
+    /**
+     * Creates options from all components.
+     *
+     * @throws IllegalArgumentException if the weight or the speculation factor is out of range
+     */
     public GraphOptions {
         if (weight < 1 || weight > MOST_WEIGHT) {
             throw new IllegalArgumentException("the weight is " + weight + "; give 1 to " + MOST_WEIGHT);
@@ -52,6 +68,10 @@ public record GraphOptions(
         }
     }
 
+    /**
+     * Returns a copy that names the graph. Submitting the same tasks under the same name again returns the existing
+     * graph.
+     */
     public GraphOptions withId(String value) {
         return new GraphOptions(
                 Optional.of(GraphId.of(value)),
@@ -65,41 +85,57 @@ public record GraphOptions(
                 speculation);
     }
 
-    /** Without the client's id, as the graph's journal keeps them: its name has the id. */
+    /** Returns a copy without a graph name. The journal stores the options in this form. */
     public GraphOptions withoutId() {
         return new GraphOptions(
                 Optional.empty(), sharding, ordering, durability, failFast, fuse, seed, weight, speculation);
     }
 
+    /** Returns a copy that assigns tasks to workers with the given strategy. */
     public GraphOptions withSharding(ShardingStrategy value) {
         return new GraphOptions(id, value, ordering, durability, failFast, fuse, seed, weight, speculation);
     }
 
+    /** Returns a copy that runs ready tasks in the given order. */
     public GraphOptions withOrdering(Ordering value) {
         return new GraphOptions(id, sharding, value, durability, failFast, fuse, seed, weight, speculation);
     }
 
+    /** Returns a copy with the given durability level. */
     public GraphOptions withDurability(Durability value) {
         return new GraphOptions(id, sharding, ordering, value, failFast, fuse, seed, weight, speculation);
     }
 
+    /** Returns a copy with which the first failed task stops the entire graph. */
     public GraphOptions withFailFast() {
         return new GraphOptions(id, sharding, ordering, durability, true, fuse, seed, weight, speculation);
     }
 
+    /** Returns a copy that schedules every task separately instead of fusing chains of tasks. */
     public GraphOptions withoutFusion() {
         return new GraphOptions(id, sharding, ordering, durability, failFast, false, seed, weight, speculation);
     }
 
+    /** Returns a copy with the given seed for {@link ShardingStrategy#RANDOM}. The default seed is 0. */
     public GraphOptions withSeed(long value) {
         return new GraphOptions(id, sharding, ordering, durability, failFast, fuse, value, weight, speculation);
     }
 
+    /**
+     * Returns a copy with the given weight, from 1 to 10,000. When graphs compete for a worker, a graph of weight 2
+     * gets twice as much time as a graph of weight 1.
+     */
     public GraphOptions withWeight(int value) {
         return new GraphOptions(id, sharding, ordering, durability, failFast, fuse, seed, value, speculation);
     }
 
-    /** Copies tasks that run longer than so many times what is expected to workers with an idle slot. */
+    /**
+     * Returns a copy that enables speculative execution. A pure task that runs unexpectedly long is also started on a
+     * worker with an idle slot, and the first completion wins.
+     *
+     * @param factor the multiple of the expected run time after which the copy starts, from 1 to 1,000, or 0 to disable
+     *     speculation
+     */
     public GraphOptions withSpeculation(double factor) {
         return new GraphOptions(id, sharding, ordering, durability, failFast, fuse, seed, weight, factor);
     }

@@ -3,17 +3,19 @@ package io.akkord.api;
 import java.util.Optional;
 
 /**
- * What is known of a graph at one moment. Counts are of scheduled tasks: a fused chain counts once.
+ * Describes the progress of a graph at one point in time. A fused chain of tasks counts as one task.
  *
- * @param tasks tasks in all
- * @param recorded tasks whose completion the journal holds
- * @param dispatched tasks that are with a worker, running or waiting
- * @param failed tasks that failed or were cancelled, and those that do not run because of them
- * @param recomputed results that were lost with their worker and made again
- * @param attemptsLost attempts that ended with their worker
- * @param epoch lives of the supervisor so far
- * @param workers live workers
- * @param message why the graph failed, was cancelled, waits or is damaged
+ * @param id the id of the graph
+ * @param state the lifecycle state of the graph
+ * @param tasks the total number of tasks
+ * @param recorded the number of tasks whose completion is in the journal
+ * @param dispatched the number of tasks that are running or queued on a worker
+ * @param failed the number of tasks that failed or were cancelled, including tasks that were skipped as a consequence
+ * @param recomputed the number of results that were lost with a worker and computed again
+ * @param attemptsLost the number of attempts that ended because their worker was lost
+ * @param epoch the number of incarnations of the graph's supervisor so far
+ * @param workers the number of live workers
+ * @param message the reason why the graph failed, was cancelled, is waiting or is damaged
  */
 public record GraphStatus(
         GraphId id,
@@ -28,25 +30,29 @@ public record GraphStatus(
         int workers,
         Optional<String> message) {
 
-    /** Where a graph stands. Journals hold the position of a constant: new ones go to the end. */
+    /**
+     * Lists the lifecycle states of a graph. Journals store the ordinal of a constant, so the order of the constants is
+     * fixed.
+     */
     public enum State {
-        /** Parts are still arriving. */
+        /** The coordinator is still receiving the graph from the client. */
         SUBMITTING,
-        /** Tasks run, or wait for workers. */
+        /** The graph has tasks that are running or waiting. */
         RUNNING,
-        /** An open graph with nothing to do at the moment. */
+        /** The graph is open for more tasks and currently has no work. */
         IDLE,
-        /** Every requested output is durable, but for futures that were cancelled. */
+        /** Every requested output is durable, except for cancelled futures. */
         COMPLETED,
-        /** At least one task failed and nothing more can run. */
+        /** At least one task has failed, and no other task can run. */
         FAILED,
-        /** Cancelled by a client, or because its client's lease ran out. */
+        /** A client cancelled the graph, or the lease of the graph's client expired. */
         CANCELLED,
-        /** The journal cannot be trusted; nothing runs until it is repaired. */
+        /** The graph's journal is damaged, and no task runs until the journal is repaired. */
         DAMAGED,
-        /** The graph is there, and did not answer in time, so that nothing else is known; it may well run. */
+        /** The graph exists but did not report its status in time. It may still be running. */
         NOT_ANSWERING;
 
+        /** Returns whether the graph has stopped because it is completed, failed, cancelled or damaged. */
         public boolean isFinal() {
             return this == COMPLETED || this == FAILED || this == CANCELLED || this == DAMAGED;
         }

@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a type in an API package that is public only so that workers, or other packages of Akkord, can reach it. Any release may
- * change it, and the Javadoc does not show it.
+ * Marks a type that is public only because workers or other Akkord packages need access to it. Such a type is omitted
+ * from the Javadoc and may change in any release.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

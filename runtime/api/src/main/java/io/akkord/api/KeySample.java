@@ -8,19 +8,24 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A sample of the keys of many rows: those whose rows have the smallest draws from the seed (bottom-k sampling: Cohen and
- * Kaplan, PODC 2007). Every row is as likely to be in it as any other, and samples of parts of the data merge into the
- * sample of the whole, whatever the parts and the order. Immutable.
+ * Holds an immutable, uniform sample of row keys for {@linkplain Partitioner#range range partitioning}. Each row is
+ * assigned a pseudorandom number, and the sample keeps the rows with the smallest numbers (bottom-k sampling, Cohen and
+ * Kaplan, PODC 2007). Merging the samples of all partitions, in any order, produces the sample of the complete data.
  *
- * @param size most keys that it keeps
- * @param seed of the draws
- * @param draws of the rows in it, ascending as unsigned numbers
- * @param keys of these rows
+ * @param size the maximum number of keys to keep
+ * @param seed the seed of the pseudorandom numbers
+ * @param draws the pseudorandom numbers of the sampled rows, in ascending unsigned order
+ * @param keys the keys of the sampled rows, in the order of {@code draws}
  */
 public record KeySample<K>(int size, long seed, List<Long> draws, List<K> keys) {
 
     private record Drawn<K>(long draw, K key) {}
 
+    /**
+     * Creates a sample from copies of the lists.
+     *
+     * @throws IllegalArgumentException if the size is not positive or the lists differ in length
+     */
     public KeySample {
         if (size < 1) {
             throw new IllegalArgumentException("the size of the sample is " + size + "; give at least 1");
@@ -33,11 +38,11 @@ public record KeySample<K>(int size, long seed, List<Long> draws, List<K> keys) 
     }
 
     /**
-     * Samples a part of the data. Rows whose key is null are left out.
+     * Samples one partition of the data, ignoring rows whose key is null.
      *
-     * @param keys of consecutive rows
-     * @param firstRow number of the first one; parts that are merged later must not share numbers
-     * @param size most keys to keep; about 100 a partition makes their sizes differ by some 10 %
+     * @param keys the keys of consecutive rows
+     * @param firstRow the number of the first row; samples that will be merged must not share row numbers
+     * @param size the maximum number of keys to keep; 100 keys per range produce ranges whose sizes differ by about 10%
      */
     public static <K> KeySample<K> of(List<? extends @Nullable K> keys, long firstRow, int size, long seed) {
         List<Drawn<K>> drawn = new ArrayList<>();
@@ -51,9 +56,9 @@ public record KeySample<K>(int size, long seed, List<Long> draws, List<K> keys) 
     }
 
     /**
-     * The sample of the data of both.
+     * Returns a sample of the combined data of this sample and the other sample.
      *
-     * @throws IllegalArgumentException if they have another size or seed
+     * @throws IllegalArgumentException if the samples differ in size or seed
      */
     public KeySample<K> mergedWith(KeySample<K> other) {
         if (size != other.size || seed != other.seed) {

@@ -4,12 +4,15 @@ import io.akkord.api.internal.UnicodeText;
 import java.time.Duration;
 
 /**
- * A bound on all tasks of a cluster that name it, of whichever graph and client. Each try of a task counts. Bounds with one name and
- * different periods are counted apart; where sizes differ, a task begins only within its own and that of every task that runs.
+ * Defines a cluster-wide semaphore or rate limit, which applies to every attempt of every task that uses its name.
+ * Limits with the same name but different periods are counted separately. If tasks declare different sizes for one
+ * semaphore, a task starts only within its own size and the sizes of all running tasks.
  *
- * @param name 1 to 100 characters
- * @param size how many tries may run at once, or begin within any period; 1 to 10,000
- * @param period zero for tries at once; else whole milliseconds, up to 366 days
+ * @param name the name of the limit, with 1 to 100 characters
+ * @param size the number of attempts that may run concurrently, or start within one period, from 1 to 10,000
+ * @param period zero for a semaphore, or the period of a rate limit in whole milliseconds, up to 366 days
+ * @see Task#withLimit
+ * @see Task#withRate
  */
 public record Limit(String name, int size, Duration period) {
 
@@ -17,6 +20,11 @@ public record Limit(String name, int size, Duration period) {
     private static final int LARGEST = 10_000;
     private static final Duration LONGEST_PERIOD = Duration.ofDays(366);
 
+    /**
+     * Creates a limit.
+     *
+     * @throws IllegalArgumentException if the name, size or period is invalid
+     */
     public Limit {
         checkName(name);
         if (size < 1 || size > LARGEST) {
@@ -40,7 +48,10 @@ public record Limit(String name, int size, Duration period) {
                 + "; give whole milliseconds, from 1 ms to 366 days");
     }
 
-    /** For runtimes: the rule for the names of limits and of all in {@link Coordination}. */
+    /**
+     * Validates and returns the name of a limit or of a {@link Coordination} object. This method is intended for
+     * runtime implementations.
+     */
     public static String checkName(String name) {
         if (name.isEmpty() || name.length() > LONGEST_NAME || !UnicodeText.isWellFormed(name)) {
             throw new IllegalArgumentException(

@@ -1,10 +1,13 @@
 package io.akkord.api;
 
-/** A lock is not held by a {@link Fence} any more: somebody else may have had it since. */
+/**
+ * Indicates that a {@link Fence} no longer holds its lock. Another holder may have acquired the lock in the meantime.
+ */
 public final class LockLostException extends AkkordException {
 
     private static final long serialVersionUID = 1L;
 
+    /** Creates an exception for the fence that has lost its lock. */
     public LockLostException(Fence fence) {
         super("lock \"" + fence.lock() + "\" is not held by token " + fence.token()
                 + " any more: it was given back, or its"

@@ -3,13 +3,16 @@ package io.akkord.api;
 import java.io.Serializable;
 
 /**
- * A user's function, which travels to workers by its name: a static, constructor or unbound instance method
- * reference, a record that implements one of the functional interfaces below, or a lambda within the limits that
- * {@code docs/architecture.md} gives.
+ * Represents a function that a task calls. An operation is sent to workers by name. It can be a reference to a static
+ * method, a constructor or an unbound instance method. It can also be a record that implements one of the
+ * subinterfaces, or a lambda that captures only values that Akkord can serialize.
  *
- * <p>{@link Serializable} only makes the compiler keep the name of the method; nothing is ever written by Java
- * serialization. Operations are pure unless the task is marked {@link Task#impure()}: they may run more than once and
- * ahead of the journal, and their results are shared between tasks, so they must not change their arguments.
+ * <p>This interface extends {@link Serializable} only so that the compiler retains the method name. Akkord never uses
+ * Java serialization.
+ *
+ * <p>An operation is assumed to be pure unless its task is marked {@link Task#impure()} or {@link Task#effect()}. A
+ * pure operation may run more than once, and may start before its inputs are recorded. Changes that an operation makes
+ * to its arguments are not visible to other tasks.
  */
 public sealed interface Operation extends Serializable
         permits Operation0,

@@ -1,7 +1,12 @@
 package io.akkord.api;
 
-/** An operation of eight arguments. */
+/** Represents an {@link Operation} that accepts eight arguments and returns a result. */
 @FunctionalInterface
 public non-sealed interface Operation8<A, B, C, D, E, F, G, H, R> extends Operation {
+    /**
+     * Computes the result of the task.
+     *
+     * @throws Exception to fail the current attempt of the task
+     */
     R apply(A a, B b, C c, D d, E e, F f, G g, H h) throws Exception;
 }

@@ -1,9 +1,13 @@
 package io.akkord.api;
 
-/** An operation or a value cannot travel: the message names the path of the offending field and the remedy. */
+/**
+ * Indicates that an operation or a value cannot be serialized for a worker. The message reports the path of the
+ * offending field and the remedy.
+ */
 public final class OperationRefusedException extends AkkordException {
     private static final long serialVersionUID = 1L;
 
+    /** Creates an exception with the given message. */
     public OperationRefusedException(String message) {
         super(message);
     }

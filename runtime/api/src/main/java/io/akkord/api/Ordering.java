@@ -1,21 +1,26 @@
 package io.akkord.api;
 
 /**
- * Which of the tasks that can run goes first, in the supervisor and on each worker. Under all but {@link #PRIORITY} a
- * task's own priority comes before the ordering. Expected run times are the user's hints, else learnt for each operation.
- * Journals hold the position of a constant: new ones go to the end.
+ * Determines which ready task runs first, both on the coordinator and on each worker. Except with {@link #PRIORITY}, a
+ * task's own priority strictly takes precedence over the ordering.
+ *
+ * <p>Expected run times come from {@link TaskOptions#withExpectedRun}, or else from earlier runs of the operation.
+ * Journals store the ordinal of a constant, so the order of the constants is fixed.
  */
 public enum Ordering {
-    /** The task with the longest expected way to the end of the graph (b-level); the default. */
+    /**
+     * Prefers the task with the longest expected path to the end of the graph (its b-level). This ordering is the
+     * default.
+     */
     CRITICAL_PATH,
-    /** The task that could run first. */
+    /** Runs tasks in the order in which they became ready. */
     FIFO,
-    /** The task with the shortest expected run time. */
+    /** Prefers the task with the shortest expected run time. */
     SHORTEST_JOB,
-    /** The task with the least expected work on its cheapest way to an end of the graph. */
+    /** Prefers the task with the least expected work on its shortest path to an end of the graph. */
     SHORTEST_REMAINING,
-    /** The task with the highest priority, where waiting counts too: nothing starves. */
+    /** Prefers the task with the highest priority, and raises priorities with waiting time so that no task starves. */
     PRIORITY,
-    /** What was begun is finished before something else is begun, so that results can be released early. */
+    /** Finishes one branch of the graph before starting another, so that intermediate results are released early. */
     DEPTH_FIRST
 }

@@ -4,52 +4,64 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which of a fixed number of partitions a row goes to, by its key or its number: the rule of a shuffle. A pure function,
- * so that a task which is run again divides its rows the same way. Partitioners are records, and may be arguments of
- * tasks. Safe for use by several threads.
+ * Assigns each row of a shuffle to one of a fixed number of partitions. A partitioner is a pure function, so a
+ * recomputed task divides its rows in the same way. The built-in partitioners are thread-safe records that can be
+ * passed to tasks as arguments.
  *
- * @param <K> type of the keys
+ * <pre>{@code
+ * Parts<List<String>> parts = Parts.split(List.of("tea", "cake"), word -> word, Partitioner.hash(4));
+ * }</pre>
+ *
+ * @param <K> the type of the keys
  */
 public interface Partitioner<K> {
 
-    /** Partitions there are, at least 1; some may get no rows. */
+    /** Returns the number of partitions, which is at least 1. Some partitions may receive no rows. */
     int partitions();
 
     /**
-     * The partition of a row, from 0 to {@code partitions() - 1}.
+     * Returns the partition of a row, from 0 to {@code partitions() - 1}.
      *
-     * @param row number of the row, unique in the data; only {@link #random} looks at it
-     * @param key the row's key; only {@link #random} does not look at it
-     * @throws IllegalArgumentException if keys of this type have no place
+     * @param row the unique number of the row, which only {@link #random} uses
+     * @param key the key of the row, which {@link #random} ignores
+     * @throws IllegalArgumentException if the type of the key is not supported
      */
     int partition(long row, @Nullable K key);
 
     /**
-     * By {@link StableHash} of the key: rows of equal keys meet, in every JVM and every run. Keys are spread evenly, rows
-     * as evenly as keys occur.
+     * Returns a partitioner that uses the {@link StableHash} of the key. Rows with equal keys go to the same partition
+     * in every JVM. Keys are distributed evenly, but frequent keys cause skew.
      */
     static <K> Partitioner<K> hash(int partitions) {
         return new Hash<>(partitions);
     }
 
     /**
-     * By order of the key: what is in a partition is less than what is in the next, so sorted partitions make sorted data,
-     * and rows of equal keys meet. Null is after everything.
+     * Returns a partitioner that assigns ascending key ranges to the partitions, so sorting each partition sorts the
+     * complete data. Rows with equal keys go to the same partition, and null keys go to the last partition.
      *
-     * @param sample of the keys, by which partitions become about equally large
+     * @param sample a sample of the keys, which is used to choose ranges of similar size
      */
     static <K extends Comparable<? super K>> Partitioner<K> range(KeySample<K> sample, int partitions) {
         return new Range<>(partitions, RangeBounds.of(sample.keys(), partitions));
     }
 
-    /** By the row's number and a seed, whatever its key: equally large partitions, also of few keys. */
+    /**
+     * Returns a partitioner that distributes rows pseudorandomly by row number and seed. The partitions have similar
+     * sizes regardless of the keys.
+     */
     static <K> Partitioner<K> random(int partitions, long seed) {
         return new Random<>(partitions, seed);
     }
 
-    /** See {@link Partitioner#hash}. */
+    /**
+     * Implements {@link Partitioner#hash}.
+     *
+     * @param partitions the number of partitions
+     */
     record Hash<K>(int partitions) implements Partitioner<K> {
 
+        /** Creates a partitioner with at least one partition. */
         public Hash {
             requirePartitions(partitions);
         }
@@ -61,12 +73,18 @@ public interface Partitioner<K> {
     }
 
     /**
-     * See {@link Partitioner#range}.
+     * Implements {@link Partitioner#range}.
      *
-     * @param bounds ascending, less than there are partitions; partition <i>i</i> begins with the bound <i>i - 1</i>
+     * @param partitions the number of partitions
+     * @param bounds the inclusive lower bounds of the partitions, starting with the second partition
      */
     record Range<K extends Comparable<? super K>>(int partitions, List<K> bounds) implements Partitioner<K> {
 
+        /**
+         * Creates a partitioner with explicit bounds.
+         *
+         * @throws IllegalArgumentException unless the bounds are strictly ascending and fewer than the partitions
+         */
         public Range {
             requirePartitions(partitions);
             bounds = List.copyOf(bounds);
@@ -101,9 +119,15 @@ public interface Partitioner<K> {
         }
     }
 
-    /** See {@link Partitioner#random}. */
+    /**
+     * Implements {@link Partitioner#random}.
+     *
+     * @param partitions the number of partitions
+     * @param seed the seed of the pseudorandom assignment
+     */
     record Random<K>(int partitions, long seed) implements Partitioner<K> {
 
+        /** Creates a partitioner with at least one partition. */
         public Random {
             requirePartitions(partitions);
         }

@@ -13,17 +13,29 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A result in parts, of which a reader may take one by {@link Task#part}. Each part is encoded by itself, so it travels and is
- * decoded without the others. All together have at most 1 TiB.
+ * Holds a task result that is divided into separately serialized parts. A task that reads one part through
+ * {@link Task#part} transfers and decodes only that part. All parts together are limited to 1 TiB.
  *
- * <p>A task whose result was lost runs again while some readers have had their parts already: it must divide the same way each time,
- * as a {@link Partitioner} does, or be {@link Task#impure()}.
+ * <pre>{@code
+ * static Parts<List<String>> split(String line) {
+ *   return Parts.split(List.of(line.split(" ")), word -> word, Partitioner.hash(4));
+ * }
  *
- * @param <T> type of a part
+ * var producers = List.of(Task.call(Example::split, "a b"), Task.call(Example::split, "b c"));
+ * List<Task<List<List<String>>>> shuffled = Parts.exchange(producers, 4);
+ * }</pre>
+ *
+ * <p>A lost result may be recomputed after some consumers have already read their parts. The producing task must
+ * therefore divide its data deterministically, as a {@link Partitioner} does, or be marked {@link Task#impure()}.
+ *
+ * @param <T> the type of each part
  */
 public final class Parts<T> {
 
-    /** For runtimes: a bit beside the index of a part, which says that no other may follow it. */
+    /**
+     * A flag in a part index that requires the part to be the last part of its result. This constant is intended for
+     * runtime implementations.
+     */
     public static final int LAST = 1 << 30;
 
     /**
@@ -38,12 +50,15 @@ public final class Parts<T> {
         this.values = values;
     }
 
-    /** These values as parts, numbered from 0. */
+    /** Creates a result with one part for each list element. Parts are numbered from 0. */
     public static <T> Parts<T> of(List<? extends T> values) {
         return new Parts<>(Collections.unmodifiableList(new ArrayList<>(values)));
     }
 
-    /** Rows by their keys, in the order that they had: a part for each partition. Rows are numbered from 0. */
+    /**
+     * Divides rows into one part per partition, preserving their relative order. The partitioner receives each row's
+     * key and its position, counted from 0.
+     */
     public static <T, K> Parts<List<T>> split(
             Iterable<T> rows, Function<? super T, ? extends K> key, Partitioner<K> partitioner) {
         List<List<T>> parts = Stream.<List<T>>generate(ArrayList::new)
@@ -57,10 +72,12 @@ public final class Parts<T> {
     }
 
     /**
-     * An exchange: for each index, the list of that part of all producers, in their order.
+     * Creates a shuffle. The returned task at index {@code i} collects part {@code i} of every producer, in the order
+     * of the producers.
      *
-     * @param count how many parts each producer gives; if one gives more or fewer, the last list fails
-     * @throws IllegalArgumentException if the count is below 1
+     * @param count the number of parts that each producer returns; the last task fails if a producer returns a
+     *     different number
+     * @throws IllegalArgumentException if the count is less than 1
      */
     public static <T> List<Task<List<T>>> exchange(List<Task<Parts<T>>> producers, int count) {
         if (count < 1) {
@@ -70,9 +87,10 @@ public final class Parts<T> {
     }
 
     /**
-     * As {@link #exchange}, for {@code count} parts from {@code first} on. The producers may give other parts too.
+     * Creates a shuffle like {@link #exchange}, but only for {@code count} parts starting at index {@code first}. The
+     * producers may return additional parts.
      *
-     * @throws IllegalArgumentException if a number is negative
+     * @throws IllegalArgumentException if the index or the count is negative
      */
     public static <T> List<Task<List<T>>> ranges(List<Task<Parts<T>>> producers, int first, int count) {
         if (first < 0 || count < 0 || count > LAST - first) {
@@ -97,10 +115,11 @@ public final class Parts<T> {
     }
 
     /**
-     * One list with the elements of all these lists, for a task that reads several exchanges. The given lists do not become results themselves.
+     * Concatenates lists, so that one task can read several shuffles as a single input. The individual lists are not
+     * materialized as results.
      *
-     * @param lists as {@link #exchange}, {@link #ranges}, {@link Task#gather} or this method returned them
-     * @throws IllegalArgumentException if one of them is another task, or has a key or options
+     * @param lists tasks returned by {@link #exchange}, {@link #ranges}, {@link Task#gather} or this method
+     * @throws IllegalArgumentException if a task has any other origin, a key or options
      */
     public static <T> Task<List<T>> concat(List<Task<List<T>>> lists) {
         List<Task<?>> inputs = new ArrayList<>();
@@ -121,9 +140,11 @@ public final class Parts<T> {
     }
 
     /**
-     * Like {@link Task#flatMap}, but the operation is given only the first part of each result, such as its statistics. Its second
-     * argument holds a task for each whole result. The tasks that it returns may read those, so the other parts stay where they are
-     * until their readers are known. The limit of 256 KiB applies to the returned tasks after compression.
+     * Chooses the consumers of partitioned results at run time, similarly to {@link Task#flatMap}. The operation
+     * receives the first part of each result, which typically contains statistics, and a task for each complete result.
+     *
+     * <p>The tasks that the operation returns can read the complete results, so the other parts are not transferred
+     * until their consumers are known. The returned tasks are limited to 256 KiB after compression.
      */
     public static <T, R> Task<R> flatMap(
             Operation2<List<T>, List<Task<Parts<T>>>, Task<R>> next, List<Task<Parts<T>>> producers) {
@@ -139,7 +160,7 @@ public final class Parts<T> {
         return Task.of(Task.Kind.GATHER, Optional.empty(), inputs);
     }
 
-    /** All parts in their order; the list cannot be changed. */
+    /** Returns all parts in order as an unmodifiable list. */
     public List<T> toList() {
         return values;
     }

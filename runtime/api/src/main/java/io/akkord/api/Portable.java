@@ -6,9 +6,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A user's function as a value, for collections that call it inside their own operations. It may stand anywhere in a literal, or in
- * an operation that is a record, and tasks may pass it on. It travels by name as any {@link Operation} does, with the same
- * allow-list; a worker whose class differs from the submitted one refuses it. Safe for use by several threads.
+ * Wraps a user function as a value, so that a collection can call the function inside its own operations. The wrapper
+ * can appear anywhere in a literal or in a record operation, and tasks can pass it on.
+ *
+ * <p>Like any {@link Operation}, the function is sent by name and checked against the worker's allow-list. A worker
+ * rejects the function if its class differs from the submitted class. This class is thread-safe.
  *
  * @param <F> one of the interfaces {@link Operation0} to {@link Operation8}
  */
@@ -21,25 +23,26 @@ public final class Portable<F extends Operation> {
         this.name = name;
     }
 
-    /** What the function has captured is read when a graph is submitted. */
+    /** Wraps a non-null function. The values that the function captures are read when the graph is submitted. */
     public static <F extends Operation> Portable<F> of(F function) {
         return new Portable<>(Objects.requireNonNull(function, "the function is null"), new byte[0]);
     }
 
-    /** For runtimes: one that has travelled. */
+    /** Restores a wrapper from its serialized name. This method is intended for runtime implementations. */
     public static Portable<?> named(byte[] name) {
         return new Portable<>(null, name.clone());
     }
 
-    /** For runtimes: the bytes by which it travels. */
+    /** Returns the serialized name of the function. This method is intended for runtime implementations. */
     public byte[] name(Function<Operation, byte[]> naming) {
         return function == null ? name.clone() : naming.apply(function);
     }
 
     /**
-     * The function, with a copy of its own of what it has captured. Ask once in a task, in the thread of the operation.
+     * Returns the function. A deserialized function gets its own copy of the captured values, so call this method once
+     * per task, in the thread that runs the operation.
      *
-     * @throws IllegalStateException as {@link TaskCodec#current()}, if it has travelled
+     * @throws IllegalStateException if the wrapper was deserialized and {@link TaskCodec#current()} is not available
      */
     @SuppressWarnings("unchecked") // the number of its parameters says which interface it has
     public F get() {

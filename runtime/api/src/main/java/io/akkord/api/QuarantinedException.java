@@ -1,10 +1,11 @@
 package io.akkord.api;
 
-/** The task was executing whenever its worker's process died, so often that it is not run again. */
+/** Indicates that a task will not run again because worker processes repeatedly crashed while running it. */
 public class QuarantinedException extends AkkordException {
 
     private static final long serialVersionUID = 1L;
 
+    /** Creates an exception with the given message. */
     public QuarantinedException(String message) {
         super(message);
     }

@@ -4,18 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where ranges of keys begin, so that each range has about equally many keys of a sample. A key that is frequent may fill
- * a range of its own; the others then share the rest evenly, since each range aims at what is left for those that are
- * left. Of <i>n</i> keys in <i>p</i> ranges, one that occurs <i>c</i> times at most, a range gets at most
- * {@code n / p + c * (1 + ln(p) / 2)}.
+ * Computes range boundaries that divide a sample of keys into ranges of similar size. A frequent key may fill an entire
+ * range, in which case the remaining ranges share the remaining keys evenly. With {@code n} keys, {@code p} ranges and
+ * at most {@code c} occurrences of any key, a range receives at most {@code n / p + c * (1 + ln(p) / 2)} keys.
  */
 public final class RangeBounds {
 
     private RangeBounds() {}
 
     /**
-     * The bounds for so many ranges, ascending: at most one less than ranges, and fewer than that if there are not enough
-     * different keys. Costs a sort. The same keys in another order give the same bounds.
+     * Returns up to {@code ranges - 1} ascending boundaries, or fewer if the sample has too few distinct keys. The
+     * method sorts a copy of the sample, so the order of the keys does not affect the result.
      */
     public static <K extends Comparable<? super K>> List<K> of(List<K> sample, int ranges) {
         List<K> sorted = sample.stream().sorted().toList();

@@ -1,25 +1,26 @@
 package io.akkord.api;
 
 /**
- * Stands for an exception whose class this JVM does not have or allow, or whose fields cannot travel. It carries the name of the class,
- * the message, the stack trace and the causes.
+ * Replaces a task's exception when its class is missing or not allowed in this JVM, or when its fields cannot be
+ * serialized. The replacement preserves the original class name, message, stack trace and causes.
  */
 public final class RemoteException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final String type;
 
+    /** Creates a replacement for an exception with the given class name and message. */
     public RemoteException(String type, String message) {
         super(message);
         this.type = type;
     }
 
-    /** Class name of the exception on the worker. */
+    /** Returns the class name of the original exception. */
     public String type() {
         return type;
     }
 
-    /** The message with the original class in front of it. */
+    /** Returns the original message, prefixed with the original class name. */
     @Override
     public String getMessage() {
         return type + ": " + super.getMessage();

@@ -9,15 +9,16 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** Waits for what a session promised, in the thread that wants it. */
+/** Provides blocking access to the completion stages that sessions and handles return. */
 public final class Results {
 
     private Results() {}
 
     /**
-     * The value, or what went wrong as it is, with the lines of whoever called.
+     * Blocks until the stage completes and returns its value. An unchecked exception is rethrown unwrapped, with the
+     * caller's stack trace.
      *
-     * @throws AkkordException if this thread is interrupted, or for a checked exception
+     * @throws AkkordException if the thread is interrupted or the stage fails with a checked exception
      */
     public static <T> T await(CompletionStage<T> result) {
         try {
@@ -36,9 +37,11 @@ public final class Results {
     }
 
     /**
-     * Waits until one of the stages is done, well or not, or until the time is over; whether one is. Nothing stays attached to them.
+     * Blocks until any stage succeeds or fails, or until the timeout expires. No callbacks remain attached to the
+     * stages afterward.
      *
-     * @throws AkkordException if this thread is interrupted
+     * @return whether at least one stage has finished
+     * @throws AkkordException if the thread is interrupted
      */
     public static boolean awaitAny(List<? extends CompletionStage<?>> stages, Duration limit) {
         List<CompletableFuture<?>> all = stages.stream()
@@ -58,7 +61,9 @@ public final class Results {
         return all.stream().anyMatch(CompletableFuture::isDone);
     }
 
-    /** What went wrong, without the wrappers that futures put around it. */
+    /**
+     * Returns the underlying failure without any {@code CompletionException} or {@code ExecutionException} wrappers.
+     */
     public static Throwable causeOf(Throwable error) {
         Throwable cause = error;
         while ((cause instanceof CompletionException || cause instanceof ExecutionException)

@@ -6,14 +6,20 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * How often a task that throws is tried, and how long the worker waits in between.
+ * Specifies how often a failing task is attempted, which exceptions are retried, and the exponential backoff between
+ * attempts. Policies are immutable.
  *
- * @param maxTries tries in all, the first included; at least 1
- * @param firstBackoff pause before the second try
- * @param factor each further pause is this many times the one before; at least 1
- * @param maxBackoff no pause is longer than this
- * @param onlyTypes class names of the exceptions after which it is tried again; empty for all
- * @param exceptTypes class names of those after which it never is
+ * <pre>{@code
+ * RetryPolicy policy = RetryPolicy.tries(5).on(IOException.class).except(NoSuchFileException.class);
+ * Task<String> text = Task.call(Files::readString, Path.of("prices.txt")).withRetry(policy);
+ * }</pre>
+ *
+ * @param maxTries the maximum number of attempts including the first attempt, at least 1
+ * @param firstBackoff the delay before the second attempt
+ * @param factor the multiplier for each subsequent delay, from 1 to 1,000
+ * @param maxBackoff the maximum delay between attempts
+ * @param onlyTypes the class names of the exceptions to retry, or an empty list to retry all exceptions
+ * @param exceptTypes the class names of the exceptions that are never retried
  */
 public record RetryPolicy(
         int maxTries,
@@ -23,8 +29,14 @@ public record RetryPolicy(
         List<String> onlyTypes,
         List<String> exceptTypes) {
 
+    /** The default policy, which makes a single attempt. */
     public static final RetryPolicy NONE = new RetryPolicy(1, Duration.ZERO, 1.0, Duration.ZERO);
 
+    /**
+     * Creates a policy from all components.
+     *
+     * @throws IllegalArgumentException if a number is out of range or a backoff is negative
+     */
     public RetryPolicy {
         if (maxTries < 1) {
             throw new IllegalArgumentException("maxTries is " + maxTries + "; give at least 1 (1 means no retry)");
@@ -39,25 +51,32 @@ public record RetryPolicy(
         exceptTypes = List.copyOf(new TreeSet<>(exceptTypes));
     }
 
-    /** Tries again whatever was thrown. */
+    /** Creates a policy with a custom backoff that retries every exception. */
     public RetryPolicy(int maxTries, Duration firstBackoff, double factor, Duration maxBackoff) {
         this(maxTries, firstBackoff, factor, maxBackoff, List.of(), List.of());
     }
 
-    /** {@code maxTries} tries with pauses of 100 ms, 200 ms, 400 ms … up to ten seconds. */
+    /**
+     * Returns a policy with at most {@code maxTries} attempts in total. The backoff starts at 100 ms and doubles after
+     * each attempt, up to ten seconds.
+     */
     public static RetryPolicy tries(int maxTries) {
         return new RetryPolicy(maxTries, Duration.ofMillis(100), 2.0, Duration.ofSeconds(10));
     }
 
     /**
-     * Tries again only after this exception, and after those of other calls of this method. As in a {@code catch}, subclasses count
-     * and causes do not. A deadline that passes is a {@link java.util.concurrent.TimeoutException}.
+     * Returns a copy that retries only the given exception type and the types from other calls of this method. As in a
+     * {@code catch} clause, subclasses match and causes are ignored. An exceeded deadline counts as a
+     * {@link java.util.concurrent.TimeoutException}.
      */
     public RetryPolicy on(Class<? extends Throwable> type) {
         return new RetryPolicy(maxTries, firstBackoff, factor, maxBackoff, with(onlyTypes, type), exceptTypes);
     }
 
-    /** Never tries again after this exception or a subclass, whatever {@link #on} says. */
+    /**
+     * Returns a copy that never retries the given exception type or its subclasses. Exclusions take precedence over
+     * {@link #on}.
+     */
     public RetryPolicy except(Class<? extends Throwable> type) {
         return new RetryPolicy(maxTries, firstBackoff, factor, maxBackoff, onlyTypes, with(exceptTypes, type));
     }
@@ -66,7 +85,7 @@ public record RetryPolicy(
         return Stream.concat(names.stream(), Stream.of(type.getName())).toList();
     }
 
-    /** Whether it is tried again after such an exception, as long as tries are left. */
+    /** Returns whether this policy retries the given exception type while attempts remain. */
     public boolean covers(Class<? extends Throwable> thrown) {
         return (onlyTypes.isEmpty() || isAmong(thrown, onlyTypes)) && !isAmong(thrown, exceptTypes);
     }
@@ -80,7 +99,11 @@ public record RetryPolicy(
         return false;
     }
 
-    /** The pause after {@code failedTries} failed tries (1 after the first). */
+    /**
+     * Returns the delay before the next attempt.
+     *
+     * @param failedTries the number of attempts that have failed so far, starting at 1
+     */
     public Duration backoffAfter(int failedTries) {
         double nanos = firstBackoff.isZero() ? 0 : nanos(firstBackoff) * Math.pow(factor, Math.max(0, failedTries - 1));
         return nanos < nanos(maxBackoff) ? Duration.ofNanos((long) nanos) : maxBackoff;

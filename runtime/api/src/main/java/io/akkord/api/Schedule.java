@@ -12,40 +12,61 @@ import java.time.zone.ZoneRules;
 import java.util.Locale;
 
 /**
- * The times at which something {@linkplain Session#schedule(String, Schedule, Task) runs again and again}. When clocks change, a
- * time that is skipped is due at the change, and one that comes twice is due once; what names every hour follows the real hours.
+ * Defines the times of a {@linkplain Session#schedule(String, Schedule, Task) recurring graph} by a cron expression and
+ * a time zone.
  *
- * @param cron minute, hour, day, month and weekday as in a crontab, perhaps with the second before them; or {@code @hourly}, {@code
- *     @daily}, {@code @midnight}, {@code @weekly}, {@code @monthly}, {@code @yearly}, {@code @annually}. As in Spring, the day may be
- *     {@code L} (the last), {@code L-3}, {@code 15W} (the nearest day from Monday to Friday in that month) or {@code LW}, and the weekday
- *     {@code MON#1} (the first Monday) or {@code FRIL} (the last Friday). If both a day and a weekday are given, either is enough
+ * <pre>{@code
+ * Schedule nightly = Schedule.every("0 3 * * MON-FRI").in(ZoneId.of("Europe/Berlin"));
+ * akkord.schedule("report", nightly, due -> due.map(time -> "report for " + time));
+ * }</pre>
+ *
+ * <p>The expression has the five crontab fields (minute, hour, day, month and weekday), optionally preceded by a field
+ * for the second. The macros {@code @hourly}, {@code @daily}, {@code @midnight}, {@code @weekly}, {@code @monthly},
+ * {@code @yearly} and {@code @annually} are also accepted.
+ *
+ * <p>As in Spring, the day can be {@code L} (the last day), {@code L-3}, {@code LW} or {@code 15W} (the nearest Monday
+ * to Friday in the month). The weekday can be {@code MON#1} (the first Monday) or {@code FRIL} (the last Friday). If
+ * both a day and a weekday are specified, a date has to match only one of them.
+ *
+ * <p>When daylight saving time changes, a skipped time is due at the transition, and a repeated time is due once. An
+ * expression that matches every hour follows the hours that actually elapse.
+ *
+ * @param cron the cron expression
+ * @param zone the time zone in which the expression is evaluated
  */
 public record Schedule(String cron, ZoneId zone) {
 
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    /** @throws IllegalArgumentException if that is no cron expression, or one that is never due */
+    /**
+     * Creates a schedule.
+     *
+     * @throws IllegalArgumentException if the cron expression is invalid or never matches
+     */
     public Schedule {
         new CronFields(cron).first(LocalDate.EPOCH.atStartOfDay());
     }
 
-    /** In UTC: {@code every("0 3 * * MON-FRI")}. */
+    /** Creates a schedule that evaluates the cron expression in UTC. */
     public static Schedule every(String cron) {
         return new Schedule(cron, ZoneOffset.UTC);
     }
 
-    /** The same by the clocks of a zone. */
+    /** Returns a copy that evaluates the cron expression in the given time zone. */
     public Schedule in(ZoneId other) {
         return new Schedule(cron, other);
     }
 
-    /** The graph of the run of a schedule that is due at a time: {@code nightly.20270301T030000Z}. */
+    /**
+     * Returns the graph id of the scheduled run that is due at the given time, such as
+     * {@code nightly.20270301T030000Z}.
+     */
     public static GraphId runOf(String name, Instant due) {
         return new GraphId(GraphId.of(name) + "." + STAMP.format(due));
     }
 
-    /** The first time behind this one. */
+    /** Returns the first scheduled time that is strictly after the given instant. */
     public Instant next(Instant after) {
         CronFields fields = new CronFields(cron);
         ZoneRules rules = zone.getRules();
@@ -72,7 +93,7 @@ public record Schedule(String cron, ZoneId zone) {
         return found.isBefore(from) ? from : found;
     }
 
-    /** The last time that is not behind this one. */
+    /** Returns the latest scheduled time at or before the given instant. */
     public Instant last(Instant until) {
         long seconds = 1;
         while (next(until.minusSeconds(seconds)).isAfter(until)) {

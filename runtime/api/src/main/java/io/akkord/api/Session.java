@@ -11,57 +11,105 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * Where graphs are run: inline, in this JVM or on a cluster. The same program runs in each; only the line that makes
- * the session differs. Safe for use by several threads.
+ * Runs graphs of tasks in the calling thread, in this JVM or on a cluster. Open a session with one of the methods of
+ * {@code Akkord}; the rest of the program is the same for every kind of session. Sessions are thread-safe.
  *
- * <p>Each submission is a graph of its own, whatever its content. Only a name makes two submissions one: it belongs to
- * the content that was first submitted under it, by whichever program. The same content again gives the same graph, with
- * what is done of it, also after its end; other content is refused with the first difference.
+ * <pre>{@code
+ * try (Session akkord = Akkord.local()) {
+ *   Task<Integer> length = Task.call(String::length, "piecework");
+ *   System.out.println(akkord.compute("length-1", length));
+ * }
+ * }</pre>
  *
- * <p>{@code compute} is a call: without a name its graph ends when its caller does in an orderly way, interrupted, by Ctrl-C
- * or as the session is closed. {@code submit} is a commitment: its graph stays, as does every graph with a name.
+ * <p>Each submission creates a new graph unless it has a name. Submitting the same tasks under an existing name returns
+ * the existing graph with its progress, even from another program or after the graph has finished. Submitting different
+ * tasks under that name fails with a description of the first difference.
+ *
+ * <p>The {@code compute} methods block until the result is available. An unnamed graph of {@code compute} is cancelled
+ * when the caller is interrupted, the program receives Ctrl-C, or the session is closed. Named graphs and graphs
+ * started with {@code submit} outlive their caller.
  */
 public interface Session extends AutoCloseable {
 
     /**
-     * The session of the task that this thread runs. What it {@linkplain #compute(Task) computes} becomes part of that task's
-     * graph, and the task lends its slot while it waits. What it submits without a name joins that graph too, and stays when the
-     * task ends. Its handles wait as soon as they are asked for a result, so the stage is done when it is returned. The session
-     * belongs to this thread, and it opens no graph.
+     * Returns the session of the task that the calling thread is running. Tasks that this session computes, or submits
+     * without a name, become part of the running task's graph. The running task releases its worker slot while it
+     * waits, and submitted tasks continue after it returns.
      *
-     * <p>A task that runs again after a crash, a deploy or a failure is a <em>replay</em>. It gets the recorded answers of its
-     * calls, times and random numbers, and its signals and child graphs are not repeated. If a replay asks for something else
-     * where an earlier try had an effect, it stops and waits for {@link GraphHandle#resolveDivergence}.
+     * <pre>{@code
+     * static String order(String item) {
+     *   boolean approved = Session.current().compute(Task.awaiting("approved", Boolean.class));
+     *   return item + (approved ? " approved" : " rejected");
+     * }
      *
-     * @throws IllegalStateException if this thread runs no task
+     * akkord.submit("order-7", Task.call(Example::order, "tea").impure());
+     * }</pre>
+     *
+     * <p>Use this session only in the task's own thread. It does not support open graphs, and its handles block as soon
+     * as a result is requested.
+     *
+     * <p>After a crash, a deployment or a failed attempt, the task is <em>replayed</em> from its first line. A replay
+     * receives the recorded results, times and random values, and does not repeat signals or child graphs. If a replay
+     * omits a call that had an effect, the task stops and waits for {@link GraphHandle#resolveDivergence}.
+     *
+     * @throws IllegalStateException if the calling thread is not running a task
      */
     static Session current() {
         return CurrentSession.get();
     }
 
-    /** Runs the task with all it depends on and waits for its value. */
+    /**
+     * Runs a task and all its dependencies, blocks until they finish, and returns the task's result. Independent tasks
+     * can run in parallel, and equal pure tasks run once. The graph is cancelled if the caller is interrupted or the
+     * session is closed. Use {@link #compute(String, Task)} for work that should resume after a restart of the program.
+     *
+     * <pre>{@code
+     * int doubled = akkord.compute(Task.call(String::length, "tea").map(n -> 2 * n));
+     * }</pre>
+     *
+     * @throws TaskFailedException if the task or one of its dependencies fails
+     * @throws OperationRefusedException if an operation or an argument cannot be serialized
+     * @throws GraphCancelledException if the graph is cancelled
+     */
     <T> T compute(Task<T> task);
 
-    /** Runs the tasks as one graph and waits for their values, in order. */
+    /**
+     * Runs the tasks as one graph, blocks until they finish, and returns their results in list order. Failures are
+     * reported as by {@link #compute(Task)}.
+     */
     <T> List<T> compute(List<Task<T>> tasks);
 
-    /** As {@link #compute(List)}, for tasks of different types; {@link #computeAll} keeps the type of each. */
+    /**
+     * Runs tasks with a common result supertype as one graph, and returns their results in iteration order. Use
+     * {@link #computeAll} to preserve the type of each result.
+     */
     @SuppressWarnings("unchecked") // a task only gives values
     default <T> List<T> compute(Collection<? extends Task<? extends T>> tasks) {
         List<Task<T>> all = tasks.stream().map(task -> (Task<T>) task).toList();
         return compute(all);
     }
 
-    /** Runs tasks of any types as one graph, so that what they share runs once, and waits for their values. */
+    /**
+     * Runs tasks with different result types as one graph and blocks until they finish. Shared dependencies run only
+     * once.
+     *
+     * <pre>{@code
+     * Task<String> title = Task.call(String::strip, " tea ");
+     * Task<Integer> length = title.map(String::length);
+     * TaskValues values = akkord.computeAll(title, length);
+     * int letters = values.get(length);
+     * }</pre>
+     */
     default TaskValues computeAll(Task<?>... tasks) {
         List<Task<?>> all = List.of(tasks);
         return new TaskValues(all, this.<Object>compute(all));
     }
 
     /**
-     * As {@link #compute(Task)}, for a limited time.
+     * Computes a task like {@link #compute(Task)}, with a timeout.
      *
-     * @throws WaitTimeoutException if the value is not there by then; the graph is cancelled, and what runs is interrupted
+     * @throws WaitTimeoutException if the timeout expires, in which case the graph is cancelled and its running tasks
+     *     are interrupted
      */
     default <T> T compute(Task<T> task, Duration limit) {
         GraphHandle<T> graph = submit(task);
@@ -78,222 +126,282 @@ public interface Session extends AutoCloseable {
     }
 
     /**
-     * As {@link #compute(Task)}, under a name: a program that was killed, and computes the same again, goes on with what was
-     * done.
+     * Computes a task in a named graph and blocks until the result is available. If the program is killed and later
+     * repeats this call, the graph resumes from its recorded progress. If the graph has already finished, the call
+     * returns the recorded outcome without running any task.
      *
-     * @param name any text, as a {@link GraphId} takes it
-     * @throws GraphRejectedException if other work has the name
+     * @param name a non-empty name, which is converted by {@link GraphId#of}
+     * @throws GraphRejectedException if the name belongs to a graph with different tasks
+     * @throws TaskFailedException if the task or one of its dependencies fails
      */
     default <T> T compute(String name, Task<T> task) {
         return submit(name, task).await();
     }
 
-    /** As {@link #compute(List)}, under a name: see {@link #compute(String, Task)}. */
+    /**
+     * Computes several tasks in one named graph and returns their results in list order.
+     *
+     * @see #compute(String, Task)
+     */
     default <T> List<T> compute(String name, List<Task<T>> tasks) {
         return compute(name, Task.gather(tasks));
     }
 
-    /** Starts a graph with one output under a name. */
+    /**
+     * Starts a named graph and returns its handle without waiting for the result. The call is idempotent: submitting
+     * the same tasks under the same name returns the existing graph. Other programs can use the name to send signals or
+     * to read the result.
+     *
+     * <pre>{@code
+     * GraphHandle<String> order = akkord.submit("order-7", Task.awaiting("paid", String.class));
+     * akkord.signal("order-7", "paid", "receipt 1");
+     * String receipt = order.await();
+     * }</pre>
+     *
+     * @throws GraphRejectedException if the name belongs to a graph with different tasks
+     */
     default <T> GraphHandle<T> submit(String name, Task<T> task) {
         return submit(task, GraphOptions.DEFAULT.withId(name));
     }
 
-    /** Starts a graph with one output. */
+    /**
+     * Starts a new graph for the task and returns its handle without waiting for the result. Closing the session does
+     * not cancel the graph.
+     */
     default <T> GraphHandle<T> submit(Task<T> task) {
         return submit(task, GraphOptions.DEFAULT);
     }
 
-    /** Starts a graph with one output. */
+    /** Starts a graph for the task with the given options, and returns its handle without waiting for the result. */
     <T> GraphHandle<T> submit(Task<T> task, GraphOptions options);
 
-    /** Starts a graph; the result is a map from the names of its outputs to their values. */
+    /** Starts a graph with named outputs. The result of the returned handle maps each output name to its value. */
     GraphHandle<Map<String, Object>> submit(Graph graph, GraphOptions options);
 
     /**
-     * A handle on a graph that was submitted before, from here or from another process. Who asks such a handle for a result,
-     * or for progress, has a graph go on that an ended program left behind; who cancels it does not.
+     * Returns a handle for a graph that this or another process has submitted. In a local session, requesting a result
+     * or progress updates resumes an unfinished graph of an earlier program. Cancelling the graph does not resume it.
      */
     GraphHandle<Map<String, Object>> attach(GraphId id);
 
-    /** As {@link #attach(GraphId)}. */
+    /** Returns a handle for the graph with the given name, as {@link #attach(GraphId)} does for an id. */
     default GraphHandle<Map<String, Object>> attach(String name) {
         return attach(GraphId.of(name));
     }
 
     /**
-     * As {@link #attach(GraphId)}, for a graph with one output, which is the handle's result. That fails with an {@link
-     * AkkordException} if there are several, or if the value has another type.
+     * Returns a typed handle for an existing graph with one output. The handle's result fails with
+     * {@link AkkordException} if the graph has several outputs or the output has a different type.
+     *
+     * @see #attach(GraphId)
      */
     default <T> GraphHandle<T> attach(GraphId id, Class<T> type) {
         return new TypedHandle<>(attach(id), type);
     }
 
-    /** As {@link #attach(GraphId, Class)}. */
+    /** Returns a typed handle for the graph with the given name, as {@link #attach(GraphId, Class)} does for an id. */
     default <T> GraphHandle<T> attach(String name, Class<T> type) {
         return attach(GraphId.of(name), type);
     }
 
-    /** All graphs: see {@link #graphs(GraphFilter)}. */
+    /** Lists all graphs, as described for {@link #graphs(GraphFilter)}. */
     default CompletionStage<List<GraphStatus>> graphs() {
         return graphs(GraphFilter.ALL);
     }
 
     /**
-     * The graphs that pass a filter, of whichever program, in the order of their ids: those that run or wait, and those that have
-     * ended and are still kept. Graphs of {@link Durability#NONE} are not listed.
+     * Lists the graphs of all programs that match the filter, ordered by id. The list includes finished graphs whose
+     * history is still retained, but no graphs with {@link Durability#NONE}.
      */
     default CompletionStage<List<GraphStatus>> graphs(GraphFilter filter) {
         throw new UnsupportedOperationException(getClass().getName() + " lists no graphs; implement graphs(filter)");
     }
 
     /**
-     * Cancels a graph if it still runs, and deletes it with its results: its name is free again. Graphs that have taken results of it
-     * keep them. If there is no such graph nothing happens.
+     * Deletes a graph and its results, which frees its name for reuse. A running graph is stopped first. Other graphs
+     * keep the results that they have already read. Deleting an unknown graph has no effect.
      */
     default void delete(GraphId graph) {
         throw new UnsupportedOperationException(getClass().getName() + " does not implement delete");
     }
 
     /**
-     * Gives a value to the task of a graph that is {@linkplain Task#awaiting(String, Class) awaiting} it, or to the next that will.
-     * Returns when the journal holds it. Each call is one signal.
+     * Sends a value to a graph and blocks until the signal is recorded in the journal. Each call sends one signal,
+     * which is consumed by one {@linkplain Task#awaiting(String, Class) waiting task}. If no task is waiting for the
+     * signal yet, the graph buffers it.
      *
-     * @throws GraphNotFoundException if there is no such graph
-     * @throws GraphRejectedException if it has ended, or waits for another type; it has not got the signal then
+     * @param name the name of the signal, with 1 to 200 characters
+     * @throws GraphNotFoundException if the graph does not exist
+     * @throws GraphRejectedException if the graph has finished or expects a different type, in which case the signal is
+     *     not delivered
      */
     default void signal(GraphId graph, String name, Object value) {
         throw new UnsupportedOperationException(getClass().getName() + " does not implement signal");
     }
 
     /**
-     * As {@link #signal(GraphId, String, Object)}, but the graph takes only the first of all signals with this name and
-     * key. A repetition returns normally, also after the graph has ended. Use the id of a message that may be delivered
-     * twice, such as that of a webhook.
+     * Sends a signal unless the graph has already received a signal with the same name and key. A duplicate returns
+     * normally, even after the graph has finished.
+     *
+     * @param idempotencyKey the id of a message that may be delivered more than once, such as a webhook event
+     * @see #signal(GraphId, String, Object)
      */
     default void signal(GraphId graph, String name, Object value, String idempotencyKey) {
         throw new UnsupportedOperationException(getClass().getName() + " does not implement signal with a key");
     }
 
-    /** As {@link #signal(GraphId, String, Object, String)}. */
+    /**
+     * Sends a deduplicated signal to a named graph, as described for {@link #signal(GraphId, String, Object, String)}.
+     */
     default void signal(String graph, String name, Object value, String idempotencyKey) {
         signal(GraphId.of(graph), name, value, idempotencyKey);
     }
 
-    /** As {@link #signal(GraphId, String, Object)}. */
+    /** Sends a signal to a named graph, as described for {@link #signal(GraphId, String, Object)}. */
     default void signal(String graph, String name, Object value) {
         signal(GraphId.of(graph), name, value);
     }
 
     /**
-     * Has a task run at each time of a schedule, without this program, as a {@linkplain Schedule#runOf graph of its own}. Of times that
-     * pass while no coordinator runs, the last is made up for. The same name again replaces times and task for all later runs, so a
-     * service may call this whenever it starts.
+     * Runs a task at every time of a schedule, each time in a {@linkplain Schedule#runOf separate graph}. The
+     * coordinator starts the runs, so the client does not have to stay connected. If runs are missed while no
+     * coordinator is up, only the latest missed run is started.
      *
-     * @return the schedule, a graph of this name that never ends by itself: cancel it, and no further run begins
+     * <p>Scheduling the same name again replaces the times and the task for future runs, so a service can call this
+     * method at every startup.
+     *
+     * @param name the name of the schedule, with at most 80 characters
+     * @return the handle of the schedule, which keeps starting runs until it is cancelled
      */
     default GraphHandle<Void> schedule(String name, Schedule times, Task<?> task) {
         return schedule(name, times, due -> task);
     }
 
     /**
-     * As {@link #schedule(String, Schedule, Task)}, for runs that need their time.
+     * Creates a schedule whose tasks can read their scheduled time.
      *
-     * @param run is called once, here, with a task whose value is the time at which a run was due
+     * @param run a function that is called once, during this call, with a task that provides the due time of each run
+     * @see #schedule(String, Schedule, Task)
      */
     default GraphHandle<Void> schedule(String name, Schedule times, Function<Task<Instant>, Task<?>> run) {
         throw new UnsupportedOperationException(getClass().getName() + " does not implement schedule");
     }
 
     /**
-     * Stores a value durably, unless an equal one is there, and gives a task that stands for it in any graph. It stays until it is
-     * {@linkplain #release released}, or has not been used for a week.
+     * Stores a value durably and returns a task through which any graph can read the value. Use this method for a large
+     * input that many graphs share. Equal values are stored once. The value is kept until it is
+     * {@linkplain #release released} or has been unused for a week.
      */
     default <T> Task<T> scatter(T value) {
         throw new UnsupportedOperationException(getClass().getName() + " does not implement scatter");
     }
 
-    /** Deletes a {@linkplain #scatter scattered} value, for all who have scattered it. */
+    /**
+     * Deletes a scattered value, including for other programs that have scattered an equal value.
+     *
+     * @throws IllegalArgumentException if the task was not returned by {@link #scatter}
+     */
     default void release(Task<?> scattered) {
         delete(StandingGraphs.scatteredBy(scattered));
     }
 
     /**
-     * Starts a graph whose result is kept for all programs, until it is {@linkplain #unpublish unpublished}. The same work again
-     * runs only if it had failed or was cancelled.
+     * Starts computing a task and makes its result available to all programs until it is
+     * {@linkplain #unpublish unpublished}. Publishing the same task again recomputes it only if it had failed or was
+     * cancelled.
      *
-     * @return as {@link #published(String)}
-     * @throws GraphRejectedException if other work is published under the name
+     * @return a task that reads the published result
+     * @throws GraphRejectedException if a different task is published under the name
      */
     default <T> Task<T> publish(String name, Task<T> task) {
         StandingGraphs.publish(this, name, task);
         return published(name);
     }
 
-    /** What is published under a name when the graph that reads it runs: see {@link Task#of(GraphId, String, Class)}. */
+    /**
+     * Returns a task that reads a published result. The name is looked up when the reading graph runs.
+     *
+     * @see Task#of(GraphId, String, Class)
+     */
     default <T> Task<T> published(String name, Class<T> type) {
         return Task.of(StandingGraphs.published(name), StandingGraphs.VALUE, type);
     }
 
-    /** As {@link #published(String, Class)}, for a type that no class stands for. */
+    /**
+     * Returns a task that reads a published result without checking its type. Use this overload for generic types such
+     * as {@code List<String>}.
+     */
     default <T> Task<T> published(String name) {
         return Task.of(StandingGraphs.published(name), StandingGraphs.VALUE);
     }
 
-    /** {@linkplain #delete Deletes} what is published under a name. */
+    /** Deletes the result that is published under the name, as described for {@link #delete}. */
     default void unpublish(String name) {
         delete(StandingGraphs.published(name));
     }
 
     /**
-     * The entity of this name. It is made by the constructor at its first call, and it stays until its graph is deleted.
+     * Returns a reference to the durable {@link Entity} with the given name. The constructor runs at the first call to
+     * the entity, and the entity exists until its graph is deleted.
      */
     default <S> Entity<S> entity(String name, Operation0<S> constructor) {
         return new Entity<>(this, name, constructor);
     }
 
-    /** A graph to which its client adds tasks while it runs. */
+    /** Opens a graph to which this client can add tasks while the graph is running. */
     default OpenGraph open() {
         return open(GraphOptions.DEFAULT);
     }
 
-    /** A graph that grows while it runs. With the name of one that is there, the same is to be submitted in the same order. */
+    /**
+     * Opens a graph with the given options, to which this client can add tasks. If the options name an existing graph,
+     * the client must submit the same tasks in the same order as before.
+     */
     OpenGraph open(GraphOptions options);
 
     /**
-     * The time by this machine's clock, or by that of a session for tests. A task that asks for it is {@linkplain Task#impure
-     * impure}. A replay of the task gets the recorded times up to its last recorded call.
+     * Returns the current time of this machine, or the virtual time of a test session. A task that reads the time is
+     * {@linkplain Task#impure impure}. A replay of the task receives the recorded times up to its last recorded call.
      */
     default Instant now() {
         return Instant.now();
     }
 
-    /** A random UUID. In a task it is recorded like {@link #now()}. */
+    /** Returns a random UUID. Inside a task, the UUID is recorded for replay in the same way as {@link #now()}. */
     default UUID randomUUID() {
         return UUID.randomUUID();
     }
 
-    /** A generator with a random seed, which is not fit for secrets. In a task the seed is recorded like {@link #now()}. */
+    /**
+     * Returns a randomly seeded generator that is not cryptographically secure. Inside a task, the seed is recorded for
+     * replay in the same way as {@link #now()}.
+     */
     default Random newRandom() {
         UUID seed = randomUUID();
         return new Random(seed.getMostSignificantBits() ^ seed.getLeastSignificantBits());
     }
 
     /**
-     * Sets a value that any client can read with {@link GraphHandle#exposed}, such as the state of a workflow or the progress of a long
-     * step. Only {@link #current()} can do so, for the graph of its task. It does not wait for the journal. A graph has at most 100 names,
-     * and a value has at most 32 KiB.
+     * Sets a value that clients can query with {@link GraphHandle#exposed}, such as the state of a workflow or the
+     * progress of a step. The call does not wait for the journal. A graph can expose up to 100 names, and each value is
+     * limited to 32 KiB.
+     *
+     * @throws IllegalStateException if this session is not the {@linkplain #current() session of a running task}
      */
     default void expose(String name, Object value) {
         throw new IllegalStateException(
                 "only a task exposes a value; call Session.current().expose(...) in its operation");
     }
 
-    /** The locks, variables, queues and events of this session's cluster. */
+    /** Returns the locks, variables, queues and events that are shared across this session's cluster. */
     default Coordination coordination() {
         throw new UnsupportedOperationException(getClass().getName() + " shares nothing; implement coordination()");
     }
 
-    /** Ends what the session started itself, and the calls that still wait, never another graph. */
+    /**
+     * Closes the session, stops the resources that it started, and cancels its pending unnamed {@code compute} calls.
+     * Other graphs are not cancelled.
+     */
     @Override
     void close();
 }

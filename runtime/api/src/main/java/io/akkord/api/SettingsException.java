@@ -1,9 +1,10 @@
 package io.akkord.api;
 
-/** A setting is wrong: the message names the key, its value and the allowed range. */
+/** Indicates an invalid setting. The message reports the key, the value and the allowed range. */
 public final class SettingsException extends AkkordException {
     private static final long serialVersionUID = 1L;
 
+    /** Creates an exception with the given message. */
     public SettingsException(String message) {
         super(message);
     }

@@ -1,19 +1,27 @@
 package io.akkord.api;
 
-/** The rule that maps the tasks of a graph to nodes. Journals hold the position of a constant: new ones go to the end. */
+/**
+ * Determines how the tasks of a graph are assigned to workers. Journals store the ordinal of a constant, so the order
+ * of the constants is fixed.
+ *
+ * @see GraphOptions#withSharding
+ */
 public enum ShardingStrategy {
-    /** Rendezvous hashing of the task, weighted by slots: stable when workers come and go. */
+    /** Uses rendezvous hashing weighted by slots, which keeps most assignments stable when workers join or leave. */
     HASH,
-    /** Contiguous ranges of the topological order. */
+    /** Assigns contiguous ranges of the topologically ordered tasks to the workers. */
     RANGE,
-    /** A seeded random worker, weighted by slots. */
+    /** Chooses a pseudorandom worker, weighted by slots and determined by the graph's seed. */
     RANDOM,
-    /** One worker after the other, in turn. */
+    /** Assigns tasks to the workers in turn. */
     ROUND_ROBIN,
-    /** The worker with the least unfinished work per slot. */
+    /** Chooses the worker with the least unfinished work per slot. */
     LEAST_LOADED,
-    /** The worker that has to receive the fewest bytes, corrected by load; the default. */
+    /** Chooses the worker that has to fetch the fewest input bytes, adjusted for load. This strategy is the default. */
     LOCALITY,
-    /** A partition of the graph that cuts few edges between workers and shares out each of its levels. */
+    /**
+     * Partitions the graph so that few dependencies cross workers and each level of the graph is spread over the
+     * workers.
+     */
     PARTITION
 }

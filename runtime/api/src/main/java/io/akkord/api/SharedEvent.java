@@ -2,16 +2,24 @@ package io.akkord.api;
 
 import java.time.Duration;
 
-/** A flag under a name that many may wait for; see {@link Coordination}. It stays set until it is cleared. */
+/**
+ * Provides a named, cluster-wide flag that any number of programs and tasks can wait for. The flag stays set until it
+ * is cleared.
+ *
+ * @see Coordination
+ */
 public interface SharedEvent {
 
+    /** Sets the event and wakes all callers that are waiting for it. */
     void set();
 
+    /** Clears the event, so that later calls of {@link #await} block again. */
     void clear();
 
-    /** Waits until it is set; whether it was within that time. */
+    /** Blocks until the event is set or the timeout expires, and returns whether the event was set. */
     boolean await(Duration wait);
 
+    /** Returns whether the event is currently set. */
     default boolean isSet() {
         return await(Duration.ZERO);
     }

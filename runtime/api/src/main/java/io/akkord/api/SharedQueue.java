@@ -4,19 +4,25 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Small values under a name, first in, first out; see {@link Coordination}. Each is given to one taker, and is gone then, also if that one
- * dies: work that must not be lost is better a task.
+ * Provides a named, cluster-wide FIFO queue of small values. Each item is delivered to one consumer and is lost if that
+ * consumer crashes. Use tasks instead for work that must not be lost.
+ *
+ * @see Coordination
  */
 public interface SharedQueue<T> {
 
-    /** Adds a value without waiting for a taker. */
+    /** Appends a non-null value to the queue without waiting for a consumer. */
     void put(T value);
 
     /**
-     * Takes the first value, as soon as there is one; empty if there is none by then. An interrupt loses none: what was taken meanwhile is
-     * returned, and the thread stays interrupted. A value that cannot be read as a {@code T} goes to the end of the queue, and this throws.
+     * Removes and returns the first item, or returns empty if no item arrives before the timeout.
+     *
+     * <p>An interrupt does not lose an item: an item that was already removed is returned, and the thread's interrupt
+     * flag stays set. If the item cannot be read as a {@code T}, it moves to the end of the queue and this method
+     * throws.
      */
     Optional<T> poll(Duration wait);
 
+    /** Returns the number of items in the queue. */
     int size();
 }

@@ -11,9 +11,9 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A hash of values that is the same in every JVM, unlike {@link Object#hashCode}: by what a value is, not where it lies.
- * Whole numbers hash alike whatever their width, so that keys of joined data may be ints here and longs there; so do 0.0
- * and -0.0, and decimals of the same value. The functions never change: shuffled data may be stored.
+ * Computes content-based hashes that, unlike {@link Object#hashCode}, are identical in every JVM. Equal integers have
+ * the same hash regardless of their width, so {@code int} keys can be joined with {@code long} keys. Numerically equal
+ * decimals also share a hash, as do 0.0 and -0.0. The hash functions never change, because shuffled data may be stored.
  */
 public final class StableHash {
 
@@ -23,10 +23,11 @@ public final class StableHash {
     private StableHash() {}
 
     /**
-     * The hash of null, a boolean, number, character, text, enum, UUID, time of {@code java.time}, array, list, optional or
-     * entry of such.
+     * Returns the 64-bit hash of a value. Supported values are null, booleans, numbers, characters, strings, enums,
+     * UUIDs, and {@code java.time} dates and times. Arrays, lists, optionals and map entries of these values are also
+     * supported.
      *
-     * @throws IllegalArgumentException if it is of another type
+     * @throws IllegalArgumentException if the type of the value is not supported
      */
     public static long of(@Nullable Object value) {
         if (value == null) {
@@ -109,12 +110,12 @@ public final class StableHash {
                 + " has no hash that is the same in every JVM; give a text, a number or a list of such");
     }
 
-    /** The draw of a row from a seed: 64 bits, uniform. */
+    /** Returns 64 uniformly distributed pseudorandom bits that depend only on the seed and the row number. */
     public static long draw(long seed, long row) {
         return mix(mix(seed + GOLDEN) + row * GOLDEN);
     }
 
-    /** Takes 64 bits to a number from 0 to {@code count - 1}, all of them equally often. */
+    /** Maps a 64-bit hash uniformly to a number from 0 to {@code count - 1}. */
     public static int spread(long hash, int count) {
         return (int) (((hash >>> 32) * count) >>> 32);
     }
@@ -123,7 +124,7 @@ public final class StableHash {
         return (Long.rotateLeft(hash, 5) ^ more) * GOLDEN;
     }
 
-    /** Mixes 64 bits; the finalizer of MurmurHash3. */
+    /** Scrambles 64 bits with the finalizer of MurmurHash3. */
     public static long mix(long value) {
         long mixed = (value ^ (value >>> 33)) * 0xFF51AFD7ED558CCDL;
         mixed = (mixed ^ (mixed >>> 33)) * 0xC4CEB9FE1A85EC53L;

@@ -1,21 +1,24 @@
 package io.akkord.api;
 
 /**
- * How one of the contenders in a graph has done, such as a candidate of a search. {@code akkord status} lists those that tasks have given
- * so far, best first: by round, then by merit, then by the number in their keys.
+ * Holds one entry of a graph's leaderboard, such as the score of a candidate in a hyperparameter search.
+ * {@code akkord status} lists the entries computed so far, ranked by round, then by merit, and then by the number in
+ * the task key.
  *
- * @param round a later one stands before all earlier ones
- * @param merit more is better
- * @param text one line for people
+ * @param round the round that the candidate has reached; later rounds rank higher
+ * @param merit the score of the candidate; higher is better
+ * @param text a one-line description for display
  */
 public record Standing(int round, double merit, String text) {
-    /** What the keys begin with; a number follows. */
+    /** The prefix of the task keys of leaderboard entries, which is followed by the entry's number. */
     public static final String KEY = "standing-";
 
     /**
-     * The task under the key by which it is found, durable, and urgent. As any task it runs only if an output needs it.
+     * Returns a copy of the task that appears on the leaderboard, is checkpointed, and has a raised priority. Like any
+     * task, the copy runs only if an output depends on it.
      *
-     * @param number each once in a graph, from 0: a large graph without number 0 is not searched for others
+     * @param number a number that is unique in the graph, starting at 0; a large graph without entry 0 is not searched
+     *     for other entries
      */
     public static Task<Standing> shown(int number, Task<Standing> task) {
         return task.withKey(KEY + number).checkpointed().withPriority(1);

@@ -10,10 +10,15 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** For runtimes: the graphs that stand for published results, scattered values, schedules and streams. */
+/**
+ * Names and creates the graphs that represent published results, scattered values, entities, schedules and streams.
+ * This class is intended for runtime implementations.
+ */
 public final class StandingGraphs {
 
-    /** The name of their one output, and of the signal that brings a scattered value. */
+    /**
+     * The output name of a published or scattered value, and the name of the signal that delivers a scattered value.
+     */
     public static final String VALUE = "result";
 
     private static final String PUBLISHED = "published.";
@@ -32,6 +37,7 @@ public final class StandingGraphs {
         return GraphId.of(PUBLISHED + name);
     }
 
+    /** Returns whether the graph id belongs to a published result. */
     public static boolean isPublished(String graph) {
         return graph.startsWith(PUBLISHED);
     }
@@ -40,25 +46,27 @@ public final class StandingGraphs {
         return GraphId.of(ENTITY + name);
     }
 
+    /** Returns whether the graph id belongs to an entity. */
     public static boolean isEntity(String graph) {
         return graph.startsWith(ENTITY);
     }
 
-    /** The graph of the value with this hash. */
+    /** Returns the id of the graph that stores the scattered value with the given hash. */
     public static GraphId scattered(String hash) {
         return new GraphId(SCATTERED + hash);
     }
 
+    /** Returns whether the graph id belongs to a scattered value. */
     public static boolean isScattered(String graph) {
         return graph.startsWith(SCATTERED);
     }
 
-    /** With which the graphs of a stream begin; ten digits follow. */
+    /** Returns the id prefix of a stream's graphs. Each id consists of this prefix and ten digits. */
     public static String ofStream(String name) {
         return STREAM + name + ".";
     }
 
-    /** The graphs of a stream that are kept, the oldest first. */
+    /** Returns the status of each retained graph of a stream, oldest first. */
     public static List<GraphStatus> rounds(Session session, String stream) {
         List<GraphStatus> rounds = listed(session, stream);
         // The newest may have submitted the next one and completed while they were listed.
@@ -79,12 +87,12 @@ public final class StandingGraphs {
                 .toList();
     }
 
-    /** The name of the stream that a graph belongs to. */
+    /** Returns the name of the stream that a graph belongs to, or empty for any other graph. */
     public static Optional<String> streamOf(String graph) {
         return Optional.of(ROUND.matcher(graph)).filter(Matcher::matches).map(round -> round.group(1));
     }
 
-    /** Whether it stays after its end until it is deleted. */
+    /** Returns whether a finished graph is retained until it is explicitly deleted. */
     public static boolean stays(String graph) {
         return isPublished(graph) || streamOf(graph).isPresent();
     }
@@ -97,7 +105,7 @@ public final class StandingGraphs {
         throw new IllegalArgumentException(task + " is no scattered value; give what scatter has returned");
     }
 
-    /** Sees to it that the graph of a scattered value is there; whether it may still lack the value. */
+    /** Creates the graph of a scattered value if necessary, and returns whether the value may still have to be sent. */
     public static boolean openScattered(Session session, GraphId id) {
         return !Results.await(open(session, id, () -> session.submit(id.value(), Task.awaiting(VALUE, Object.class)))
                         .status())
@@ -105,7 +113,7 @@ public final class StandingGraphs {
                 .isFinal();
     }
 
-    /** Sees to it that the graph of a schedule is there. */
+    /** Creates the graph of a schedule if necessary, and returns its handle. */
     public static GraphHandle<Void> openSchedule(Session session, String name) {
         if (name.length() > LONGEST_SCHEDULE || GraphId.of(name).isTransient()) {
             throw new IllegalArgumentException("the schedule's name is \"" + name + "\"; give at most "
@@ -124,7 +132,7 @@ public final class StandingGraphs {
         open(session, published(name), () -> session.submit(new Graph(Map.of(VALUE, task)), options));
     }
 
-    /** What each run of a schedule is. */
+    /** Builds the graph that each run of a schedule executes. */
     public static Graph run(Function<Task<Instant>, Task<?>> run) {
         return Graph.of(run.apply(Task.awaiting(new Awaited.RunTime())));
     }

@@ -7,14 +7,27 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * An object on the workers of an {@link OpenGraph}. Its methods run one at a time, in the order of the calls, and change it as they
- * would here. The object is a value like a task's result: what cannot travel cannot be in it.
+ * Represents a mutable object on the workers of an {@link OpenGraph}, similar to an actor in Dask or Ray. Its methods
+ * run one at a time in call order. The object must be serializable in the same way as a task result.
  *
- * <p>An answer is given when the state that its call left is durable. So each call changes the state once, whatever is killed; one
- * that was under way begins again from the state before it. A call that throws changes nothing, its future fails, and the object
- * lives on. Calls cannot be cancelled. Safe for use by several threads.
+ * <pre>{@code
+ * static class Counter {
+ *   int count;
  *
- * @param <S> class of the object
+ *   int increment() { return ++count; }
+ * }
+ *
+ * try (OpenGraph graph = akkord.open()) {
+ *   Stateful<Counter> counter = graph.stateful("counter", Counter::new);
+ *   int count = counter.call(Counter::increment).await();
+ * }
+ * }</pre>
+ *
+ * <p>A call's future completes only after the new state is durable, so each call changes the state exactly once. A call
+ * that is interrupted by a crash restarts from the previous state. A call that throws fails its future and leaves the
+ * object unchanged and usable. Calls cannot be cancelled. This class is thread-safe.
+ *
+ * @param <S> the type of the object
  */
 public final class Stateful<S> {
 
@@ -22,9 +35,10 @@ public final class Stateful<S> {
     private static final int ANSWER = 1;
     private static final int THROWN = 2;
 
-    /** A method without arguments and without an answer. */
+    /** Represents a {@code void} method of a stateful object that has no arguments. */
     @FunctionalInterface
     public interface Action0<S> extends Operation1<S, Void> {
+        /** Runs the method on the object. */
         void run(S object) throws Exception;
 
         @Override
@@ -34,9 +48,10 @@ public final class Stateful<S> {
         }
     }
 
-    /** A method of one argument without an answer. */
+    /** Represents a {@code void} method of a stateful object that has one argument. */
     @FunctionalInterface
     public interface Action1<S, A> extends Operation2<S, A, Void> {
+        /** Runs the method on the object with the given argument. */
         void run(S object, A a) throws Exception;
 
         @Override
@@ -57,58 +72,69 @@ public final class Stateful<S> {
         this.state = graph.submit(first.withKey(key(name, 0)).impure()).task();
     }
 
-    /** Calls a method, after all that were called before; does not wait for it. */
+    /** Queues a method call after all earlier calls, and returns its future without waiting. */
     public <R> TaskFuture<R> call(Operation1<S, R> method) {
         return invoke(method);
     }
 
-    /** Calls a method with a value. */
+    /** Queues a method call with a non-null argument, and returns its future without waiting. */
     public <A, R> TaskFuture<R> call(Operation2<S, A, R> method, A a, Task.NoMore... none) {
         return invoke(method, Task.literal(a));
     }
 
     /**
-     * Calls a method with the result of a task, which goes from worker to worker. Waits until that task is done; the call takes its
-     * place in the order then.
+     * Blocks until the argument task finishes, and then queues a method call with that task's result. The result is
+     * transferred directly between workers.
      *
-     * @throws AkkordException as the task's future does, if it has no result; no call is made
+     * @throws AkkordException if the argument task fails or is cancelled, in which case the method is not called
      */
     public <A, R> TaskFuture<R> call(Operation2<S, A, R> method, Task<A> a) {
         return invoke(method, a);
     }
 
-    /** As {@link #call(Operation2, Task)}, with two tasks; {@link Task#literal} makes one of a value. */
+    /**
+     * Queues a method call with the results of two tasks, as described for {@link #call(Operation2, Task)}. Wrap a
+     * plain value in {@link Task#literal}.
+     */
     public <A, B, R> TaskFuture<R> call(Operation3<S, A, B, R> method, Task<A> a, Task<B> b) {
         return invoke(method, a, b);
     }
 
-    /** As {@link #call(Operation1)}, for a {@code void} method. */
+    /** Queues a call of a {@code void} method, and returns its future without waiting. */
     public TaskFuture<?> run(Action0<S> method) {
         return invoke(method);
     }
 
-    /** Calls a {@code void} method with a value. */
+    /** Queues a call of a {@code void} method with a non-null argument, and returns its future without waiting. */
     public <A> TaskFuture<?> run(Action1<S, A> method, A a, Task.NoMore... none) {
         return invoke(method, Task.literal(a));
     }
 
-    /** As {@link #call(Operation2, Task)}, for a {@code void} method. */
+    /**
+     * Queues a call of a {@code void} method with the result of a task, as described for
+     * {@link #call(Operation2, Task)}.
+     */
     public <A> TaskFuture<?> run(Action1<S, A> method, Task<A> a) {
         return invoke(method, a);
     }
 
-    /** The object as the calls so far leave it, for tasks of the same graph. Each reads a copy, and holds up no call. */
+    /**
+     * Returns a task that provides the object's state after all calls made so far. Tasks of the same graph read a copy
+     * of that state and do not delay later calls.
+     */
     public synchronized Task<S> state() {
         return state;
     }
 
     /**
-     * An object of a graph that has ended, in whatever way, as its last recorded call left it: the first state of an object in another
-     * graph. Every call that was answered is in it.
+     * Returns the last recorded state of an object in a graph that has completed, failed or been cancelled. The state
+     * includes every call whose result was delivered. Pass it to {@link OpenGraph#statefulOf} to continue in a new
+     * graph.
      *
-     * @throws IllegalStateException if the graph has not ended
-     * @throws GraphNotFoundException if it has not made such an object
-     * @throws TaskFailedException if the object was lost: its stored state is damaged, or a call ended its workers
+     * @throws IllegalStateException if the graph has not finished
+     * @throws GraphNotFoundException if the graph has no object with the given name
+     * @throws TaskFailedException if the object was lost because its stored state is damaged or a call crashed its
+     *     workers
      */
     public static <S> S lastState(GraphHandle<?> graph, String name, Class<S> type) {
         if (!Results.await(graph.status()).state().isFinal()) {

@@ -5,12 +5,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * For runtimes: what each graph of a stream says of it, to tools that know nothing else of streams. Counts are since its begin.
+ * Holds the metrics that each graph of a stream reports, for tools that do not depend on the stream module. Counts are
+ * cumulative since the start of the stream. This type is intended for runtime implementations.
  *
- * @param rate records that this graph has read in a second
- * @param lag what is there and not read, in the offsets of the sources
- * @param asOf when its last batch was planned
- * @param left the state in which this graph has left it
+ * @param read the number of records read
+ * @param written the number of records written
+ * @param late the number of late records
+ * @param poison the number of records that could not be processed
+ * @param rate the throughput of this graph, in records read per second
+ * @param lag the unread backlog, measured in source offsets
+ * @param watermark the event time up to which the input is considered complete, if known
+ * @param asOf the time at which the last micro-batch was planned
+ * @param left the state of the stream when this graph finished
  */
 public record StreamFigures(
         long read,
@@ -23,23 +29,28 @@ public record StreamFigures(
         Optional<Instant> asOf,
         State left) {
 
-    /** The name of that output. */
+    /** The name of the graph output that contains the metrics. */
     public static final String OUTPUT = "figures";
 
     private static final StreamFigures NONE =
             new StreamFigures(0, 0, 0, 0, 0, 0, Optional.empty(), Optional.empty(), State.RUNNING);
 
+    /** Lists the lifecycle states of a stream. */
     public enum State {
+        /** The stream is processing records or waiting for new records. */
         RUNNING,
+        /** The stream has been stopped and can be resumed. */
         PAUSED,
+        /** The stream has stopped because of an error. */
         FAILED,
+        /** The stream has reached its end. */
         ENDED
     }
 
     /**
-     * Those of the last of a stream's graphs that has completed.
+     * Returns the metrics of the latest completed graph of a stream, or zero counts if no graph has completed.
      *
-     * @throws GraphNotFoundException if the stream has gone on, and deleted it meanwhile
+     * @throws GraphNotFoundException if the stream has advanced and deleted that graph in the meantime
      */
     public static StreamFigures of(Session session, List<GraphStatus> rounds) {
         return rounds.stream()
@@ -50,7 +61,7 @@ public record StreamFigures(
                 .orElse(NONE);
     }
 
-    /** That of the stream whose newest graph this is. */
+    /** Derives the current state of the stream from these metrics and the status of the stream's newest graph. */
     public State stateWith(GraphStatus newest) {
         if (left == State.ENDED) {
             return left;

@@ -12,43 +12,60 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * One call of an operation with its inputs: lazy, immutable and typed. Nothing runs until a {@link Session} is asked
- * for the value.
+ * Describes a function call whose arguments are values or the results of other tasks. Tasks are lazy and immutable:
+ * building a task runs nothing, and each modifier returns a new task. Pass a task to a {@link Session} to run it
+ * together with its dependencies.
  *
- * <p>Literal inputs and results may be numbers, strings, booleans, arrays of primitives, lists, maps, records and
- * classes that Jackson can write; what cannot be encoded is refused when the graph is submitted, with the path of the
- * offending field. Without a key of its own a task is known by its content: the same operation on the same inputs is
- * one task, unless it is {@link #impure()}.
+ * <pre>{@code
+ * Task<Integer> tea = Task.call(String::length, "tea");
+ * Task<Integer> cake = Task.call(String::length, "cake");
+ * Task<String> total = Task.combine(Integer::sum, tea, cake).map(n -> n + " letters");
+ * System.out.println(akkord.compute(total));
+ * }</pre>
  *
- * @param <T> type of the value
+ * <p>Arguments and results can be numbers, strings, booleans, arrays, collections, records and ordinary classes. An
+ * argument that cannot be serialized is rejected at submission, and the error reports the path of the offending field.
+ *
+ * <p>Tasks are pure by default. Within one submission, pure tasks without keys are merged if they have the same
+ * operation and inputs, and a lost result may be recomputed. Use {@link #impure()} for a task that is not
+ * deterministic, and {@link #effect()} for a task that changes an external system.
+ *
+ * @param <T> the type of the result
  */
 public final class Task<T> {
 
-    /** How the inputs reach the operation. */
+    /** Describes how a task derives its result from its inputs. */
     public enum Kind {
-        /** Each input is one argument. */
+        /** Calls the operation with one argument for each input. */
         CALL,
-        /** An {@link Operation2} is applied from left to right over all inputs. */
+        /** Applies an {@link Operation2} to all inputs from left to right. */
         FOLD,
-        /** The inputs become one list; there is no operation. */
+        /** Collects the inputs into a list without calling an operation. */
         GATHER,
-        /** A value that is given, not computed; it is inlined into the tasks that use it. */
+        /** Provides a constant value, which is embedded in the tasks that use it. */
         LITERAL,
-        /** As {@link #CALL}, but the operation returns a task, whose result is the result: see {@link Task#flatMap}. */
+        /** Calls an operation that returns another task, whose result becomes the result. See {@link Task#flatMap}. */
         GROW,
-        /** One of the {@link Parts} that its only input gives; there is no operation. */
+        /** Selects one of the {@link Parts} of the only input without calling an operation. */
         PART,
-        /** It takes no slot until something outside of its graph has happened: see {@link Awaited}. */
+        /** Waits for an event outside the graph without occupying a worker slot. See {@link Awaited}. */
         AWAIT,
-        /** A call of a {@link Stateful}, whose state is the first input. Its parts are the next state, the answer, and what was thrown. */
+        /**
+         * Calls a method of a {@link Stateful} object whose state is the first input. The result has three parts: the
+         * new state, the return value and any exception.
+         */
         METHOD,
-        /** Gives the answer of a {@link #METHOD}, or throws what that threw; the operation only names it. */
+        /**
+         * Returns the value, or throws the exception, of a {@link #METHOD} task. The operation is used only to name the
+         * task.
+         */
         ANSWER
     }
 
     /**
-     * Has no values: give none. The compiler tries a {@code combine} that ends with it only if the one of tasks alone does not fit,
-     * so the two are never ambiguous.
+     * Disambiguates overloads that accept both tasks and plain values. This enum has no constants, so always omit
+     * parameters of this type. The compiler considers such an overload only if the overload that accepts only tasks
+     * does not apply.
      */
     public enum NoMore {}
 
@@ -84,9 +101,10 @@ public final class Task<T> {
     }
 
     /**
-     * A value that is given. It is read when the task is submitted, not before: give an array that is filled anew as a copy.
+     * Returns a task whose result is the given value. The value is read at submission, so pass a copy of any array that
+     * you will overwrite before then.
      *
-     * @throws IllegalArgumentException if it is null: pass an Optional or a value that stands for nothing
+     * @throws IllegalArgumentException if the value is null; use an {@code Optional} for an absent value
      */
     public static <T> Task<T> literal(T value) {
         if (value == null) {
@@ -97,49 +115,86 @@ public final class Task<T> {
                 Kind.LITERAL, Optional.empty(), List.of(), Optional.of(value), Optional.empty(), TaskOptions.DEFAULT);
     }
 
-    /** Calls an operation without arguments. */
+    /** Returns a lazy task that calls an operation without arguments. */
     public static <R> Task<R> call(Operation0<R> operation) {
         return of(Kind.CALL, Optional.of(operation), List.of());
     }
 
-    /** Calls an operation with a value that is given. */
+    /**
+     * Returns a lazy task that calls the operation with the given argument. The operation runs on a worker when a
+     * session computes this task or a task that depends on it. The argument must not be null and is copied at
+     * submission. To pass the result of another task instead, use {@link #map} or {@code combine}.
+     *
+     * <pre>{@code
+     * Task<Integer> length = Task.call(String::length, "tea");
+     * int three = akkord.compute(length);
+     * }</pre>
+     */
     public static <A, R> Task<R> call(Operation1<A, R> operation, A a) {
         return of(Kind.CALL, Optional.of(operation), List.of(literal(a)));
     }
 
-    /** Calls an operation with values that are given. */
+    /**
+     * Returns a lazy task that calls the operation with the given non-null arguments.
+     *
+     * @see #call(Operation1, Object)
+     */
     public static <A, B, R> Task<R> call(Operation2<A, B, R> operation, A a, B b) {
         return of(Kind.CALL, Optional.of(operation), List.of(literal(a), literal(b)));
     }
 
-    /** Calls an operation with values that are given. */
+    /**
+     * Returns a lazy task that calls the operation with the given non-null arguments.
+     *
+     * @see #call(Operation1, Object)
+     */
     public static <A, B, C, R> Task<R> call(Operation3<A, B, C, R> operation, A a, B b, C c) {
         return of(Kind.CALL, Optional.of(operation), List.of(literal(a), literal(b), literal(c)));
     }
 
-    /** Calls an operation with values that are given. */
+    /**
+     * Returns a lazy task that calls the operation with the given non-null arguments.
+     *
+     * @see #call(Operation1, Object)
+     */
     public static <A, B, C, D, R> Task<R> call(Operation4<A, B, C, D, R> operation, A a, B b, C c, D d) {
         return of(Kind.CALL, Optional.of(operation), List.of(literal(a), literal(b), literal(c), literal(d)));
     }
 
-    /** Calls an operation with values that are given. */
+    /**
+     * Returns a lazy task that calls the operation with the given non-null arguments.
+     *
+     * @see #call(Operation1, Object)
+     */
     public static <A, B, C, D, E, R> Task<R> call(Operation5<A, B, C, D, E, R> operation, A a, B b, C c, D d, E e) {
         return combine(operation, literal(a), literal(b), literal(c), literal(d), literal(e));
     }
 
-    /** Calls an operation with values that are given. */
+    /**
+     * Returns a lazy task that calls the operation with the given non-null arguments.
+     *
+     * @see #call(Operation1, Object)
+     */
     public static <A, B, C, D, E, F, R> Task<R> call(
             Operation6<A, B, C, D, E, F, R> operation, A a, B b, C c, D d, E e, F f) {
         return combine(operation, literal(a), literal(b), literal(c), literal(d), literal(e), literal(f));
     }
 
-    /** Calls an operation with values that are given. */
+    /**
+     * Returns a lazy task that calls the operation with the given non-null arguments.
+     *
+     * @see #call(Operation1, Object)
+     */
     public static <A, B, C, D, E, F, G, R> Task<R> call(
             Operation7<A, B, C, D, E, F, G, R> operation, A a, B b, C c, D d, E e, F f, G g) {
         return combine(operation, literal(a), literal(b), literal(c), literal(d), literal(e), literal(f), literal(g));
     }
 
-    /** Calls an operation with values that are given. */
+    /**
+     * Returns a lazy task that calls the operation with the given non-null arguments.
+     *
+     * @see #call(Operation1, Object)
+     */
     public static <A, B, C, D, E, F, G, H, R> Task<R> call(
             Operation8<A, B, C, D, E, F, G, H, R> operation, A a, B b, C c, D d, E e, F f, G g, H h) {
         return combine(
@@ -154,29 +209,53 @@ public final class Task<T> {
                 literal(h));
     }
 
-    /** Calls an operation with the results of two tasks; {@link #literal} makes a task of a value that is given. */
+    /**
+     * Returns a lazy task that calls the operation with the results of two tasks. The input tasks can run in parallel,
+     * and the operation starts when both results are available. If an input fails, the operation does not run. Use
+     * {@link #literal} to turn a plain value into an input task.
+     *
+     * <pre>{@code
+     * Task<Integer> sum = Task.combine(Integer::sum, Task.call(String::length, "tea"), Task.literal(10));
+     * }</pre>
+     */
     public static <A, B, R> Task<R> combine(Operation2<A, B, R> operation, Task<A> a, Task<B> b) {
         return of(Kind.CALL, Optional.of(operation), List.of(a, b));
     }
 
-    /** Calls an operation with the results of three tasks. */
+    /**
+     * Returns a lazy task that calls the operation with the results of the given tasks, in argument order.
+     *
+     * @see #combine(Operation2, Task, Task)
+     */
     public static <A, B, C, R> Task<R> combine(Operation3<A, B, C, R> operation, Task<A> a, Task<B> b, Task<C> c) {
         return of(Kind.CALL, Optional.of(operation), List.of(a, b, c));
     }
 
-    /** Calls an operation with the results of four tasks. */
+    /**
+     * Returns a lazy task that calls the operation with the results of the given tasks, in argument order.
+     *
+     * @see #combine(Operation2, Task, Task)
+     */
     public static <A, B, C, D, R> Task<R> combine(
             Operation4<A, B, C, D, R> operation, Task<A> a, Task<B> b, Task<C> c, Task<D> d) {
         return of(Kind.CALL, Optional.of(operation), List.of(a, b, c, d));
     }
 
-    /** Calls an operation with the results of five tasks. */
+    /**
+     * Returns a lazy task that calls the operation with the results of the given tasks, in argument order.
+     *
+     * @see #combine(Operation2, Task, Task)
+     */
     public static <A, B, C, D, E, R> Task<R> combine(
             Operation5<A, B, C, D, E, R> operation, Task<A> a, Task<B> b, Task<C> c, Task<D> d, Task<E> e) {
         return of(Kind.CALL, Optional.of(operation), List.of(a, b, c, d, e));
     }
 
-    /** Calls an operation with the results of six tasks. */
+    /**
+     * Returns a lazy task that calls the operation with the results of the given tasks, in argument order.
+     *
+     * @see #combine(Operation2, Task, Task)
+     */
     public static <A, B, C, D, E, F, R> Task<R> combine(
             Operation6<A, B, C, D, E, F, R> operation,
             Task<A> a,
@@ -188,7 +267,11 @@ public final class Task<T> {
         return of(Kind.CALL, Optional.of(operation), List.of(a, b, c, d, e, f));
     }
 
-    /** Calls an operation with the results of seven tasks. */
+    /**
+     * Returns a lazy task that calls the operation with the results of the given tasks, in argument order.
+     *
+     * @see #combine(Operation2, Task, Task)
+     */
     public static <A, B, C, D, E, F, G, R> Task<R> combine(
             Operation7<A, B, C, D, E, F, G, R> operation,
             Task<A> a,
@@ -201,7 +284,11 @@ public final class Task<T> {
         return of(Kind.CALL, Optional.of(operation), List.of(a, b, c, d, e, f, g));
     }
 
-    /** Calls an operation with the results of eight tasks. */
+    /**
+     * Returns a lazy task that calls the operation with the results of the given tasks, in argument order.
+     *
+     * @see #combine(Operation2, Task, Task)
+     */
     public static <A, B, C, D, E, F, G, H, R> Task<R> combine(
             Operation8<A, B, C, D, E, F, G, H, R> operation,
             Task<A> a,
@@ -215,45 +302,69 @@ public final class Task<T> {
         return of(Kind.CALL, Optional.of(operation), List.of(a, b, c, d, e, f, g, h));
     }
 
-    /** Calls an operation with results of tasks and values that are given. */
+    /**
+     * Returns a lazy task that calls the operation with a mix of task results and non-null values. Omit the
+     * {@code none} parameter, which only disambiguates the overloads.
+     */
     public static <A, B, R> Task<R> combine(Operation2<A, B, R> operation, Task<A> a, B b, NoMore... none) {
         return mixed(operation, a, b);
     }
 
-    /** Calls an operation with results of tasks and values that are given. */
+    /**
+     * Returns a lazy task that calls the operation with a mix of task results and non-null values. Omit the
+     * {@code none} parameter, which only disambiguates the overloads.
+     */
     public static <A, B, R> Task<R> combine(Operation2<A, B, R> operation, A a, Task<B> b, NoMore... none) {
         return mixed(operation, a, b);
     }
 
-    /** Calls an operation with results of tasks and values that are given. */
+    /**
+     * Returns a lazy task that calls the operation with a mix of task results and non-null values. Omit the
+     * {@code none} parameter, which only disambiguates the overloads.
+     */
     public static <A, B, C, R> Task<R> combine(
             Operation3<A, B, C, R> operation, Task<A> a, Task<B> b, C c, NoMore... none) {
         return mixed(operation, a, b, c);
     }
 
-    /** Calls an operation with results of tasks and values that are given. */
+    /**
+     * Returns a lazy task that calls the operation with a mix of task results and non-null values. Omit the
+     * {@code none} parameter, which only disambiguates the overloads.
+     */
     public static <A, B, C, R> Task<R> combine(
             Operation3<A, B, C, R> operation, Task<A> a, B b, Task<C> c, NoMore... none) {
         return mixed(operation, a, b, c);
     }
 
-    /** Calls an operation with results of tasks and values that are given. */
+    /**
+     * Returns a lazy task that calls the operation with a mix of task results and non-null values. Omit the
+     * {@code none} parameter, which only disambiguates the overloads.
+     */
     public static <A, B, C, R> Task<R> combine(
             Operation3<A, B, C, R> operation, A a, Task<B> b, Task<C> c, NoMore... none) {
         return mixed(operation, a, b, c);
     }
 
-    /** Calls an operation with results of tasks and values that are given. */
+    /**
+     * Returns a lazy task that calls the operation with a mix of task results and non-null values. Omit the
+     * {@code none} parameter, which only disambiguates the overloads.
+     */
     public static <A, B, C, R> Task<R> combine(Operation3<A, B, C, R> operation, Task<A> a, B b, C c, NoMore... none) {
         return mixed(operation, a, b, c);
     }
 
-    /** Calls an operation with results of tasks and values that are given. */
+    /**
+     * Returns a lazy task that calls the operation with a mix of task results and non-null values. Omit the
+     * {@code none} parameter, which only disambiguates the overloads.
+     */
     public static <A, B, C, R> Task<R> combine(Operation3<A, B, C, R> operation, A a, Task<B> b, C c, NoMore... none) {
         return mixed(operation, a, b, c);
     }
 
-    /** Calls an operation with results of tasks and values that are given. */
+    /**
+     * Returns a lazy task that calls the operation with a mix of task results and non-null values. Omit the
+     * {@code none} parameter, which only disambiguates the overloads.
+     */
     public static <A, B, C, R> Task<R> combine(Operation3<A, B, C, R> operation, A a, B b, Task<C> c, NoMore... none) {
         return mixed(operation, a, b, c);
     }
@@ -269,11 +380,11 @@ public final class Task<T> {
     }
 
     /**
-     * One part of a result. As an input it is no task of its own: its reader gets this part, and the others neither travel nor are
-     * decoded for it. It becomes a task if it is asked for, has a key or options, or is read by a {@code flatMap}. Who reads a part that
-     * the result does not have fails.
+     * Selects one part of a partitioned result. A task that reads the part does not transfer or decode the other parts,
+     * and fails if the part does not exist. The selection is scheduled as a separate task only if it is an output, has
+     * a key or options, or is read by {@code flatMap} or another part.
      *
-     * @param index from 0
+     * @param index the zero-based index of the part
      * @throws IllegalArgumentException if the index is negative
      */
     public static <T> Task<T> part(Task<Parts<T>> whole, int index) {
@@ -289,16 +400,24 @@ public final class Task<T> {
                 Kind.PART, Optional.empty(), List.of(whole), Optional.of(index), Optional.empty(), TaskOptions.DEFAULT);
     }
 
-    /** All results as one list, in the given order. */
+    /** Returns a task that collects the results of the given tasks into a list, in the same order. */
     public static <T> Task<List<T>> gather(List<Task<T>> tasks) {
         return of(Kind.GATHER, Optional.empty(), List.copyOf(tasks));
     }
 
     /**
-     * Reduces results to one by a tree: each node of the tree folds up to {@code fanIn} neighbours from left to right,
-     * so the operation must be associative; it need not be commutative.
+     * Returns a task that combines many results in a parallel tree reduction. Each task in the tree folds up to
+     * {@code fanIn} adjacent results from left to right. The operation must therefore be associative, but need not be
+     * commutative.
      *
-     * @throws IllegalArgumentException if there is no task or the fan-in is below 2
+     * <pre>{@code
+     * List<Task<Integer>> lengths = Stream.of("tea", "tart", "cake")
+     *     .map(word -> Task.call(String::length, word))
+     *     .toList();
+     * int total = akkord.compute(Task.reduce(lengths, 8, Integer::sum));
+     * }</pre>
+     *
+     * @throws IllegalArgumentException if the list is empty or the fan-in is less than 2
      */
     public static <T> Task<T> reduce(List<Task<T>> tasks, int fanIn, Operation2<T, T, T> operation) {
         if (tasks.isEmpty()) {
@@ -319,7 +438,12 @@ public final class Task<T> {
         return level.get(0);
     }
 
-    /** Reduces results to one in a single task, from left to right. */
+    /**
+     * Returns a single task that combines all results from left to right. Use {@link #reduce} to combine results in
+     * parallel.
+     *
+     * @throws IllegalArgumentException if the list is empty
+     */
     public static <T> Task<T> fold(List<Task<T>> tasks, Operation2<T, T, T> operation) {
         if (tasks.isEmpty()) {
             throw new IllegalArgumentException("there is nothing to fold: the list of tasks is empty");
@@ -327,48 +451,69 @@ public final class Task<T> {
         return of(Kind.FOLD, Optional.of(operation), List.copyOf(tasks));
     }
 
-    /** Calls an operation with the result of this task. */
+    /**
+     * Returns a lazy task that applies the operation to the result of this task. The new task has default options, so
+     * it does not inherit a retry policy or the {@code effect()} marker. Akkord may fuse a chain of {@code map} calls
+     * into one scheduled task.
+     */
     public <R> Task<R> map(Operation1<T, R> next) {
         return of(Kind.CALL, Optional.of(next), List.of(this));
     }
 
     /**
-     * Calls an operation that returns a task, with the result of this one; the result is that task's. So a graph grows while it runs:
-     * what was returned, with all that it needs, becomes part of the graph, and is recorded, placed, cancelled and explained like
-     * the rest. It may itself be a {@code flatMap}, ten thousand deep. To return several tasks, {@link #gather} them.
+     * Returns a task that decides at run time which tasks run next. The operation receives this task's result and
+     * returns another task, which is added to the graph with its dependencies and provides the final result. Calls can
+     * be nested 10,000 levels deep. Use {@link #gather} to return several tasks.
      *
-     * <p>What the operation returned when its completion was recorded counts for good: it is not called again. It returns at most
-     * 256 KiB of tasks with their literals, and keys that the graph does not have. A large argument that it passes on as it is, by
-     * {@link #literal}, does not count and does not travel again.
+     * <pre>{@code
+     * Task<Integer> length = Task.call(String::strip, " tea ")
+     *     .flatMap(text -> text.isEmpty() ? Task.literal(0) : Task.call(String::length, text));
+     * }</pre>
+     *
+     * <p>Once the returned tasks are recorded, the operation is never called again, so it need not be deterministic.
+     * The returned tasks and their literals are limited to 256 KiB and must not reuse keys of the graph. A large
+     * argument that is passed unchanged to {@link #literal} does not count toward the limit and is not transferred
+     * again.
      */
     public <R> Task<R> flatMap(Operation1<T, Task<R>> next) {
         return of(Kind.GROW, Optional.of(next), List.of(this));
     }
 
-    /** As {@link #flatMap(Operation1)}, with the results of two tasks. */
+    /** Returns a task that chooses the next tasks from two results, as described for {@link #flatMap(Operation1)}. */
     public static <A, B, R> Task<R> flatMap(Operation2<A, B, Task<R>> next, Task<A> a, Task<B> b) {
         return of(Kind.GROW, Optional.of(next), List.of(a, b));
     }
 
-    /** As {@link #flatMap(Operation1)}, with the results of three tasks. */
+    /** Returns a task that chooses the next tasks from three results, as described for {@link #flatMap(Operation1)}. */
     public static <A, B, C, R> Task<R> flatMap(Operation3<A, B, C, Task<R>> next, Task<A> a, Task<B> b, Task<C> c) {
         return of(Kind.GROW, Optional.of(next), List.of(a, b, c));
     }
 
     /**
-     * The result of this task or, if it or a task that it needs fails with an exception of this type, the result of the task that
-     * the handler returns. A failure that is recovered from does not fail the graph, and tasks that only this one needed are
-     * cancelled. The handler is recorded like the operation of a {@link #flatMap}. It is not called for a cancellation.
+     * Returns a task that falls back to a handler if this task or one of its dependencies throws the given exception
+     * type. The handler returns the task that provides the result instead, such as a default value or a compensation.
+     *
+     * <pre>{@code
+     * Task<Integer> number = Task.literal("ten")
+     *     .map(Integer::parseInt)
+     *     .recover(NumberFormatException.class, failure -> Task.literal(0));
+     * }</pre>
+     *
+     * <p>A handled failure does not fail the graph, and tasks that only the failed task needed are cancelled. The
+     * handler's tasks are recorded as for {@link #flatMap}. A cancellation does not invoke the handler.
      */
     public <E extends Throwable> Task<T> recover(Class<E> type, Operation1<E, Task<T>> handler) {
         return choosing(Choice.RECOVER, Optional.of(handler), List.of(this, literal(type.getName())));
     }
 
     /**
-     * The result or the failure of whichever task ends first. The choice is recorded. The other tasks are cancelled unless something
-     * else needs them, and the signals that they have taken go to the next waits. A try of an effect that has started runs to its end.
+     * Returns a task with the result or the failure of whichever given task finishes first. The winner is recorded, so
+     * it stays the same after a restart.
      *
-     * @throws IllegalArgumentException if there is no task
+     * <p>The other tasks are cancelled unless another task needs them, and their signals are passed on to the next
+     * waiting tasks. An effect that has already started finishes its current attempt.
+     *
+     * @throws IllegalArgumentException if no task is given
      */
     @SafeVarargs
     @SuppressWarnings("varargs") // the array is only copied
@@ -376,7 +521,10 @@ public final class Task<T> {
         return first(List.of(tasks));
     }
 
-    /** As {@link #first(Task...)}, for a list. */
+    /**
+     * Returns a task with the outcome of whichever task in the list finishes first, as described for
+     * {@link #first(Task...)}.
+     */
     public static <T> Task<T> first(List<? extends Task<? extends T>> tasks) {
         if (tasks.isEmpty()) {
             throw new IllegalArgumentException("no task can be the first, because the list of tasks is empty");
@@ -385,16 +533,20 @@ public final class Task<T> {
     }
 
     /**
-     * Limits the time for this task and all that it needs, from when the task joins its graph. When the time is over, they are
-     * cancelled as the losers of a {@link #first}, and the task fails with a {@link WaitTimeoutException}. The limit survives restarts.
+     * Returns a task that applies a timeout to this task and all its dependencies. The timeout starts when the task is
+     * added to its graph, and survives restarts. When it expires, the unfinished tasks are cancelled as in
+     * {@link #first}, and the returned task fails with {@link WaitTimeoutException}.
      */
     public Task<T> within(Duration limit) {
         return choosing(Choice.WITHIN, Optional.empty(), List.of(this, after(limit)));
     }
 
     /**
-     * The result of this task. If it is cancelled instead, the task that the operation returns runs as its clean-up, once the effects
-     * that are under way have ended. The clean-up also runs if this task has not begun, and it does not run if this task has ended.
+     * Returns a task that has the result of this task and runs a cleanup if it is cancelled. The cleanup starts after
+     * the effects in progress have finished. It runs even if this task has not started, but not if this task has
+     * completed or failed.
+     *
+     * @param cleanUp an operation that returns the cleanup task
      */
     public Task<T> onCancel(Operation0<Task<?>> cleanUp) {
         return choosing(Choice.ON_CANCEL, Optional.of(cleanUp), List.of(this));
@@ -406,49 +558,71 @@ public final class Task<T> {
     }
 
     /**
-     * A timer that begins when it joins its graph, and outlives every process; its value is the time at which it was due. No slot is
-     * taken meanwhile. Each call makes a timer of its own.
+     * Returns a durable timer whose result is the time at which it was due. The delay starts when the task is added to
+     * its graph. The timer survives restarts and occupies no worker slot. Each call creates a separate timer.
      */
     public static Task<Instant> after(Duration delay) {
         return Task.<Instant>awaiting(new Awaited.Delay(delay)).impure();
     }
 
-    /** As {@link #after}, due at a time by the coordinator's clock, rounded up to a millisecond; at once if that is past. */
+    /**
+     * Returns a durable timer that fires at the given time on the coordinator's clock, rounded up to a millisecond. A
+     * time in the past fires immediately.
+     */
     public static Task<Instant> at(Instant time) {
         return awaiting(new Awaited.Time(time));
     }
 
-    /** The result of this task, so long after it was there: see {@link #after}. */
+    /**
+     * Returns a task that passes on this task's result after a delay. The delay starts when the result is available,
+     * and uses a durable timer like {@link #after}.
+     */
     public Task<T> delayedBy(Duration delay) {
         return Task.<T>awaiting(new Awaited.Delay(delay), this).impure();
     }
 
     /**
-     * The value of a {@linkplain Session#signal signal} to its graph, however long that takes; no slot is taken meanwhile. Each call
-     * makes a task that takes one signal of the name: the oldest that no other has taken, which may have come before the task.
+     * Returns a task that waits indefinitely for a {@linkplain Session#signal signal} to its graph, and whose result is
+     * the signal's value. The wait survives restarts and occupies no worker slot. Each call creates a separate task
+     * that consumes the oldest unconsumed signal of that name, including a signal that arrived earlier.
+     *
+     * <pre>{@code
+     * akkord.submit("order-7", Task.awaiting("approved", Boolean.class).map(ok -> ok ? "ship" : "drop"));
+     * akkord.signal("order-7", "approved", true);
+     * }</pre>
      */
     public static <T> Task<T> awaiting(String signal, Class<T> type) {
         return Task.<T>awaiting(new Awaited.Signal(signal, nameOf(type), Optional.empty()))
                 .impure();
     }
 
-    /** As {@link #awaiting(String, Class)}; empty if none has come so long after the task joined its graph. */
+    /**
+     * Returns a task that waits for a signal with a timeout. The result is empty if no signal arrives in time. The
+     * timeout starts when the task is added to its graph.
+     *
+     * @see #awaiting(String, Class)
+     */
     public static <T> Task<Optional<T>> awaiting(String signal, Class<T> type, Duration limit) {
         return Task.<Optional<T>>awaiting(new Awaited.Signal(signal, nameOf(type), Optional.of(limit)))
                 .impure();
     }
 
     /**
-     * A result of another graph, waited for without a slot. Once taken it stays with the graph that reads it, whatever becomes of the
-     * other. This task fails if that one does, if its graph is unknown, or if the value has another type.
+     * Returns a task that reads a durable result of another graph, and waits for that result without occupying a worker
+     * slot. Once read, the result remains available even if the other graph is deleted. The task fails if the producing
+     * task fails, the graph is unknown, or the value has a different type.
      *
-     * @param key of a {@link #checkpointed()} task, or the name of an output: {@code result} for a single one without a key
+     * @param key the key of a {@link #checkpointed()} task or the name of an output; a single output without a key is
+     *     named {@code result}
      */
     public static <T> Task<T> of(GraphId graph, String key, Class<T> type) {
         return awaiting(new Awaited.Result(graph, key, nameOf(type)));
     }
 
-    /** As {@link #of(GraphId, String, Class)}, for a type that no class stands for, such as {@code List<String>}. */
+    /**
+     * Returns a task like {@link #of(GraphId, String, Class)} that does not check the type of the result. Use this
+     * overload for generic types such as {@code List<String>}.
+     */
     public static <T> Task<T> of(GraphId graph, String key) {
         return awaiting(new Awaited.Result(graph, key, Object.class.getName()));
     }
@@ -468,8 +642,10 @@ public final class Task<T> {
     }
 
     /**
-     * The same task under a key of the user's: unique in its graph, never fused away, and the name by which errors,
-     * {@code akkord result} and {@code explain} know it.
+     * Returns a copy with a key that identifies the task in errors, in {@code akkord result} and in
+     * {@code akkord explain}. The key must be unique in the graph. Fusion never eliminates a task that has a key.
+     *
+     * @throws IllegalArgumentException if the key is empty, exceeds 1,000 characters or contains a NUL character
      */
     public Task<T> withKey(String value) {
         if (value.isEmpty() || value.length() > 1000 || value.indexOf('\0') >= 0) {
@@ -479,7 +655,10 @@ public final class Task<T> {
         return new Task<>(kind, operation, inputs, literal, Optional.of(value), options);
     }
 
-    /** The same task with other hints. A timer, or a wait for a signal, stays one of its own. */
+    /**
+     * Returns a copy in which the given options replace all current options. A delay or a wait for a signal remains
+     * impure, so it is not merged with equal tasks.
+     */
     public Task<T> withOptions(TaskOptions value) {
         return new Task<>(
                 kind,
@@ -491,9 +670,10 @@ public final class Task<T> {
     }
 
     /**
-     * Tries again when the operation throws.
+     * Returns a copy that is retried according to the policy when its operation throws. By default, a task fails at its
+     * first exception. The policy applies only to this task, not to its inputs.
      *
-     * @throws IllegalStateException if the task only waits, or stands for other tasks, as a {@link #flatMap} does
+     * @throws IllegalStateException if this task only waits or delegates to other tasks, as {@link #flatMap} does
      */
     public Task<T> withRetry(RetryPolicy policy) {
         requireOwnWork("withRetry", "give the retry policy to each step that may fail");
@@ -501,9 +681,10 @@ public final class Task<T> {
     }
 
     /**
-     * Interrupts a try of the operation that takes longer than this. {@link #within} limits a whole part of a graph.
+     * Returns a copy whose attempts are interrupted when they run longer than the given positive duration. Use
+     * {@link #within} to limit the total time of a task and its dependencies.
      *
-     * @throws IllegalStateException if the task only waits, or stands for other tasks, as a {@link #flatMap} does
+     * @throws IllegalStateException if this task only waits or delegates to other tasks, as {@link #flatMap} does
      */
     public Task<T> withDeadline(Duration deadline) {
         requireOwnWork("withDeadline", "use within(...) to limit the time for all of it");
@@ -522,74 +703,108 @@ public final class Task<T> {
         }
     }
 
-    /** Runs earlier than ready tasks of lower priority. */
+    /** Returns a copy that runs before ready tasks with a lower priority. The default priority is 0. */
     public Task<T> withPriority(int priority) {
         return withOptions(options.withPriority(priority));
     }
 
     /**
-     * Of all tasks of the cluster that name this {@link Limit}, at most so many run at once. One that waits for its turn takes no slot. It
-     * concerns this task's operation only: not its inputs, nor tasks that it returns.
+     * Returns a copy that needs a permit from a cluster-wide semaphore to run. Waiting for the permit occupies no
+     * worker slot. The {@link Limit} applies only to this task's operation, not to its inputs or to tasks that it
+     * returns.
+     *
+     * @param name the name of the semaphore, which all graphs and clients share
+     * @param atOnce the maximum number of concurrent attempts, from 1 to 10,000
      */
     public Task<T> withLimit(String name, int atOnce) {
         return withOptions(options.withLimit(name, atOnce));
     }
 
-    /** As {@link #withLimit}: at most so many tries begin within any stretch of this length, retries included. */
+    /**
+     * Returns a copy that is subject to a cluster-wide rate limit. Among all tasks that use the name, at most
+     * {@code tries} attempts start within any interval of length {@code period}, including retries.
+     *
+     * @see #withLimit
+     */
     public Task<T> withRate(String name, int tries, Duration period) {
         return withOptions(options.withRate(name, tries, period));
     }
 
-    /** Stores the result durably whatever its size. */
+    /**
+     * Returns a copy whose result is stored durably regardless of its size, so that losing a worker does not cause a
+     * recomputation.
+     */
     public Task<T> checkpointed() {
         return withOptions(options.withCheckpoint());
     }
 
     /**
-     * Declares that running twice could be seen outside. Its result reaches dependents and clients only after its
-     * completion is recorded, and a recorded one is never run again.
+     * Returns a copy that is marked as not deterministic, for example because it reads a clock or a database. An impure
+     * task is never merged with equal tasks. Its result reaches other tasks and clients only after its completion is
+     * recorded, and a recorded task never runs again. Use {@link #effect()} if the operation changes an external
+     * system.
      */
     public Task<T> impure() {
         return withOptions(options.asImpure());
     }
 
     /**
-     * Declares that the operation changes something outside: it writes a file, or calls a service. It starts only when its
-     * inputs are recorded and durable, so that every try sees the same ones; it is never copied, never moved once it has
-     * started, and never run again once its completion is recorded. If a process dies in between, it is tried again: at
-     * least once, with the same {@link EffectToken#current()}, by which the outside can tell that it is the same.
+     * Returns a copy that is marked as changing an external system, for example by writing a file or calling a service.
+     * An effect starts only when its inputs are durable, so every attempt receives the same arguments. It never gets a
+     * speculative copy, is not moved once it has started, and never runs again once its completion is recorded.
+     *
+     * <p>If a process crashes before the completion is recorded, the effect runs again with the same
+     * {@link EffectToken}. Use the token to make the operation idempotent.
+     *
+     * <pre>{@code
+     * static Path save(String letter) throws IOException {
+     *   return Files.writeString(Path.of(EffectToken.current().text() + ".txt"), letter);
+     * }
+     *
+     * akkord.compute("welcome-7", Task.call(Example::save, "Welcome!").effect());
+     * }</pre>
      */
     public Task<T> effect() {
         return withOptions(options.asEffect());
     }
 
+    /** Returns the kind of this task. */
     public Kind kind() {
         return kind;
     }
 
-    /** The user's function; empty for kinds that have none. */
+    /** Returns the function that this task calls, or empty if this kind of task calls no function. */
     public Optional<Operation> operation() {
         return operation;
     }
 
-    /** The inputs in the order of the arguments. */
+    /** Returns the input tasks in argument order. */
     public List<Task<?>> inputs() {
         return inputs;
     }
 
-    /** The value of a {@link Kind#LITERAL}, or the index of a {@link Kind#PART}. */
+    /**
+     * Returns the value of a {@link Kind#LITERAL} task or the index of a {@link Kind#PART} task, or empty for other
+     * kinds.
+     */
     public Optional<Object> literalValue() {
         return kind == Kind.LITERAL || kind == Kind.PART ? literal : Optional.empty();
     }
 
-    /** For runtimes: how the task decides between its inputs; empty if it needs them all. */
+    /**
+     * Returns how this task chooses between its inputs, or empty if it needs all inputs. This method is intended for
+     * runtime implementations.
+     */
     public Optional<Choice> choice() {
         return kind != Kind.LITERAL && literal.orElse(null) instanceof Choice choice
                 ? Optional.of(choice)
                 : Optional.empty();
     }
 
-    /** For Akkord's libraries: the same call, which replaces a task that the last release built for the same program. */
+    /**
+     * Returns a copy that replaces the task which the previous release built for the same program. This method is
+     * intended for Akkord's own libraries.
+     */
     public Task<T> superseding(Supplier<Task<T>> former) {
         if (literal.isPresent() && former().isEmpty()) {
             throw new IllegalStateException("only a call can supersede another task");
@@ -597,26 +812,30 @@ public final class Task<T> {
         return new Task<>(kind, operation, inputs, Optional.of(new FormerTask(former, options)), key, options);
     }
 
-    /** For runtimes: the task that this one supersedes, if there is one. */
+    /** Returns the task that this task supersedes, if any. This method is intended for runtime implementations. */
     public Optional<FormerTask> former() {
         return literal.orElse(null) instanceof FormerTask former ? Optional.of(former) : Optional.empty();
     }
 
-    /** What a task of kind {@link Kind#AWAIT} waits for. */
+    /** Returns the event that a {@link Kind#AWAIT} task waits for, or empty for other kinds. */
     public Optional<Awaited> awaited() {
         return kind == Kind.AWAIT ? literal.map(Awaited.class::cast) : Optional.empty();
     }
 
-    /** The key given by the user, if any. */
+    /** Returns the key that was set with {@link #withKey}, if any. */
     public Optional<String> key() {
         return key;
     }
 
+    /** Returns the options of this task. */
     public TaskOptions options() {
         return options;
     }
 
-    /** Tasks made one after the other by a thread have consecutive hashes; equal are only the same instances. */
+    /**
+     * Returns a hash code that is consecutive for tasks that one thread creates in sequence. Task objects are compared
+     * by identity.
+     */
     @Override
     public int hashCode() {
         return hash;

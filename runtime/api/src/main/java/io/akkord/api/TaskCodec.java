@@ -3,18 +3,19 @@ package io.akkord.api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The runtime's encoding of values, with the classes and the allow-list of the running graph: for collections that spill and exchange
- * their users' records. Safe for use by several threads.
+ * Serializes values with the classes and the allow-list of the running graph. Collections use this codec to spill and
+ * shuffle user records. Codecs are thread-safe.
  */
 public abstract class TaskCodec {
     private static final ThreadLocal<@Nullable TaskCodec> BOUND = new ThreadLocal<>();
 
+    /** Creates a codec for a runtime implementation. */
     protected TaskCodec() {}
 
     /**
-     * That of the operation which this thread runs.
+     * Returns the codec of the operation that the calling thread is running.
      *
-     * @throws IllegalStateException if it runs no operation of one of Akkord's collections
+     * @throws IllegalStateException if the thread is not running an operation of one of Akkord's collections
      */
     public static TaskCodec current() {
         TaskCodec codec = BOUND.get();
@@ -25,7 +26,7 @@ public abstract class TaskCodec {
         return codec;
     }
 
-    /** For runtimes: makes a codec the current one, and returns the one before. */
+    /** Binds a codec to the calling thread and returns the previous codec, which may be null. */
     protected static @Nullable TaskCodec bind(@Nullable TaskCodec codec) {
         TaskCodec before = BOUND.get();
         BOUND.set(codec);
@@ -33,22 +34,22 @@ public abstract class TaskCodec {
     }
 
     /**
-     * The bytes of a value, which are the same in every process.
+     * Serializes a value into bytes that are identical in every process.
      *
-     * @throws OperationRefusedException if it cannot travel
+     * @throws OperationRefusedException if the value cannot be serialized
      */
     public abstract byte[] encode(@Nullable Object value);
 
-    /** The value of such bytes; it belongs to the caller. */
+    /** Deserializes bytes that {@link #encode} produced. The caller owns the returned value. */
     public abstract @Nullable Object decode(byte[] bytes);
 
     /**
-     * The value itself if nobody can change it, else a deep copy.
+     * Returns a deep copy of a mutable value, or the value itself if it is immutable.
      *
-     * @throws OperationRefusedException if it cannot travel
+     * @throws OperationRefusedException if the value cannot be serialized
      */
     public abstract @Nullable Object copy(@Nullable Object value);
 
-    /** The function of a {@link Portable}. */
+    /** Resolves the serialized name of a {@link Portable} function. */
     protected abstract Operation function(byte[] name);
 }

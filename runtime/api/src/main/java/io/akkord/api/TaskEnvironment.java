@@ -8,13 +8,16 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What a worker gives the operations that it runs: disk, memory, and the files that they may reach. Safe for use by several threads. */
+/**
+ * Provides a running operation with the resources of its worker: scratch space, a memory budget, shared objects and the
+ * permitted file locations. This class is thread-safe.
+ */
 public final class TaskEnvironment {
     private static final ThreadLocal<@Nullable Bound> BOUND = new ThreadLocal<>();
 
     private record Bound(TaskEnvironment environment, Holds holds) {}
 
-    /** Ends the binding of an environment to a thread. */
+    /** Restores the thread's previous environment when it is closed. */
     public interface Binding extends AutoCloseable {
         @Override
         void close();
@@ -27,88 +30,120 @@ public final class TaskEnvironment {
     private final Provisions given;
     private final IntSupplier idleSlots;
 
-    /** For runtimes. */
+    /**
+     * Creates an environment that reports all slots but one as idle. This constructor is intended for runtime
+     * implementations.
+     */
     public TaskEnvironment(Provisions given) {
         this(given, () -> given.limits().slots() - 1);
     }
 
-    /** For runtimes that know how many of their slots are idle. */
+    /**
+     * Creates an environment that obtains the number of idle slots from a supplier. This constructor is intended for
+     * runtime implementations.
+     */
     public TaskEnvironment(Provisions given, IntSupplier idleSlots) {
         this.given = given;
         this.idleSlots = idleSlots;
     }
 
     /**
-     * That of the worker whose task this thread runs. Any other thread, also in an inline session, gets that of the process: a folder
-     * in {@code java.io.tmpdir}, half as much memory as the heap has, and all files.
+     * Returns the environment of the worker whose task the calling thread is running. Other threads and inline sessions
+     * get a process-wide default. That default has a directory in {@code java.io.tmpdir}, half the heap size as working
+     * memory, and access to all files.
      */
     public static TaskEnvironment current() {
         Bound bound = BOUND.get();
         return bound == null ? OfProcess.ENVIRONMENT : bound.environment();
     }
 
-    /** Makes it the current one of this thread, such as one that a task has started, until the binding is closed. */
+    /**
+     * Makes this environment current in the calling thread until the binding is closed. Use this method in threads that
+     * a task starts.
+     */
     public Binding bind() {
         return bind(new Holds());
     }
 
-    /** For runtimes: as {@link #bind()}; the blobs that the thread makes or is given meanwhile are among these holds. */
+    /**
+     * Binds this environment like {@link #bind()}, and tracks the blobs that the thread creates or receives in
+     * {@code holds}. This method is intended for runtime implementations.
+     */
     public Binding bind(Holds holds) {
         Bound before = BOUND.get();
         BOUND.set(new Bound(this, holds));
         return () -> BOUND.set(before);
     }
 
-    /** For runtimes: those of this thread. */
+    /** Returns the blob references of the calling thread. This method is intended for runtime implementations. */
     public static Holds holds() {
         Bound bound = BOUND.get();
         return bound == null ? new Holds() : bound.holds();
     }
 
-    /** A private folder for temporary files. Who makes one deletes it; what is left goes with the worker, or with the next after a crash. */
+    /**
+     * Returns a private directory for temporary files. Delete the files that you create there. Leftover files are
+     * removed when the worker stops or, after a crash, when the next worker starts.
+     */
     public Path scratch() {
         return given.scratch();
     }
 
     /**
-     * For collections: the path or URL of a durable folder in the checkpoint store, which all workers share. Whoever writes a file
-     * there has to delete it. In an inline session the folder ends with the process.
+     * Returns the path or URL of a durable directory in the checkpoint store, which all workers share. A collection
+     * that writes a file there is responsible for deleting it. In an inline session, the directory lasts only as long
+     * as the process.
      */
     public String stateFolder() {
         return given.stateFolder();
     }
 
-    /** Bytes that all running operations together may fill before they spill: {@code akkord.worker.working-memory}. */
+    /**
+     * Returns the number of bytes that all running operations together may use before spilling to disk, as set by
+     * {@code akkord.worker.working-memory}.
+     */
     public long workingMemory() {
         return given.limits().workingMemory();
     }
 
-    /** How many operations run at a time. */
+    /** Returns the number of operations that the worker can run concurrently. */
     public int slots() {
         return given.limits().slots();
     }
 
-    /** How many slots have no task at this moment. An operation may use as many further threads, but the slots are not reserved. */
+    /**
+     * Returns the number of slots that are currently idle. An operation may use that many extra threads, but the slots
+     * are not reserved for it.
+     */
     public int idleSlots() {
         return idleSlots.getAsInt();
     }
 
-    /** Absolute folders and URLs below which tables and bags may read and write, {@code *} for all: {@code akkord.files.allow}. */
+    /**
+     * Returns the absolute directories and URLs under which tables and bags may read and write, as set by
+     * {@code akkord.files.allow}. The entry {@code *} allows all locations.
+     */
     public List<String> allowedFiles() {
         return given.limits().allowedFiles();
     }
 
-    /** The worker's one object of a class, such as a pool of connections: made when first asked for, closed when the worker ends. */
+    /**
+     * Returns the worker's single instance of a class, such as a connection pool. The supplier creates the instance on
+     * first use, and the worker closes the instance at shutdown.
+     */
     public <T extends AutoCloseable> T shared(Class<T> type, Supplier<T> maker) {
         return given.shared(type, maker);
     }
 
-    /** Says that an operation has moved so many bytes to disk for lack of working memory; the worker's log tells the user. */
+    /**
+     * Reports that an operation has spilled the given number of bytes to disk for lack of working memory. The worker
+     * mentions spills in its log.
+     */
     public void spilled(long bytes) {
         given.spilled(bytes);
     }
 
-    /** All that was {@linkplain #spilled spilled} since the worker started. */
+    /** Returns the total number of bytes that have been {@linkplain #spilled spilled} since the worker started. */
     public long spilledBytes() {
         return given.spilledBytes();
     }

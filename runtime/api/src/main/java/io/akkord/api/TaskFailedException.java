@@ -3,8 +3,9 @@ package io.akkord.api;
 import java.util.List;
 
 /**
- * A task failed. The cause is the exception of the user's code as it was on the worker: its type where this JVM has it and its fields can travel
- * (else a {@link RemoteException} that names it), its message, its fields, its stack trace and its own causes.
+ * Indicates that a task has failed. The cause is the exception that the task threw, with its original type, message,
+ * fields, stack trace and causes. If that exception cannot be reconstructed in this JVM, the cause is a
+ * {@link RemoteException}.
  */
 public final class TaskFailedException extends AkkordException {
     private static final long serialVersionUID = 1L;
@@ -14,6 +15,7 @@ public final class TaskFailedException extends AkkordException {
     private final int attempt;
     private final List<String> inputs;
 
+    /** Creates an exception for a task that failed on the given node with the given cause. */
     public TaskFailedException(String key, String node, int attempt, List<String> inputs, Throwable cause) {
         super(
                 "task " + key + " failed on " + node + ", attempt " + attempt + ", inputs " + inputs + ": "
@@ -35,20 +37,22 @@ public final class TaskFailedException extends AkkordException {
         }
     }
 
+    /** Returns the key of the task that threw the exception. */
     public String key() {
         return key;
     }
 
-    /** Address of the node on which the last attempt ran. */
+    /** Returns the address of the node on which the last attempt ran. */
     public String node() {
         return node;
     }
 
+    /** Returns the number of the attempt that failed, starting at 1. */
     public int attempt() {
         return attempt;
     }
 
-    /** Keys of the task's inputs, the first twenty. */
+    /** Returns the keys of up to the first 20 inputs of the failed task. */
     public List<String> inputs() {
         return inputs;
     }

@@ -5,30 +5,36 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A task of an {@link OpenGraph}: it runs, and can be an input of later tasks.
+ * Represents a task that was submitted to an {@link OpenGraph}. Use the future to wait for the result, to cancel or
+ * retry the task, or to pass the result to later tasks.
  *
- * @param <T> type of the value
+ * @param <T> the type of the result
  */
 public interface TaskFuture<T> {
 
-    /** The key of the task in its graph. */
+    /** Returns the key of the task in its graph. */
     String key();
 
-    /** This future as an input of tasks that are submitted to the same graph later. */
+    /** Returns a task through which later submissions to the same graph can read this future's result. */
     Task<T> task();
 
-    /** The value, once its completion is recorded. */
+    /** Returns a stage that completes with the result once the task's completion is recorded. */
     CompletionStage<T> result();
 
-    /** Waits for the value. What went wrong is thrown as by {@link Session#compute(Task)}. */
+    /**
+     * Blocks until the task finishes and returns its result.
+     *
+     * @throws TaskFailedException if the task or one of its dependencies has failed
+     * @throws TaskCancelledException if the task or one of its dependencies was cancelled
+     */
     default T await() {
         return Results.await(result());
     }
 
     /**
-     * As {@link #await()}, for a limited time.
+     * Waits for the result like {@link #await()}, with a timeout.
      *
-     * @throws WaitTimeoutException if the task is not done by then; it goes on
+     * @throws WaitTimeoutException if the timeout expires, in which case the task keeps running
      */
     default T await(Duration limit) {
         if (TaskFutures.awaitAny(List.of(this), limit).done().isEmpty()) {
@@ -38,26 +44,26 @@ public interface TaskFuture<T> {
     }
 
     /**
-     * Completes with this future when the task is done, well or not. A large value does not travel for it. Each call gives a stage
-     * of its own: cancelling that ends only the waiting.
+     * Returns a stage that completes with this future when the task succeeds, fails or is cancelled. A large result is
+     * not transferred to the client. Each call returns a new stage, and cancelling the stage does not cancel the task.
      */
     default CompletionStage<TaskFuture<T>> whenDone() {
         return result().handle((value, error) -> this);
     }
 
-    /** Where the task stands now. */
+    /** Requests the current status of the task. */
     default CompletionStage<TaskStatus> status() {
         throw new UnsupportedOperationException(
                 getClass().getName() + " does not implement status(); take one that a session gave");
     }
 
     /**
-     * Ends this task, what depends on it, and what only these needed; what runs of them is interrupted. Who waits for them gets a
-     * {@link TaskCancelledException}. Other futures go on, but for those of an equal task, which is the same one. Returns when the
-     * journal holds it.
+     * Cancels this task, its dependents, and the dependencies that no other future needs. Running tasks are
+     * interrupted, and callers that wait for them receive a {@link TaskCancelledException}. Futures of equal tasks
+     * share one task and are cancelled together. The call blocks until the cancellation is recorded.
      *
-     * @return whether it is cancelled now; false if it had completed or failed before, if its graph had ended, or if it is an
-     *     {@link Task#effect()} that a worker was given: such a one always runs to its end
+     * @return true if the task is now cancelled; false if the task or its graph had already finished, or if the task is
+     *     an {@link Task#effect()} that a worker has already received
      */
     default boolean cancel() {
         throw new UnsupportedOperationException(
@@ -65,11 +71,12 @@ public interface TaskFuture<T> {
     }
 
     /**
-     * Runs again what has failed or was cancelled of this task and of all that it needs, with the same keys and effect tokens.
-     * Futures that lacked nothing else go on too. What has completed stays, and what runs goes on. Returns when the journal holds it.
+     * Runs this task and its dependencies again if they failed or were cancelled, with the same keys and effect tokens.
+     * Dependent futures continue if they have no other failed input. Completed and running tasks are not affected. The
+     * call blocks until the request is recorded.
      *
-     * @return this future, to be asked anew
-     * @throws GraphRejectedException if the graph is sealed or has ended
+     * @return this future, from which you can request the new result
+     * @throws GraphRejectedException if the graph is sealed or has finished
      */
     default TaskFuture<T> retry() {
         throw new UnsupportedOperationException(

@@ -8,14 +8,21 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Waits for several futures, of any types and graphs. One that has failed is done too, and throws only when it is asked for its
- * value. Nothing is cancelled when the time is over. An interrupt ends the waiting with an {@link AkkordException}.
+ * Waits for several futures, which may have different types and belong to different graphs. A failed future counts as
+ * done and throws only when you request its result. A timeout does not cancel any task. An interrupt ends the wait with
+ * an {@link AkkordException}.
  */
 public final class TaskFutures {
     private static final Duration FOR_EVER = Duration.ofNanos(Long.MAX_VALUE);
 
-    /** The futures in the order in which they were given, by what was known of them when the waiting ended. */
+    /**
+     * Groups futures by their state at the end of a wait, preserving their original order.
+     *
+     * @param done the futures that had succeeded, failed or been cancelled
+     * @param notDone the futures that had not finished
+     */
     public record Waited<F>(List<F> done, List<F> notDone) {
+        /** Creates the groups from copies of the lists. */
         public Waited {
             done = List.copyOf(done);
             notDone = List.copyOf(notDone);
@@ -24,12 +31,15 @@ public final class TaskFutures {
 
     private TaskFutures() {}
 
-    /** Until at least one is done; at once if there is none. To go through many, take {@link AsCompleted}. */
+    /**
+     * Blocks until at least one future is done, or returns immediately if the collection is empty. Use
+     * {@link AsCompleted} to process many futures in completion order.
+     */
     public static <F extends TaskFuture<?>> Waited<F> awaitAny(Collection<F> futures) {
         return awaitAny(futures, FOR_EVER);
     }
 
-    /** Until at least one is done, or the time is over. */
+    /** Blocks until at least one future is done or the timeout expires. */
     public static <F extends TaskFuture<?>> Waited<F> awaitAny(Collection<F> futures, Duration limit) {
         List<F> all = List.copyOf(futures);
         List<CompletableFuture<?>> ends = ends(all);
@@ -39,12 +49,12 @@ public final class TaskFutures {
         return split(all, ends);
     }
 
-    /** Until all are done. */
+    /** Blocks until all futures are done. */
     public static <F extends TaskFuture<?>> Waited<F> awaitAll(Collection<F> futures) {
         return awaitAll(futures, FOR_EVER);
     }
 
-    /** Until all are done, or the time is over. */
+    /** Blocks until all futures are done or the timeout expires. */
     public static <F extends TaskFuture<?>> Waited<F> awaitAll(Collection<F> futures, Duration limit) {
         long began = System.nanoTime();
         List<F> all = List.copyOf(futures);

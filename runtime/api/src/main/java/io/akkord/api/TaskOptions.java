@@ -12,21 +12,29 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Hints of one task. Tasks with equal options share one row in the compiled graph, so round what is measured.
+ * Configures how one task is scheduled, retried and stored. Options are immutable. Tasks with equal options share one
+ * entry in the compiled graph, so round estimates instead of giving every task a slightly different value.
  *
- * @param retry what happens when the operation throws
- * @param deadline time one try may take before it is interrupted; empty for no limit
- * @param priority higher runs first among the ready tasks of a worker
- * @param resources named counters that the task occupies while it runs, each at least 1
- * @param checkpoint whether the result is stored durably whatever its size
- * @param node the only node address that may run the task
- * @param role a role, or a label, that the worker must have
- * @param impure whether running twice could be seen outside: never run ahead of the journal, never recomputed
- * @param expectedRun how long the body is expected to run, at most 292 years; empty to learn it from the operation's
- *     earlier runs. A wrong value costs time, never correctness
- * @param expectedBytes how many bytes the result is expected to have; empty to learn it likewise
- * @param effect whether it changes something outside, by an {@link EffectToken}; an effect is impure too
- * @param limits bounds across the cluster, all of which each try must be within; at most 8, and of those with one name and period the last counts
+ * <pre>{@code
+ * TaskOptions options = TaskOptions.DEFAULT.withResource("gpu", 1).withPriority(5);
+ * Task<Integer> task = Task.call(String::length, "tea").withOptions(options);
+ * }</pre>
+ *
+ * @param retry the policy that applies when the operation throws
+ * @param deadline the time after which an attempt is interrupted, or empty for no limit
+ * @param priority the rank among the ready tasks of a worker; higher values run first
+ * @param resources the positive amounts of named worker resources that the task occupies while it runs
+ * @param checkpoint whether the result is stored durably regardless of its size
+ * @param node the address of the only node that may run the task, if any
+ * @param role a role or label that the worker must have, if any
+ * @param impure whether the task must never run ahead of the journal or be recomputed
+ * @param expectedRun the estimated run time, at most 292 years, or empty to learn it from earlier runs; a wrong
+ *     estimate affects only performance
+ * @param expectedBytes the estimated size of the result, or empty to learn it from earlier runs
+ * @param effect whether the task changes an external system and gets an {@link EffectToken}; an effect must also be
+ *     impure
+ * @param limits up to 8 cluster-wide limits that each attempt must satisfy; among limits with the same name and period,
+ *     the last one applies
  */
 public record TaskOptions(
         RetryPolicy retry,
@@ -44,6 +52,7 @@ public record TaskOptions(
 
     private static final int MOST_LIMITS = 8;
 
+    /** The options of a pure task with priority 0 and no retries, deadline, limits or placement constraints. */
     public static final TaskOptions DEFAULT = new TaskOptions(
             RetryPolicy.NONE,
             Optional.empty(),
@@ -57,6 +66,11 @@ public record TaskOptions(
             OptionalLong.empty(),
             false);
 
+    /**
+     * Creates options from all components.
+     *
+     * @throws IllegalArgumentException if a value is out of range or an effect is not marked impure
+     */
     public TaskOptions {
         if (effect && !impure) {
             throw new IllegalArgumentException("an effect is not pure; mark the task by asEffect()");
@@ -88,7 +102,7 @@ public record TaskOptions(
         limits = limits.isEmpty() ? List.of() : distinct(limits);
     }
 
-    /** Without limits. */
+    /** Creates options without cluster-wide limits. */
     public TaskOptions(
             RetryPolicy retry,
             Optional<Duration> deadline,
@@ -126,30 +140,34 @@ public record TaskOptions(
         return List.copyOf(last.values());
     }
 
+    /** Returns a copy with the given retry policy. */
     public TaskOptions withRetry(RetryPolicy value) {
         return with(draft -> draft.retry = value);
     }
 
+    /** Returns a copy that interrupts each attempt after the given positive duration. */
     public TaskOptions withDeadline(Duration value) {
         return with(draft -> draft.deadline = Optional.of(value));
     }
 
+    /** Returns a copy with the given priority. Tasks with higher values run first. */
     public TaskOptions withPriority(int value) {
         return with(draft -> draft.priority = value);
     }
 
+    /** Returns a copy that occupies the given positive amount of a named worker resource while the task runs. */
     public TaskOptions withResource(String name, int amount) {
         Map<String, Integer> all = new TreeMap<>(resources);
         all.put(name, amount);
         return with(draft -> draft.resources = all);
     }
 
-    /** See {@link Task#withLimit}. */
+    /** Returns a copy with a cluster-wide concurrency limit, as described for {@link Task#withLimit}. */
     public TaskOptions withLimit(String name, int atOnce) {
         return within(new Limit(name, atOnce, Duration.ZERO));
     }
 
-    /** See {@link Task#withRate}. */
+    /** Returns a copy with a cluster-wide rate limit, as described for {@link Task#withRate}. */
     public TaskOptions withRate(String name, int tries, Duration period) {
         return within(Limit.rate(name, tries, period));
     }
@@ -159,22 +177,27 @@ public record TaskOptions(
                 draft.limits = Stream.concat(limits.stream(), Stream.of(limit)).toList());
     }
 
+    /** Returns a copy that stores the result durably regardless of its size. */
     public TaskOptions withCheckpoint() {
         return with(draft -> draft.checkpoint = true);
     }
 
+    /** Returns a copy that runs the task only on the node with the given address. */
     public TaskOptions withNode(String address) {
         return with(draft -> draft.node = Optional.of(address));
     }
 
+    /** Returns a copy that runs the task only on workers with the given role or label. */
     public TaskOptions withRole(String name) {
         return with(draft -> draft.role = Optional.of(name));
     }
 
+    /** Returns a copy that marks the task as {@linkplain Task#impure() impure}. */
     public TaskOptions asImpure() {
         return with(draft -> draft.impure = true);
     }
 
+    /** Returns a copy that marks the task as an {@linkplain Task#effect() effect}, which is also impure. */
     public TaskOptions asEffect() {
         return with(draft -> {
             draft.impure = true;
@@ -182,10 +205,12 @@ public record TaskOptions(
         });
     }
 
+    /** Returns a copy that provides the scheduler with an estimate of the task's run time. */
     public TaskOptions withExpectedRun(Duration value) {
         return with(draft -> draft.expectedRun = Optional.of(value));
     }
 
+    /** Returns a copy that provides the scheduler with an estimate of the result size in bytes. */
     public TaskOptions withExpectedBytes(long value) {
         return with(draft -> draft.expectedBytes = OptionalLong.of(value));
     }

@@ -3,27 +3,31 @@ package io.akkord.api;
 import java.util.Optional;
 
 /**
- * What is known of one task at one moment. A fused chain is one task.
+ * Describes one task at one point in time. A fused chain of tasks is reported as one task.
  *
- * @param key the user's key, or the operation with the task's number
- * @param node address of the worker that has it now, to run it; empty if none has
+ * @param key the user-defined key, or the name of the operation followed by the task's number
+ * @param state the lifecycle state of the task
+ * @param node the address of the worker to which the task is currently dispatched, if any
  */
 public record TaskStatus(String key, State state, Optional<String> node) {
-    /** Where a task stands. */
+    /** Lists the lifecycle states of a task. */
     public enum State {
-        /** For inputs, or for a worker. */
+        /** The task is waiting for its inputs or for a worker. */
         WAITING,
-        /** It is with a worker, and waits there or has only just begun. */
+        /** The task is queued on a worker or has only just started. */
         DISPATCHED,
-        /** Its worker has told that the operation runs; of short ones it does not. */
+        /** The worker has reported that the task is running. Short tasks skip this state. */
         RUNNING,
-        /** Its completion is recorded. */
+        /** The task's completion is recorded in the journal. */
         COMPLETED,
-        /** It has failed itself. */
+        /** The task itself, rather than one of its dependencies, has failed. */
         FAILED,
-        /** Its future was cancelled. */
+        /** The task's future was cancelled. */
         CANCELLED,
-        /** It does not run: what it needs has failed or was cancelled, nothing needs it any more, or the graph has ended. */
+        /**
+         * The task will not run because a dependency failed or was cancelled, its result is no longer needed, or the
+         * graph has finished.
+         */
         SKIPPED
     }
 }

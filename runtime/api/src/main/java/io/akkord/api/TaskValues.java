@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The values of tasks that were {@linkplain Session#computeAll computed together}. Safe for use by several threads. */
+/** Holds the typed results of the tasks that {@link Session#computeAll} computed. This class is thread-safe. */
 public final class TaskValues {
     private final Map<Task<?>, Integer> places = new HashMap<>();
     private final List<?> values;
@@ -17,9 +17,9 @@ public final class TaskValues {
     }
 
     /**
-     * The value of one of them.
+     * Returns the result of one of the computed tasks.
      *
-     * @throws IllegalArgumentException if this very object was not among them
+     * @throws IllegalArgumentException if this task instance was not passed to {@code computeAll}
      */
     @SuppressWarnings("unchecked") // the task says what it returns
     public <T> T get(Task<T> task) {
