@@ -95,7 +95,7 @@ public final class LocalOptions {
         if (!(value instanceof List<?> list ? list.stream().allMatch(LocalOptions::isPlain) : isPlain(value))) {
             throw new SettingsException(key + " cannot be the object "
                     + (Redaction.namesSecret(key) ? Redaction.MASK : Redaction.value(String.valueOf(value)))
-                    + "; give it as a text");
+                    + "; pass it as a string");
         }
         return new LocalOptions(
                 settings.withValue(key, ConfigValueFactory.fromAnyRef(value, "LocalOptions")), instances);

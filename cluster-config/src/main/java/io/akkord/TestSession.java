@@ -74,7 +74,7 @@ public final class TestSession extends InlineSession {
      */
     public void advance(Duration time) {
         if (time.isNegative()) {
-            throw new IllegalArgumentException("the time to advance is " + time + "; give zero or more");
+            throw new IllegalArgumentException("the time to advance is " + time + "; it must not be negative");
         }
         clock.expeditePolls();
         clock.sleep(time);

@@ -120,7 +120,7 @@ class TimersAndSignalsTest extends InEverySession {
 
         session.compute(start + "-long".repeat(10), Task.literal(3));
 
-        assertThatThrownBy(() -> Results.await(session.graphs(filter))).hasMessageContaining("give a shorter prefix");
+        assertThatThrownBy(() -> Results.await(session.graphs(filter))).hasMessageContaining("use a shorter prefix");
     }
 
     @ParameterizedTest

@@ -150,7 +150,7 @@ class WaitingTasksTest extends OnOneSlot {
         everywhere(session -> {
             assertThatThrownBy(() -> session.compute(taken)).hasMessageContaining("key \"one\" already");
             assertThatThrownBy(() -> session.compute(elsewhere)).hasMessageContaining("as a list");
-            assertThatThrownBy(Session::current).hasMessageContaining("runs no task");
+            assertThatThrownBy(Session::current).hasMessageContaining("is not running a task");
         });
     }
 

@@ -25,12 +25,12 @@ public final class PropertyMetadata {
     /** @param args the file to write */
     public static void main(String[] args) throws IOException {
         PropertyMetadata metadata = new PropertyMetadata();
-        metadata.property(Mode.KEY, TEXT, "Where graphs run. By default cluster if akkord.cluster is set, else local.");
+        metadata.property(Mode.KEY, TEXT, "Selects where graphs run. The default is cluster if akkord.cluster is set, and local otherwise.");
         metadata.hint(Mode.KEY, Stream.of(Mode.values()).map(Mode::word).toList());
         metadata.property(
                         AkkordAutoConfiguration.HEALTH_ENABLED,
                         "java.lang.Boolean",
-                        "Whether Akkord's health is checked.")
+                        "Enables the Akkord health indicator.")
                 .put("defaultValue", true);
         Iterator<SettingsPage.Row> rows = SettingsPage.rows().iterator();
         SettingTable.ALL.forEach(setting -> metadata.add(setting, rows.next()));

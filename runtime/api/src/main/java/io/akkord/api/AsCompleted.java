@@ -66,7 +66,7 @@ public final class AsCompleted<T> implements Iterable<TaskFuture<T>> {
 
     private TaskFuture<T> take() {
         if (left.getAndUpdate(n -> Math.max(0, n - 1)) == 0) {
-            throw new NoSuchElementException("all futures have been given");
+            throw new NoSuchElementException("all futures have already been returned");
         }
         try {
             return done.take();

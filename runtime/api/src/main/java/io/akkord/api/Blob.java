@@ -92,7 +92,7 @@ public final class Blob {
      */
     public static Blob read(InputStream in, long size) throws IOException {
         if (size < 0) {
-            throw new IllegalArgumentException("the size of a blob is " + size + "; give at least 0");
+            throw new IllegalArgumentException("the size of a blob is " + size + "; it must not be negative");
         }
         if (size <= SMALL_BYTES) {
             byte[] bytes = new byte[(int) size];
@@ -119,7 +119,7 @@ public final class Blob {
      */
     public static List<Blob> writeAll(int count, IndexedWriting writing) throws IOException {
         if (count < 0) {
-            throw new IllegalArgumentException("the number of blobs is " + count + "; give at least 0");
+            throw new IllegalArgumentException("the number of blobs is " + count + "; it must not be negative");
         }
         List<Blob> blobs = new ArrayList<>(count);
         try (ScratchPack pack = new ScratchPack()) {

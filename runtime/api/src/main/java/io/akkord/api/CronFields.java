@@ -82,10 +82,10 @@ final class CronFields {
             fields.add(0, "0");
         }
         if (text.strip().startsWith("@") && fields.size() == 1) {
-            throw refusal("give five fields, or one of " + String.join(", ", new TreeSet<>(SHORT.keySet())));
+            throw refusal("use five fields, or one of " + String.join(", ", new TreeSet<>(SHORT.keySet())));
         }
         if (fields.size() != 6) {
-            throw refusal("give five fields, minute hour day month weekday, or six with the second first");
+            throw refusal("use five fields (minute hour day month weekday), or six with a leading field for seconds");
         }
         for (Field field : Field.values()) {
             for (String item : fields.get(field.ordinal()).split(",", -1)) {
@@ -179,7 +179,7 @@ final class CronFields {
                     case WEEKDAY -> ", MON#1, FRIL";
                     default -> "";
                 };
-        return refusal("its " + field.name().toLowerCase(Locale.ROOT) + " has \"" + item + "\"; give " + field.least
+        return refusal("its " + field.name().toLowerCase(Locale.ROOT) + " has \"" + item + "\"; specify " + field.least
                 + " to " + field.most + " as *, 5, 1-5, */2" + relative + " or a list of these");
     }
 
@@ -207,7 +207,7 @@ final class CronFields {
                 return at;
             }
         }
-        throw refusal("there is no such day; give one that the month has");
+        throw refusal("there is no such day; use a day that exists in the month");
     }
 
     private boolean fits(LocalDate date) {

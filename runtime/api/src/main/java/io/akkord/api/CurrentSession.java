@@ -35,7 +35,7 @@ public final class CurrentSession implements AutoCloseable {
         Supplier<Session> session = BOUND.get();
         if (session == null) {
             throw new IllegalStateException(
-                    "this thread runs no task; ask in the thread that runs the operation, or begin with"
+                    "this thread is not running a task; call Session.current() in the thread that runs the operation, or open a session with"
                             + " Akkord.local() or Akkord.connect()");
         }
         return session.get();

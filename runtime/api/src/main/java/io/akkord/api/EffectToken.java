@@ -42,7 +42,7 @@ public record EffectToken(String graph, int task) {
         EffectToken token = CURRENT.get();
         if (token == null) {
             throw new IllegalStateException(
-                    "this thread runs no effect; mark the task by effect(), and ask in the thread that runs it");
+                    "this thread is not running an effect; mark the task with effect(), and read the token in the thread that runs the task");
         }
         return token;
     }

@@ -30,7 +30,7 @@ public record Graph(Map<String, Task<?>> outputs) {
      */
     public Graph {
         if (outputs.isEmpty()) {
-            throw new GraphRejectedException("the graph is empty: no output is asked for");
+            throw new GraphRejectedException("the graph is empty: it has no outputs");
         }
         outputs = Collections.unmodifiableMap(
                 outputs.getClass().equals(UNORDERED) ? new TreeMap<>(outputs) : new LinkedHashMap<>(outputs));
@@ -61,7 +61,7 @@ public record Graph(Map<String, Task<?>> outputs) {
             Task<?> before = named.putIfAbsent(name, output);
             if (before != null && before != output) {
                 throw new GraphRejectedException("two outputs have the name \"" + name
-                        + "\", which is a key or else the place in the list; give each a key of its own");
+                        + "\"; an output is named after its key or its list index, so give each output a unique key");
             }
         }
         return new Graph(named);

@@ -68,7 +68,7 @@ public final class GraphFilter {
                 && !prefix.equals(kept)
                 && !prefix.startsWith(kept + "#")) {
             throw new IllegalArgumentException("the id " + graph.id() + " keeps only the first " + GraphId.KEPT_BYTES
-                    + " bytes of its name, so it cannot be compared with a longer prefix; give a shorter prefix");
+                    + " bytes of its name, so it cannot be compared with a longer prefix; use a shorter prefix");
         }
         return graph.id().value().startsWith(prefix) && states.contains(graph.state());
     }

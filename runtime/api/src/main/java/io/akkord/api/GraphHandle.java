@@ -33,7 +33,7 @@ public interface GraphHandle<T> {
      */
     default CompletionStage<List<TaskStatus>> tasks() {
         throw new UnsupportedOperationException(
-                getClass().getName() + " does not implement tasks(); take one that a session gave");
+                getClass().getName() + " does not implement tasks(); use a handle that a session returned");
     }
 
     /**
@@ -92,7 +92,7 @@ public interface GraphHandle<T> {
      */
     default CompletionStage<GraphStatus> replaceCode(String by) {
         return CompletableFuture.failedStage(
-                new GraphRejectedException("this session sends no code, so it has none to give to graph " + id()));
+                new GraphRejectedException("this session sends no code, so it cannot replace the code of graph " + id()));
     }
 
     /** Specifies how to continue a replay that has omitted a recorded call with side effects. */

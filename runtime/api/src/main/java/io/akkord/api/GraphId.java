@@ -46,7 +46,7 @@ public record GraphId(String value) implements Comparable<GraphId> {
         for (int i = 0; i < name.length(); i++) {
             if (isBlank(name.charAt(i))) {
                 throw new IllegalArgumentException("the graph's id has a space or a control character at index " + i
-                        + "; GraphId.of gives the id for such a name");
+                        + "; GraphId.of returns the id for such a name");
             }
         }
     }

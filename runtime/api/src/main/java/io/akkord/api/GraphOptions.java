@@ -60,11 +60,11 @@ public record GraphOptions(
      */
     public GraphOptions {
         if (weight < 1 || weight > MOST_WEIGHT) {
-            throw new IllegalArgumentException("the weight is " + weight + "; give 1 to " + MOST_WEIGHT);
+            throw new IllegalArgumentException("the weight is " + weight + "; it must be from 1 to " + MOST_WEIGHT);
         }
         if (speculation != 0 && !(speculation >= 1 && speculation <= MOST_SPECULATION)) {
-            throw new IllegalArgumentException("tasks are copied after " + speculation
-                    + " times their expected run time; give 1 to " + MOST_SPECULATION + ", or 0 for no copies");
+            throw new IllegalArgumentException("the speculation factor is " + speculation
+                    + "; it must be from 1 to " + MOST_SPECULATION + ", or 0 to disable speculation");
         }
     }
 

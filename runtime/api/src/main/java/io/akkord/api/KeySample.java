@@ -28,7 +28,7 @@ public record KeySample<K>(int size, long seed, List<Long> draws, List<K> keys) 
      */
     public KeySample {
         if (size < 1) {
-            throw new IllegalArgumentException("the size of the sample is " + size + "; give at least 1");
+            throw new IllegalArgumentException("the size of the sample is " + size + "; it must be at least 1");
         }
         if (draws.size() != keys.size()) {
             throw new IllegalArgumentException("there are " + draws.size() + " draws for " + keys.size() + " keys");
@@ -63,7 +63,7 @@ public record KeySample<K>(int size, long seed, List<Long> draws, List<K> keys) 
     public KeySample<K> mergedWith(KeySample<K> other) {
         if (size != other.size || seed != other.seed) {
             throw new IllegalArgumentException("samples of size " + size + " and seed " + seed + " and of size "
-                    + other.size + " and seed " + other.seed + " do not merge; give both the same");
+                    + other.size + " and seed " + other.seed + " cannot be merged; use the same size and seed for both");
         }
         return smallest(size, seed, Stream.concat(drawn(), other.drawn()));
     }

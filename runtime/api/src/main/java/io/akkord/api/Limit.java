@@ -29,7 +29,7 @@ public record Limit(String name, int size, Duration period) {
         checkName(name);
         if (size < 1 || size > LARGEST) {
             throw new IllegalArgumentException(
-                    "the size of limit \"" + name + "\" is " + size + "; give 1 to " + LARGEST);
+                    "the size of limit \"" + name + "\" is " + size + "; it must be from 1 to " + LARGEST);
         }
         if (period.isNegative() || period.compareTo(LONGEST_PERIOD) > 0 || period.toNanos() % 1_000_000 != 0) {
             throw unfit(name, period);
@@ -45,7 +45,7 @@ public record Limit(String name, int size, Duration period) {
 
     private static IllegalArgumentException unfit(String name, Duration period) {
         return new IllegalArgumentException("the period of rate \"" + name + "\" is " + period
-                + "; give whole milliseconds, from 1 ms to 366 days");
+                + "; use whole milliseconds, from 1 ms to 366 days");
     }
 
     /**
@@ -55,7 +55,7 @@ public record Limit(String name, int size, Duration period) {
     public static String checkName(String name) {
         if (name.isEmpty() || name.length() > LONGEST_NAME || !UnicodeText.isWellFormed(name)) {
             throw new IllegalArgumentException(
-                    "the name is \"" + name + "\"; give 1 to " + LONGEST_NAME + " whole characters");
+                    "the name is \"" + name + "\"; it must have 1 to " + LONGEST_NAME + " characters and no unpaired surrogate");
         }
         return name;
     }

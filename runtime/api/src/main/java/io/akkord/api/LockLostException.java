@@ -10,7 +10,6 @@ public final class LockLostException extends AkkordException {
     /** Creates an exception for the fence that has lost its lock. */
     public LockLostException(Fence fence) {
         super("lock \"" + fence.lock() + "\" is not held by token " + fence.token()
-                + " any more: it was given back, or its"
-                + " holder was not heard of for akkord.coordinator.lock-lease; take it again, and read anew");
+                + " anymore: it was released, or its holder was unreachable for akkord.coordinator.lock-lease; acquire the lock again and reread the data that it protects");
     }
 }

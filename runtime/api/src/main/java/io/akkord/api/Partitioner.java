@@ -90,12 +90,12 @@ public interface Partitioner<K> {
             bounds = List.copyOf(bounds);
             if (bounds.size() >= partitions) {
                 throw new IllegalArgumentException("there are " + bounds.size() + " bounds for " + partitions
-                        + " partitions; give one less at most");
+                        + " partitions; there must be fewer bounds than partitions");
             }
             for (int i = 1; i < bounds.size(); i++) {
                 if (bounds.get(i - 1).compareTo(bounds.get(i)) >= 0) {
                     throw new IllegalArgumentException("the bounds do not ascend: " + bounds.get(i - 1) + " is before "
-                            + bounds.get(i) + "; give each once, the smallest first");
+                            + bounds.get(i) + "; list each bound once, in ascending order");
                 }
             }
         }
@@ -140,7 +140,7 @@ public interface Partitioner<K> {
 
     private static void requirePartitions(int partitions) {
         if (partitions < 1) {
-            throw new IllegalArgumentException("the number of partitions is " + partitions + "; give at least 1");
+            throw new IllegalArgumentException("the number of partitions is " + partitions + "; it must be at least 1");
         }
     }
 }

@@ -81,7 +81,7 @@ public final class Parts<T> {
      */
     public static <T> List<Task<List<T>>> exchange(List<Task<Parts<T>>> producers, int count) {
         if (count < 1) {
-            throw new IllegalArgumentException("the number of parts is " + count + "; give at least 1");
+            throw new IllegalArgumentException("the number of parts is " + count + "; it must be at least 1");
         }
         return readers(producers, count, index -> index == count - 1 ? index | LAST : index);
     }
@@ -95,7 +95,7 @@ public final class Parts<T> {
     public static <T> List<Task<List<T>>> ranges(List<Task<Parts<T>>> producers, int first, int count) {
         if (first < 0 || count < 0 || count > LAST - first) {
             throw new IllegalArgumentException(
-                    count + " parts from index " + first + " are asked for; give indexes from 0 on, below " + LAST);
+                    count + " parts from index " + first + " were requested; indexes must be at least 0 and less than " + LAST);
         }
         return readers(producers, count, index -> first + index);
     }
@@ -131,7 +131,7 @@ public final class Parts<T> {
                     || !list.options().equals(TaskOptions.DEFAULT)) {
                 throw new IllegalArgumentException(
                         list
-                                + " cannot be concatenated; give lists of an exchange or of Task.gather, without keys and options");
+                                + " cannot be concatenated; pass lists returned by an exchange or by Task.gather, without keys and options");
             }
             inputs.addAll(list.inputs() instanceof ExchangeInputs read ? read.compact() : list.inputs());
         }

@@ -39,13 +39,13 @@ public record RetryPolicy(
      */
     public RetryPolicy {
         if (maxTries < 1) {
-            throw new IllegalArgumentException("maxTries is " + maxTries + "; give at least 1 (1 means no retry)");
+            throw new IllegalArgumentException("maxTries is " + maxTries + "; it must be at least 1 (1 means no retry)");
         }
         if (!(factor >= 1.0) || factor > 1000) {
-            throw new IllegalArgumentException("factor is " + factor + "; give a number from 1 to 1000");
+            throw new IllegalArgumentException("factor is " + factor + "; it must be from 1 to 1000");
         }
         if (firstBackoff.isNegative() || maxBackoff.isNegative()) {
-            throw new IllegalArgumentException("a back-off is negative: " + firstBackoff + ", " + maxBackoff);
+            throw new IllegalArgumentException("a backoff is negative: " + firstBackoff + ", " + maxBackoff);
         }
         onlyTypes = List.copyOf(new TreeSet<>(onlyTypes));
         exceptTypes = List.copyOf(new TreeSet<>(exceptTypes));

@@ -214,7 +214,7 @@ public interface Session extends AutoCloseable {
      * history is still retained, but no graphs with {@link Durability#NONE}.
      */
     default CompletionStage<List<GraphStatus>> graphs(GraphFilter filter) {
-        throw new UnsupportedOperationException(getClass().getName() + " lists no graphs; implement graphs(filter)");
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement graphs(filter)");
     }
 
     /**
@@ -390,12 +390,12 @@ public interface Session extends AutoCloseable {
      */
     default void expose(String name, Object value) {
         throw new IllegalStateException(
-                "only a task exposes a value; call Session.current().expose(...) in its operation");
+                "only a task can expose a value; call Session.current().expose(...) in its operation");
     }
 
     /** Returns the locks, variables, queues and events that are shared across this session's cluster. */
     default Coordination coordination() {
-        throw new UnsupportedOperationException(getClass().getName() + " shares nothing; implement coordination()");
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement coordination()");
     }
 
     /**

@@ -107,7 +107,7 @@ public final class StableHash {
 
     private static IllegalArgumentException refused(Object value) {
         return new IllegalArgumentException("a key of type " + value.getClass().getName()
-                + " has no hash that is the same in every JVM; give a text, a number or a list of such");
+                + " has no hash that is the same in every JVM; use a string, a number or a list of these");
     }
 
     /** Returns 64 uniformly distributed pseudorandom bits that depend only on the seed and the row number. */

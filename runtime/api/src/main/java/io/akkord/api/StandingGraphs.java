@@ -102,7 +102,7 @@ public final class StandingGraphs {
                 && isScattered(result.graph().value())) {
             return result.graph();
         }
-        throw new IllegalArgumentException(task + " is no scattered value; give what scatter has returned");
+        throw new IllegalArgumentException(task + " is not a scattered value; pass the task that scatter returned");
     }
 
     /** Creates the graph of a scattered value if necessary, and returns whether the value may still have to be sent. */
@@ -116,13 +116,13 @@ public final class StandingGraphs {
     /** Creates the graph of a schedule if necessary, and returns its handle. */
     public static GraphHandle<Void> openSchedule(Session session, String name) {
         if (name.length() > LONGEST_SCHEDULE || GraphId.of(name).isTransient()) {
-            throw new IllegalArgumentException("the schedule's name is \"" + name + "\"; give at most "
-                    + LONGEST_SCHEDULE + " characters, and no ~ first");
+            throw new IllegalArgumentException("the schedule's name is \"" + name + "\"; it must have at most "
+                    + LONGEST_SCHEDULE + " characters and must not start with ~");
         }
         int bytes = GraphId.of(name).value().getBytes(StandardCharsets.UTF_8).length;
         if (bytes > MOST_SCHEDULE_BYTES) {
             throw new IllegalArgumentException("the schedule's id " + GraphId.of(name) + " has " + bytes
-                    + " bytes in UTF-8; give a shorter name, so that it has at most " + MOST_SCHEDULE_BYTES);
+                    + " bytes in UTF-8; use a shorter name, so that it has at most " + MOST_SCHEDULE_BYTES);
         }
         return open(session, GraphId.of(name), () -> session.submit(name, Task.<Void>awaiting(new Awaited.Runs())));
     }

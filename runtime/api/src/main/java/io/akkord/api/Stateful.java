@@ -139,7 +139,7 @@ public final class Stateful<S> {
     public static <S> S lastState(GraphHandle<?> graph, String name, Class<S> type) {
         if (!Results.await(graph.status()).state().isFinal()) {
             throw new IllegalStateException("graph " + graph.id() + " has not ended, so " + name
-                    + " may still change; cancel it, or wait for its end");
+                    + " may still change; cancel the graph, or wait for it to finish");
         }
         // Of a failed call the state may have been answered and damaged since: that is an error, and no older state.
         Set<String> ended = Results.await(graph.tasks()).stream()
@@ -147,8 +147,8 @@ public final class Stateful<S> {
                 .map(TaskStatus::key)
                 .collect(Collectors.toSet());
         if (!ended.contains(key(name, 0))) {
-            throw new GraphNotFoundException("graph " + graph.id() + " has made no stateful object \"" + name
-                    + "\"; check the name, or take the graph before it");
+            throw new GraphNotFoundException("graph " + graph.id() + " has no stateful object \"" + name
+                    + "\"; check the name, or use the previous graph");
         }
         int last = 0;
         while (ended.contains(key(name, last + 1))) {

@@ -109,7 +109,7 @@ public final class Task<T> {
     public static <T> Task<T> literal(T value) {
         if (value == null) {
             throw new IllegalArgumentException(
-                    "the literal is null; pass an Optional or a value that stands for nothing");
+                    "the literal is null; pass an Optional or a placeholder value");
         }
         return new Task<>(
                 Kind.LITERAL, Optional.empty(), List.of(), Optional.of(value), Optional.empty(), TaskOptions.DEFAULT);
@@ -390,7 +390,7 @@ public final class Task<T> {
     public static <T> Task<T> part(Task<Parts<T>> whole, int index) {
         if (index < 0 || index >= Parts.LAST) {
             throw new IllegalArgumentException(
-                    "the index of the part is " + index + "; give one from 0 on, below " + Parts.LAST);
+                    "the index of the part is " + index + "; it must be at least 0 and less than " + Parts.LAST);
         }
         return selecting(whole, index);
     }
@@ -424,7 +424,7 @@ public final class Task<T> {
             throw new IllegalArgumentException("there is nothing to reduce: the list of tasks is empty");
         }
         if (fanIn < 2) {
-            throw new IllegalArgumentException("the fan-in is " + fanIn + "; give at least 2");
+            throw new IllegalArgumentException("the fan-in is " + fanIn + "; it must be at least 2");
         }
         List<Task<T>> level = List.copyOf(tasks);
         while (level.size() > 1) {
@@ -527,7 +527,7 @@ public final class Task<T> {
      */
     public static <T> Task<T> first(List<? extends Task<? extends T>> tasks) {
         if (tasks.isEmpty()) {
-            throw new IllegalArgumentException("no task can be the first, because the list of tasks is empty");
+            throw new IllegalArgumentException("Task.first needs at least one task, but the list of tasks is empty");
         }
         return choosing(Choice.FIRST, Optional.empty(), List.copyOf(tasks));
     }
@@ -650,7 +650,7 @@ public final class Task<T> {
     public Task<T> withKey(String value) {
         if (value.isEmpty() || value.length() > 1000 || value.indexOf('\0') >= 0) {
             throw new IllegalArgumentException(
-                    "a key has 1 to 1000 characters and no NUL; this one has " + value.length() + " characters");
+                    "a key must have 1 to 1000 characters and no NUL; this one has " + value.length() + " characters");
         }
         return new Task<>(kind, operation, inputs, literal, Optional.of(value), options);
     }
@@ -687,7 +687,7 @@ public final class Task<T> {
      * @throws IllegalStateException if this task only waits or delegates to other tasks, as {@link #flatMap} does
      */
     public Task<T> withDeadline(Duration deadline) {
-        requireOwnWork("withDeadline", "use within(...) to limit the time for all of it");
+        requireOwnWork("withDeadline", "use within(...) to limit the total time");
         return withOptions(options.withDeadline(deadline));
     }
 

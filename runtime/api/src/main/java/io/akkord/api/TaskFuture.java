@@ -54,7 +54,7 @@ public interface TaskFuture<T> {
     /** Requests the current status of the task. */
     default CompletionStage<TaskStatus> status() {
         throw new UnsupportedOperationException(
-                getClass().getName() + " does not implement status(); take one that a session gave");
+                getClass().getName() + " does not implement status(); use a future that a session returned");
     }
 
     /**
@@ -67,7 +67,7 @@ public interface TaskFuture<T> {
      */
     default boolean cancel() {
         throw new UnsupportedOperationException(
-                getClass().getName() + " does not implement cancel(); take one that a session gave");
+                getClass().getName() + " does not implement cancel(); use a future that a session returned");
     }
 
     /**
@@ -80,6 +80,6 @@ public interface TaskFuture<T> {
      */
     default TaskFuture<T> retry() {
         throw new UnsupportedOperationException(
-                getClass().getName() + " does not implement retry(); take one that a session gave");
+                getClass().getName() + " does not implement retry(); use a future that a session returned");
     }
 }

@@ -73,11 +73,11 @@ public record TaskOptions(
      */
     public TaskOptions {
         if (effect && !impure) {
-            throw new IllegalArgumentException("an effect is not pure; mark the task by asEffect()");
+            throw new IllegalArgumentException("an effect is not pure; mark the task with asEffect()");
         }
         deadline.ifPresent(time -> {
             if (time.isNegative() || time.isZero()) {
-                throw new IllegalArgumentException("the deadline is " + time + "; give a positive time");
+                throw new IllegalArgumentException("the deadline is " + time + "; it must be positive");
             }
         });
         node.ifPresent(name -> UnicodeText.requireWellFormed("the node", name));
@@ -85,17 +85,17 @@ public record TaskOptions(
         resources.forEach((name, amount) -> {
             UnicodeText.requireWellFormed("the resource", name);
             if (amount < 1) {
-                throw new IllegalArgumentException("resource " + name + " is " + amount + "; give at least 1");
+                throw new IllegalArgumentException("resource " + name + " is " + amount + "; it must be at least 1");
             }
         });
         expectedRun.ifPresent(time -> {
             if (time.isNegative()) {
-                throw new IllegalArgumentException("the expected run time is " + time + "; give zero or more");
+                throw new IllegalArgumentException("the expected run time is " + time + "; it must not be negative");
             }
         });
         expectedBytes.ifPresent(bytes -> {
             if (bytes < 0) {
-                throw new IllegalArgumentException("the expected result has " + bytes + " bytes; give zero or more");
+                throw new IllegalArgumentException("the expected result has " + bytes + " bytes; the size must not be negative");
             }
         });
         resources = java.util.Collections.unmodifiableMap(new TreeMap<>(resources));
@@ -135,7 +135,7 @@ public record TaskOptions(
         limits.forEach(limit -> last.put(limit, limit));
         if (last.size() > MOST_LIMITS) {
             throw new IllegalArgumentException(
-                    "the task has " + last.size() + " limits and rates; give at most " + MOST_LIMITS);
+                    "the task has " + last.size() + " limits and rates; the maximum is " + MOST_LIMITS);
         }
         return List.copyOf(last.values());
     }

@@ -26,7 +26,7 @@ public final class TaskValues {
         Integer place = places.get(task);
         if (place == null) {
             throw new IllegalArgumentException(
-                    task + " was not computed here; ask with the very object that computeAll was given");
+                    task + " was not computed here; use the same Task instance that you passed to computeAll");
         }
         return (T) values.get(place);
     }

@@ -23,7 +23,7 @@ record TypedHandle<T>(GraphHandle<Map<String, Object>> graph, Class<T> type) imp
     private T only(Map<String, Object> outputs) {
         if (outputs.size() != 1) {
             throw new AkkordException("graph " + id() + " has " + outputs.size()
-                    + " outputs, not one; attach without a type, and take them by name");
+                    + " outputs, not one; attach without a type, and read the outputs by name");
         }
         Object value = outputs.values().iterator().next();
         Class<?> boxed = MethodType.methodType(type).wrap().returnType();

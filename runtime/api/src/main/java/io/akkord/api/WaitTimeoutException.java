@@ -19,7 +19,7 @@ public final class WaitTimeoutException extends AkkordException {
      */
     public static WaitTimeoutException ofCall(GraphId graph, Duration limit) {
         return new WaitTimeoutException("graph " + graph + " had no result within " + limit
-                + " and is cancelled; give it more time, or submit it, so that it goes on without its caller");
+                + " and is cancelled; increase the timeout, or use submit so that the graph continues without its caller");
     }
 
     /**
@@ -28,6 +28,6 @@ public final class WaitTimeoutException extends AkkordException {
      */
     public static WaitTimeoutException ofTask(String key, Duration limit) {
         return new WaitTimeoutException(
-                "task " + key + " was not done within " + limit + " and goes on; wait again, or cancel it");
+                "task " + key + " was not done within " + limit + " and keeps running; wait again, or cancel it");
     }
 }

@@ -157,7 +157,7 @@ class PartitionerTest {
 
     @Test
     void whatCannotBeIsRefusedWithItsValue() {
-        assertThatThrownBy(() -> Partitioner.hash(0)).hasMessageContaining("is 0; give at least 1");
+        assertThatThrownBy(() -> Partitioner.hash(0)).hasMessageContaining("is 0; it must be at least 1");
         assertThatThrownBy(() -> new Partitioner.Range<>(2, List.of(1, 2))).hasMessageContaining("2 bounds for 2");
         assertThatThrownBy(() -> new Partitioner.Range<>(3, List.of(2, 1))).hasMessageContaining("2 is before 1");
         assertThatThrownBy(() -> Partitioner.hash(2).partition(0, Map.of())).hasMessageContaining("java.util.");

@@ -59,7 +59,7 @@ class ScheduleTimesTest {
             delimiter = '|',
             textBlock =
                     """
-            0 3 * *      | give five fields
+            0 3 * *      | use five fields
             60 * * * *   | its minute has "60"
             */90 * * * * | its minute has "*/90"
             */0 * * * *  | its minute has "*/0"

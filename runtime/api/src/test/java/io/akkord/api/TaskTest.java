@@ -104,7 +104,7 @@ class TaskTest {
         assertThatThrownBy(() -> TaskOptions.DEFAULT.withResource(name, 1))
                 .hasMessageContainingAll("resource", "surrogate");
         assertThatThrownBy(() -> Task.of(new GraphId("other"), name)).hasMessageContainingAll("key", "surrogate");
-        assertThatThrownBy(() -> Task.awaiting(name, String.class)).hasMessageContaining("whole characters");
-        assertThatThrownBy(() -> TaskOptions.DEFAULT.withLimit(name, 1)).hasMessageContaining("whole characters");
+        assertThatThrownBy(() -> Task.awaiting(name, String.class)).hasMessageContaining("no unpaired surrogate");
+        assertThatThrownBy(() -> TaskOptions.DEFAULT.withLimit(name, 1)).hasMessageContaining("no unpaired surrogate");
     }
 }

@@ -79,7 +79,7 @@ class LocalOptionsTest {
                 .hasMessageContaining("akkord.worker.slots is -1 (LocalOptions)");
         assertThatThrownBy(() -> here.withSetting("local.resume", "on")).hasMessageContaining("akkord.local.resume");
         assertThatThrownBy(() -> here.withSetting("akkord.storage.spill", directory))
-                .hasMessageContaining("give it as a text");
+                .hasMessageContaining("pass it as a string");
     }
 
     public static void main(String[] args) {

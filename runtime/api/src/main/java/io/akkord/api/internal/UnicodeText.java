@@ -38,7 +38,7 @@ public final class UnicodeText {
     public static String describeLoneSurrogate(String what, String text) {
         return what + " \"" + escapeLoneSurrogates(abbreviate(text, LONGEST_QUOTE, "..."))
                 + "\" has half of a surrogate pair at index " + nextLoneSurrogate(text, 0)
-                + "; cut strings between code points";
+                + "; split strings only between code points";
     }
 
     /** Encodes the text as UTF-8 after checking it as {@link #requireWellFormed} does. */

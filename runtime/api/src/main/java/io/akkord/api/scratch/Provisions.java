@@ -76,7 +76,7 @@ public final class Provisions implements AutoCloseable {
 
     public synchronized <T extends AutoCloseable> T shared(Class<T> type, Supplier<T> maker) {
         if (open.isEmpty()) {
-            throw new IllegalStateException("the worker has ended");
+            throw new IllegalStateException("the worker has stopped");
         }
         AutoCloseable one = shared.get(type);
         if (one == null) {

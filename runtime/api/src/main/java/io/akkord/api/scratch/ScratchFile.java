@@ -109,7 +109,7 @@ public final class ScratchFile {
 
     private void requireIntact() throws IOException {
         if (holds.get() == 0) {
-            throw new IOException("the blob of " + size + " bytes has ended with the tasks that had it;"
+            throw new IOException("the blob of " + size + " bytes was deleted when the tasks that used it finished;"
                     + " pass it on as a result instead of keeping it in a field");
         }
         if (!isIntact()) {
@@ -119,7 +119,7 @@ public final class ScratchFile {
 
     private IOException damaged() {
         backing.delete();
-        return new IOException("the file " + backing.file + " of a blob is gone or damaged");
+        return new IOException("the file " + backing.file + " of a blob is missing or damaged");
     }
 
     /** False if it is too late. */

@@ -40,7 +40,7 @@ public final class ScratchFolder implements AutoCloseable {
     /** Absolute, and without symbolic links. */
     public synchronized Path path() {
         if (closed) {
-            throw new IllegalStateException("the worker has ended, and its scratch folder is deleted");
+            throw new IllegalStateException("the worker has stopped, and its scratch directory was deleted");
         }
         try {
             if (path == null) {
@@ -49,8 +49,8 @@ public final class ScratchFolder implements AutoCloseable {
             return path;
         } catch (IOException e) {
             throw new UncheckedIOException(
-                    "no scratch folder can be made in " + parent
-                            + "; set akkord.storage.spill, or java.io.tmpdir outside of workers, to a folder that can be written",
+                    "cannot create a scratch directory in " + parent
+                            + "; set akkord.storage.spill, or java.io.tmpdir outside of workers, to a writable directory",
                     e);
         }
     }

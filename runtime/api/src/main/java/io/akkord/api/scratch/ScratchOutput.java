@@ -70,7 +70,7 @@ public final class ScratchOutput extends OutputStream {
     private static ScratchException unwritable(BackingFile backing, IOException e) {
         return new ScratchException(
                 "the scratch file " + backing.file + " cannot be written: " + e.getMessage()
-                        + "; make room there, or set akkord.storage.spill to a folder on a larger disk",
+                        + "; free up disk space, or set akkord.storage.spill to a directory on a larger disk",
                 e);
     }
 
