@@ -24,7 +24,7 @@ final class PrimeServiceTest {
 
     private static final Path PROJECT = Path.of("../../examples/spring-boot");
 
-    private final HttpClient http = HttpClient.newHttpClient();
+    private static final HttpClient HTTP = HttpClient.newHttpClient();
 
     @TempDir
     private Path directory;
@@ -88,11 +88,11 @@ final class PrimeServiceTest {
         assertThat(new String(socket.getInputStream().readNBytes(12), US_ASCII)).isEqualTo("HTTP/1.1 100");
     }
 
-    private CompletableFuture<String> send(String method, String address) {
+    static CompletableFuture<String> send(String method, String address) {
         HttpRequest request = HttpRequest.newBuilder(URI.create(address))
                 .method(method, HttpRequest.BodyPublishers.noBody())
                 .build();
-        return http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).thenApply(HttpResponse::body);
+        return HTTP.sendAsync(request, HttpResponse.BodyHandlers.ofString()).thenApply(HttpResponse::body);
     }
 
     static String awaitLog(Process service, String pattern) throws IOException {
